@@ -86,11 +86,7 @@ final class RefreshSchedule implements SmartLifecycle {
     rotation.refreshOnUnknownKey(followers.executor(), interval, Clock.systemUTC());
   }
 
-  /**
-   * Polls all keysets of an owner together, and then refreshes each on its own. The first poll is
-   * at a random time within the interval, and the others follow at the interval: instances that
-   * start together remain spread.
-   */
+  /** Polls all keysets of an owner together, and then refreshes each on its own. */
   private void follow(String owner, List<Rotator> rotators) {
     List<Following> keysets = new ArrayList<>();
     for (Rotator rotator : rotators) {
@@ -109,19 +105,16 @@ final class RefreshSchedule implements SmartLifecycle {
           new UsageSharing(rotator),
           rotator::shareLastUsage);
     }
-    repeat(
-        "Keysets of " + owner,
-        firstPoll(interval, random),
-        () -> {
-          rotation.poll(owner);
-          keysets.forEach(Following::refresh);
-          return interval;
-        },
-        () -> {});
-  }
-
-  static Duration firstPoll(Duration interval, RandomGenerator random) {
-    return Duration.ofMillis(random.nextLong(interval.toMillis() + 1));
+    Polls polls =
+        new Polls(
+            interval,
+            random,
+            () -> rotators.stream().anyMatch(Rotator::isStepDue),
+            () -> {
+              rotation.poll(owner);
+              keysets.forEach(Following::refresh);
+            });
+    repeat("Keysets of " + owner, polls.first(), polls::next, () -> {});
   }
 
   /**

@@ -28,7 +28,6 @@ import java.security.GeneralSecurityException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,7 +43,6 @@ import org.junit.jupiter.api.Test;
 class RefreshScheduleTests {
 
   private static final KeysetId ORDERS = new KeysetId("shop", "orders");
-
   private static final Duration INTERVAL = Duration.ofSeconds(60);
 
   private final Followers followers = new Followers(Clock.systemUTC());
@@ -320,25 +318,5 @@ class RefreshScheduleTests {
         .add(ORDERS, Map.of(), Set.of(), false)
         .map(totals -> totals.getOrDefault(key, 0L))
         .orElse(0L);
-  }
-
-  @Test
-  void spreadsPollsWhenTenThousandInstancesStartTogether() {
-    int instances = 10_000;
-    Duration length = Duration.ofHours(1);
-    Random random = new Random(1);
-    int[] polls = new int[(int) length.toSeconds()];
-    for (int instance = 0; instance < instances; instance++) {
-      Duration at = RefreshSchedule.firstPoll(INTERVAL, random);
-      for (; at.compareTo(length) < 0; at = at.plus(INTERVAL)) {
-        polls[(int) at.toSeconds()]++;
-      }
-    }
-
-    double mean = Arrays.stream(polls).average().orElseThrow();
-    int most = Arrays.stream(polls).max().orElseThrow();
-    System.out.printf("10,000 instances: %.0f polls a second, at most %d%n", mean, most);
-    assertThat(mean).isBetween(166.0, 167.0);
-    assertThat(most).isLessThanOrEqualTo(220);
   }
 }

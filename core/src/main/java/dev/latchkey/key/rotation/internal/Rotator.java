@@ -211,6 +211,12 @@ public final class Rotator {
     reportFreshness();
   }
 
+  /** Whether a step is due according to the generation in use. Does not access the store. */
+  public boolean isStepDue() {
+    Instant storeNow = keyset.held().storeTime(keyset.now());
+    return steps.next(storeNow).isDue(storeNow);
+  }
+
   private void followed() {
     if (keyset.divergence() == null) { // a response that is not proven does not end a divergence
       events.succeeded();

@@ -73,6 +73,16 @@ class RotatorTests {
   }
 
   @Test
+  void knowsThatAStepIsDueWithoutTheStore() {
+    Instance instance = instance("AES256_GCM", DAY);
+    instance.rotator.open();
+    store.failure = RotatorTests::unavailable;
+    assertThat(instance.rotator.isStepDue()).isFalse();
+    clock.advance(Duration.ofDays(90));
+    assertThat(instance.rotator.isStepDue()).isTrue();
+  }
+
+  @Test
   void createsNothingWhenItMayNot() {
     Instance instance =
         new Instance(
