@@ -8,6 +8,7 @@ import dev.latchkey.actuate.internal.RotationAudit;
 import dev.latchkey.actuate.internal.RotationHealthIndicator;
 import dev.latchkey.actuate.internal.RotationMetrics;
 import dev.latchkey.actuate.internal.SecretMetrics;
+import dev.latchkey.autoconfigure.internal.BackendHolder;
 import dev.latchkey.autoconfigure.internal.ConfiguredPolicies;
 import dev.latchkey.autoconfigure.internal.StartupSummary;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
@@ -16,6 +17,7 @@ import dev.latchkey.env.internal.PropertyLookups;
 import dev.latchkey.key.rotation.RotationStatus;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.secret.LookupStatus;
+import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.rotating.internal.RotatingSecrets;
 import dev.latchkey.store.Backend;
 import dev.latchkey.store.StorePolicies;
@@ -140,12 +142,16 @@ public final class RotationEndpointAutoConfiguration {
       RotatingSecrets secrets,
       ObjectProvider<PropertyLookups> lookups,
       ObjectProvider<Backend> backend,
+      ObjectProvider<BackendHolder> holder,
       ObjectProvider<StartupSummary.Endpoint> endpoint,
       ConfigurableListableBeanFactory beans) {
     Supplier<List<LookupStatus>> lookedUp = status(lookups);
     return new StartupSummary(
         () -> RotationDescriptor.of(rotation, secrets.status(), lookedUp.get()),
-        () -> backend.getObject().secrets().description(),
+        () ->
+            rotation.store().isPresent()
+                ? backend.getObject().secrets().description()
+                : holder.getObject().secrets(SecretReference.VAULT).description(),
         endpoint,
         beans);
   }

@@ -29,14 +29,14 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.beans.factory.support.AutowireCandidateQualifier;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
-import org.springframework.context.event.EventListener;
+import org.springframework.context.ApplicationListener;
 import org.springframework.util.ClassUtils;
 
 /**
  * Logs once what Latchkey protects and where, when the application is ready. It is built from
  * metadata that is in memory, so it neither contains a secret nor needs the store.
  */
-public final class StartupSummary {
+public final class StartupSummary implements ApplicationListener<ApplicationReadyEvent> {
 
   private static final Logger logger = LoggerFactory.getLogger(StartupSummary.class);
 
@@ -49,7 +49,7 @@ public final class StartupSummary {
   private final ConfigurableListableBeanFactory beans;
 
   /**
-   * @param source names the store of the secrets; called only if a store is open
+   * @param source names the store of the secrets; called only if one was read from there
    * @param endpoint the endpoint, if it is available
    */
   public StartupSummary(
@@ -64,22 +64,20 @@ public final class StartupSummary {
   }
 
   /** Events of child contexts arrive here too. */
-  @EventListener
-  void on(ApplicationReadyEvent event) {
+  @Override
+  public void onApplicationEvent(ApplicationReadyEvent event) {
     if (event.getApplicationContext().getBeanFactory() == beans && logger.isInfoEnabled()) {
       RotationDescriptor now = status.get();
-      if (now.store() != null) {
-        logger.info(text(now, now.store().type()));
+      List<String> places = places(now);
+      if (!places.isEmpty()) {
+        logger.info(text(now, places));
       }
     }
   }
 
-  private String text(RotationDescriptor now, String store) {
+  private String text(RotationDescriptor now, List<String> places) {
     Map<String, String> users = users();
-    StringBuilder text = new StringBuilder("Latchkey: keysets in " + store);
-    if (readsSecretsFromStore(now)) {
-      text.append(", secrets from ").append(source.get());
-    }
+    StringBuilder text = new StringBuilder("Latchkey: " + String.join(", ", places));
     append(text, "attention", now.attention());
     append(text, "keysets", table(now.keysets(), StartupSummary::describe, users));
     append(text, "secrets", table(now.secrets(), StartupSummary::describe, users));
@@ -88,12 +86,24 @@ public final class StartupSummary {
     return text.toString();
   }
 
-  /** References with other prefixes name their source themselves. */
-  private static boolean readsSecretsFromStore(RotationDescriptor now) {
-    return Stream.concat(
-            now.secrets().values().stream().map(SecretDescriptor::reference),
-            now.lookups().stream().map(Lookup::reference))
-        .anyMatch(each -> each.startsWith(SecretReference.VAULT + "@"));
+  /** Where the keysets and secrets are; empty if the application has neither. */
+  private List<String> places(RotationDescriptor now) {
+    List<String> places = new ArrayList<>();
+    if (now.store() != null && !now.keysets().isEmpty()) {
+      places.add("keysets in " + now.store().type());
+    }
+    List<String> sources =
+        Stream.concat(
+                now.secrets().values().stream().map(SecretDescriptor::reference),
+                now.lookups().stream().map(Lookup::reference))
+            .map(each -> each.substring(0, each.indexOf('@')))
+            .distinct()
+            .map(prefix -> prefix.equals(SecretReference.VAULT) ? source.get() : prefix + "@")
+            .toList();
+    if (!sources.isEmpty()) {
+      places.add("secrets from " + String.join(" and ", sources));
+    }
+    return places;
   }
 
   private static void append(StringBuilder text, String title, List<String> lines) {

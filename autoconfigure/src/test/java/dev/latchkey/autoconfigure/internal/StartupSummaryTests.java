@@ -11,12 +11,17 @@ import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
 import dev.latchkey.memory.internal.MemoryKeysetStore;
 import dev.latchkey.memory.internal.MemorySecretSource;
 import dev.latchkey.secret.RotatingSecret;
+import dev.latchkey.secret.SecretSource;
+import dev.latchkey.secret.SecretValue;
 import dev.latchkey.store.Backend;
 import java.lang.reflect.Proxy;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.ApplicationRunner;
@@ -95,6 +100,48 @@ class StartupSummaryTests {
             "--latchkey.keysets.orders.template=AES256_GCM")
         .close();
     assertThat(output).containsPattern("Latchkey: keysets in memory\\R");
+  }
+
+  @Test
+  void showsLookupsOfAnApplicationWithoutKeysets(CapturedOutput output) {
+    SpringApplication.run(
+            Empty.class,
+            "--spring.main.web-application-type=none",
+            "--latchkey.store.type=memory",
+            "--app.password=${vault@secret/db?generate=20#password}")
+        .close();
+    assertThat(output)
+        .containsPattern("Latchkey: secrets from memory store\\R  lookups   app.password from ");
+  }
+
+  @Test
+  void showsSecretsOfAnotherSourceWithoutAStore(CapturedOutput output) {
+    SecretSource source =
+        new SecretSource() {
+          @Override
+          public String prefix() {
+            return "own";
+          }
+
+          @Override
+          public String description() {
+            return "a source of its own";
+          }
+
+          @Override
+          public Optional<SecretValue> read(String path, @Nullable String version) {
+            return Optional.of(SecretValue.ofText(path, "canary", Instant.EPOCH));
+          }
+        };
+    new SpringApplicationBuilder(Empty.class)
+        .web(WebApplicationType.NONE)
+        .addBootstrapRegistryInitializer(
+            registry -> registry.register(SecretSource.class, context -> source))
+        .run("--app.password=${own@db#}")
+        .close();
+    assertThat(output)
+        .containsPattern("Latchkey: secrets from own@\\R  lookups   app.password from own@db")
+        .doesNotContain("canary");
   }
 
   @Test
