@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.http.HttpEntity;
-import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.vault.VaultException;
@@ -24,11 +23,13 @@ import org.springframework.vault.authentication.ClientAuthentication;
 import org.springframework.vault.authentication.LoginToken;
 import org.springframework.vault.authentication.SessionManager;
 import org.springframework.vault.client.VaultHttpHeaders;
-import org.springframework.vault.support.VaultResponse;
 import org.springframework.vault.support.VaultToken;
 import org.springframework.web.client.RestClientException;
 import org.springframework.web.client.RestClientResponseException;
 import org.springframework.web.client.RestOperations;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * The application's login. After two thirds of the token's TTL, Latchkey renews the token; if
@@ -205,9 +206,9 @@ final class VaultSession implements SessionManager {
    */
   private void lookUp(VaultToken provided, Duration delay) {
     Instant at = now();
-    Map<String, Object> data;
+    JsonNode data;
     try {
-      data = exchange(HttpMethod.GET, "auth/token/lookup-self", provided, null).getData();
+      data = exchange(HttpMethod.GET, "auth/token/lookup-self", provided, null).path("data");
     } catch (RestClientException ex) {
       if (isCurrent(provided)
           && !(ex instanceof RestClientResponseException response && isFinal(response))) {
@@ -215,10 +216,10 @@ final class VaultSession implements SessionManager {
       }
       return;
     }
-    if (data != null) {
+    if (data.isObject()) {
       follow(
           new Term(
-              provided, seconds(data.get("ttl")), Boolean.TRUE.equals(data.get("renewable")), at));
+              provided, seconds(data.path("ttl")), data.path("renewable").booleanValue(false), at));
     }
   }
 
@@ -254,7 +255,7 @@ final class VaultSession implements SessionManager {
   /** Null if renewal is denied, for example for a token without the default policy. */
   private @Nullable Term renew(Term term) {
     Instant at = now();
-    Map<String, Object> auth;
+    JsonNode auth;
     try {
       auth =
           exchange(
@@ -262,7 +263,7 @@ final class VaultSession implements SessionManager {
                   "auth/token/renew-self",
                   term.token,
                   Map.of("increment", term.ttl.toSeconds()))
-              .getAuth();
+              .path("auth");
     } catch (RestClientResponseException ex) {
       if (isFinal(ex)) {
         return null;
@@ -271,8 +272,8 @@ final class VaultSession implements SessionManager {
     }
     return new Term(
         term.token,
-        seconds(auth == null ? null : auth.get("lease_duration")),
-        auth != null && Boolean.TRUE.equals(auth.get("renewable")),
+        seconds(auth.path("lease_duration")),
+        auth.path("renewable").booleanValue(false),
         at);
   }
 
@@ -330,14 +331,16 @@ final class VaultSession implements SessionManager {
     schedule(() -> extend(term), left.dividedBy(4));
   }
 
-  private VaultResponse exchange(
+  /** Returns the body of the response as a tree: binding it would load many classes at startup. */
+  private JsonNode exchange(
       HttpMethod method, String path, VaultToken with, @Nullable Object body) {
-    HttpHeaders headers = VaultHttpHeaders.from(with);
-    VaultResponse response =
-        operations
-            .exchange(path, method, new HttpEntity<>(body, headers), VaultResponse.class)
-            .getBody();
-    return response != null ? response : new VaultResponse();
+    HttpEntity<?> request = new HttpEntity<>(body, VaultHttpHeaders.from(with));
+    byte[] response = operations.exchange(path, method, request, byte[].class).getBody();
+    try {
+      return response == null ? MissingNode.getInstance() : VaultAnswer.JSON.readTree(response);
+    } catch (JacksonException ex) {
+      throw new RestClientException("The response is not JSON"); // the cause may show a token
+    }
   }
 
   private void schedule(Runnable task, Duration delay) {
@@ -386,10 +389,8 @@ final class VaultSession implements SessionManager {
     return scheduler.getClock().instant();
   }
 
-  private static Duration seconds(@Nullable Object number) {
-    return number instanceof Number seconds
-        ? Duration.ofSeconds(seconds.longValue())
-        : Duration.ZERO;
+  private static Duration seconds(JsonNode number) {
+    return Duration.ofSeconds(number.longValue(0));
   }
 
   /**

@@ -457,7 +457,7 @@ public final class VaultSecretSource implements SecretSource {
   }
 
   private static Map<String, @Nullable Object> fields(JsonNode data) {
-    return VaultAnswer.JSON.convertValue(data, FIELDS);
+    return VaultAnswer.JSON.treeToValue(data, FIELDS);
   }
 
   private static @Nullable Instant instant(JsonNode time) {
