@@ -47,6 +47,7 @@ record ArchitectureRules(String root) {
             .mayNotAccessAnyLayer();
     house = room(house, "internal");
     house = room(house, "property");
+    house = room(house, "warmup", "internal", "property");
     house = room(house, "follow", "internal");
     house = room(house, "key", "internal", "follow");
     house = room(house, "secret", "internal", "follow");
@@ -70,13 +71,14 @@ record ArchitectureRules(String root) {
             "env",
             "annotation",
             "client",
-            "actuate");
-    house = room(house, "file", "key", "secret", "store", "autoconfigure");
+            "actuate",
+            "warmup");
+    house = room(house, "file", "key", "secret", "store", "autoconfigure", "property", "warmup");
     house = room(house, "directory", "secret", "store", "internal");
     house = room(house, "vault", "key", "secret", "store", "autoconfigure", "internal", "property");
     house = room(house, "jdbc", "key", "store", "internal");
     house = room(house, "aws", "store", "property");
-    house = room(house, "awskms", "key", "store", "aws");
+    house = room(house, "awskms", "key", "store", "aws", "property", "warmup");
     house = room(house, "awssecretsmanager", "secret", "store", "aws", "internal");
     house = room(house, "pkcs11", "key", "store", "property");
     for (String client : CLIENTS) {

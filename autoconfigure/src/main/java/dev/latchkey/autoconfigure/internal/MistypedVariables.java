@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
+import org.springframework.util.StringUtils;
 
 /**
  * Refuses environment variables that nearly name a property of Latchkey. Others may have any
@@ -37,10 +38,10 @@ final class MistypedVariables {
    * @throws LatchkeyException naming the variable that was probably meant
    */
   void refuse(String variable) {
-    String name = variable.toUpperCase(Locale.ROOT).replaceFirst("(_\\d+)+_?$", "");
-    if (!name.startsWith(PREFIX)) {
+    if (!StringUtils.startsWithIgnoreCase(variable, PREFIX)) {
       return;
     }
+    String name = variable.toUpperCase(Locale.ROOT).replaceFirst("(_\\d+)+_?$", "");
     String[] words = name.split("_");
     Map<String, String> candidates = new LinkedHashMap<>();
     for (ConfigurationPropertyName each : known) {

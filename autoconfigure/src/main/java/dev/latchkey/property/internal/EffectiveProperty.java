@@ -34,6 +34,13 @@ public final class EffectiveProperty {
         .findFirst();
   }
 
+  /** Whether a property has this text, ignoring case. Resolves no placeholder. */
+  public static boolean isSetTo(String property, String text, Environment environment) {
+    return find(property, environment)
+        .filter(each -> text.equalsIgnoreCase(each.getValue().toString()))
+        .isPresent();
+  }
+
   /** Whether any property source has a property below a name. Reads no value. */
   public static boolean existsBelow(String group, Environment environment) {
     ConfigurationPropertyName name = ConfigurationPropertyName.of(group);

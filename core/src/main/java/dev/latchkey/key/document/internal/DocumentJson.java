@@ -7,7 +7,7 @@ import tools.jackson.databind.cfg.DateTimeFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /** How documents are written in JSON. */
-public final class DocumentJson {
+final class DocumentJson {
 
   /** What an earlier version did not write is null or zero; the types reject missing values. */
   static final JsonMapper LONG =
@@ -18,7 +18,7 @@ public final class DocumentJson {
           .build();
 
   /** The same with short names, and times in milliseconds. */
-  public static final JsonMapper COMPACT =
+  static final JsonMapper COMPACT =
       LONG.rebuild()
           .propertyNamingStrategy(new ShortNames())
           .enable(DateTimeFeature.WRITE_DATES_AS_TIMESTAMPS)

@@ -2,7 +2,6 @@ package dev.latchkey.awskms.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.Level;
@@ -23,8 +22,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 import org.slf4j.bridge.SLF4JBridgeHandler;
-import org.springframework.boot.autoconfigure.preinitialize.BackgroundPreinitializer;
-import org.springframework.core.io.support.SpringFactoriesLoader;
 import software.amazon.awssdk.core.client.config.ClientOverrideConfiguration;
 import software.amazon.awssdk.services.kms.KmsClient;
 
@@ -93,16 +90,6 @@ class AwsKmsTests {
       assertThat(settings.apiCallAttemptTimeout()).contains(Duration.ofSeconds(2));
       assertThat(settings.apiCallTimeout()).contains(Duration.ofSeconds(6));
     }
-  }
-
-  /** A failure would only be seen as a slower startup. */
-  @Test
-  void loadsTheSdkWhileApplicationsStart() {
-    assertThat(
-            SpringFactoriesLoader.forDefaultResourceLocation().load(BackgroundPreinitializer.class))
-        .extracting(each -> each.getClass().getSimpleName())
-        .contains("AwsKmsPreinitializer");
-    assertThatCode(AwsKms::load).doesNotThrowAnyException();
   }
 
   @Test

@@ -1,0 +1,116 @@
+package dev.latchkey.autoconfigure.key;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.ApplicationTime;
+import dev.latchkey.internal.DaemonThreads;
+import dev.latchkey.key.KeysetAccess;
+import dev.latchkey.key.PrimitiveFamily;
+import dev.latchkey.key.document.KeyEncryptionKeys;
+import dev.latchkey.key.document.KeysetStore;
+import dev.latchkey.key.document.internal.DestructionReceipts;
+import dev.latchkey.key.document.internal.KeysetRepository;
+import dev.latchkey.key.document.internal.PolledKeysetStore;
+import dev.latchkey.key.document.internal.PublicHalves;
+import dev.latchkey.key.document.internal.UsageTotals;
+import dev.latchkey.key.live.internal.KeysetRegistry;
+import dev.latchkey.key.rotation.KeysetStatus;
+import dev.latchkey.key.rotation.internal.KeysetDefinition;
+import dev.latchkey.key.rotation.internal.RotationService;
+import dev.latchkey.key.rotation.internal.Rotator;
+import dev.latchkey.store.Backend;
+import dev.latchkey.store.LatchkeyStoreProperties;
+import java.security.SecureRandom;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Opens keysets in a backend, as the properties configure them. */
+record KeysetOpener(
+    Backend backend,
+    KeysetProperties properties,
+    LatchkeyStoreProperties store,
+    ApplicationTime time,
+    Consumer<Object> events) {
+
+  private static final int CONNECTIONS = 16;
+
+  RotationService open(List<KeysetDefinition> definitions) {
+    Map<String, PrimitiveFamily> families = new LinkedHashMap<>();
+    Map<String, KeysetAccess> access = new HashMap<>();
+    for (KeysetDefinition each : definitions) {
+      families.put(each.id().name(), each.template().family());
+      access.put(each.id().name(), each.access());
+    }
+    KeysetRegistry registry = new KeysetRegistry(families, access);
+    PolledKeysetStore documents =
+        new PolledKeysetStore(
+            backend.keysets(),
+            time.clock(),
+            new SecureRandom(),
+            backend.shared() ? properties.rotation().maxStaleness() : null);
+    RotationService rotation =
+        new RotationService(
+            registry,
+            definitions.stream()
+                .map(
+                    each ->
+                        new Rotator(
+                            each,
+                            repository(documents, backend.keyEncryptionKeys(), each.access())
+                                .limitedTo(store.maxDocumentSize().toBytes()),
+                            registry,
+                            time.clock(),
+                            time::nanoTime,
+                            properties.rotation().maxClockDifference(),
+                            properties.rotation().recentUse(),
+                            events))
+                .toList(),
+            backend::type,
+            documents::poll);
+    ExecutorService executor =
+        Executors.newFixedThreadPool(CONNECTIONS, DaemonThreads.named("latchkey-open"));
+    try {
+      rotation.open(executor);
+    } finally {
+      executor.shutdownNow();
+    }
+    rotation
+        .keysets()
+        .forEach(
+            (name, status) ->
+                requireMinimumGeneration(name, status, properties.keysets().get(name)));
+    return rotation;
+  }
+
+  private static void requireMinimumGeneration(
+      String name, KeysetStatus status, KeysetProperties.@Nullable Keyset keyset) {
+    Long minimum = keyset == null ? null : keyset.minimumGeneration();
+    if (minimum != null && status.generation() < minimum) {
+      throw new LatchkeyException(
+          "Keyset %s has generation %d, but latchkey.keysets.%s.minimum-generation is %d"
+              .formatted(name, status.generation(), name, minimum),
+          "An older document was restored: find out who changed the store, and restore the newest"
+              + " one. Lower the property only if the store was restored from a backup on"
+              + " purpose.");
+    }
+  }
+
+  private static KeysetRepository repository(
+      PolledKeysetStore documents, KeyEncryptionKeys keyEncryptionKeys, KeysetAccess access) {
+    KeysetStore companions = documents.readingOnlyChanges();
+    return switch (access) {
+      case OWN ->
+          new KeysetRepository(documents, keyEncryptionKeys)
+              .countingIn(UsageTotals.nextTo(companions))
+              .publishingIn(PublicHalves.nextTo(companions))
+              .filingIn(DestructionReceipts.nextTo(companions));
+      case READ -> new KeysetRepository(documents, keyEncryptionKeys);
+      case PUBLIC -> KeysetRepository.of(PublicHalves.nextTo(documents));
+    };
+  }
+}
