@@ -2,9 +2,10 @@
 # Builds the required modules and runs a benchmark:
 #
 #   benchmarks/run.sh calls [JMH options]
+#   benchmarks/run.sh calls-in-turns [threads [rounds]]
 #   benchmarks/run.sh re-encryption [rows [times]]
 #   benchmarks/run.sh rotations [JMH options]
-#   benchmarks/run.sh start-up [times]
+#   benchmarks/run.sh start-up [times [paths [latency]]]
 set -eu
 
 root=$(cd "$(dirname "$0")/.." && pwd)
@@ -12,13 +13,14 @@ what=${1:-}
 [ $# -eq 0 ] || shift
 case $what in
   calls) main=dev.latchkey.benchmarks.Calls ;;
+  calls-in-turns) main=dev.latchkey.benchmarks.CallsInTurns ;;
   re-encryption) main=dev.latchkey.benchmarks.ReEncryption ;;
   rotations)
     main=dev.latchkey.benchmarks.Calls
     set -- CallBenchmark -bm thrpt,sample -p size=16,256,4096 \
       -p through=tink,delegate,injected,rotating "$@" ;;
   start-up) main=dev.latchkey.benchmarks.StartUp ;;
-  *) sed -n '2,7s/^# \{0,1\}//p' "$0" >&2; exit 2 ;;
+  *) sed -n '2,8s/^# \{0,1\}//p' "$0" >&2; exit 2 ;;
 esac
 
 mvn -q -f "$root/pom.xml" -pl benchmarks -am -DskipTests \

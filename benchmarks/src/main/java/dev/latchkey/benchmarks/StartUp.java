@@ -30,16 +30,22 @@ import software.amazon.awssdk.services.secretsmanager.SecretsManagerClient;
  * paths, and the requests to the server. Also measures what keysets in a database add, with AWS KMS
  * and with an HSM. The first argument is the number of rounds (default: 9), in each of which every
  * application is started once. With the second argument, applications read only that many paths,
- * without added latency.
+ * and with the third, only with that latency in milliseconds.
  */
 public final class StartUp {
+
+  static final String KMS_KEY = "alias/latchkey/shop/orders";
 
   private static final List<Integer> PATHS = List.of(1, 20, 50);
   private static final List<Duration> LATENCIES = List.of(Duration.ZERO, Duration.ofMillis(20));
 
   private static final List<String> DATABASE =
       List.of("latchkey-aws-secrets-", "latchkey-store-jdbc", "latchkey-kms-", "spring-boot-jdbc-");
-  private static final List<String> SPRING_CLOUD = List.of("spring-cloud-");
+
+  /** What other benchmarks need, and no application gets with the starter. */
+  private static final List<String> UNUSED =
+      List.of("spring-cloud-", "latchkey-jwks-", "latchkey-reencryption-", "latchkey-test-");
+
   private static final List<String> LATCHKEY = List.of("latchkey-", "tink-");
   private static final List<String> ALL =
       List.of("latchkey-", "tink-", "spring-cloud-", "spring-vault-");
@@ -51,7 +57,8 @@ public final class StartUp {
   public static void main(String[] arguments) throws IOException, InterruptedException {
     int rounds = arguments.length == 0 ? 9 : Integer.parseInt(arguments[0]);
     List<Integer> paths = arguments.length < 2 ? PATHS : List.of(Integer.valueOf(arguments[1]));
-    List<Duration> latencies = arguments.length < 2 ? LATENCIES : List.of(Duration.ZERO);
+    List<Duration> latencies =
+        arguments.length < 3 ? LATENCIES : List.of(Duration.ofMillis(Long.parseLong(arguments[2])));
     try (BaoServer server = BaoServer.start();
         RecordingProxy proxy = RecordingProxy.before(server)) {
       for (int path = 0; path < 50; path++) {
@@ -76,7 +83,7 @@ public final class StartUp {
     applications.add(
         new Application(
             "Latchkey, file store, 1 keyset",
-            concat(SPRING_CLOUD, DATABASE),
+            concat(UNUSED, DATABASE),
             Duration.ZERO,
             List.of(
                 KEYSET, "--latchkey.store.type=file", "--latchkey.store.file.directory=store")));
@@ -104,7 +111,7 @@ public final class StartUp {
       arguments.add(keyset);
     }
     String name = "Latchkey, %d paths%s".formatted(paths, keyset == null ? "" : ", 1 keyset");
-    return new Application(name, concat(SPRING_CLOUD, DATABASE), latency, arguments);
+    return new Application(name, concat(UNUSED, DATABASE), latency, arguments);
   }
 
   private static Application springCloud(
@@ -133,7 +140,7 @@ public final class StartUp {
                 StaticCredentialsProvider.create(AwsBasicCredentials.create("id", "secret")))
             .build()) {
       String key = kms.createKey().keyMetadata().keyId();
-      kms.createAlias(it -> it.aliasName("alias/latchkey/shop/orders").targetKeyId(key));
+      kms.createAlias(it -> it.aliasName(KMS_KEY).targetKeyId(key));
     }
     List<String> dataSource =
         List.of(
@@ -150,8 +157,13 @@ public final class StartUp {
     return List.of(
         new Application("empty, with a DataSource", ALL, Duration.ZERO, dataSource),
         new Application(
+            "Tink and AWS SDK alone, 1 keyset",
+            List.of("latchkey-", "spring-cloud-", "spring-vault-"),
+            Duration.ZERO,
+            concat(dataSource, List.of("--alone.endpoint=" + moto))),
+        new Application(
             "Latchkey, database and AWS KMS, 1 keyset",
-            concat(SPRING_CLOUD, List.of("latchkey-kms-pkcs11")),
+            concat(UNUSED, List.of("latchkey-kms-pkcs11", "latchkey-aws-secrets-")),
             Duration.ZERO,
             concat(
                 keysets,
@@ -162,7 +174,7 @@ public final class StartUp {
                     "--latchkey.kms.aws.endpoint=" + moto))),
         new Application(
             "Latchkey, database and HSM, 1 keyset",
-            concat(SPRING_CLOUD, List.of("latchkey-kms-aws")),
+            concat(UNUSED, List.of("latchkey-kms-aws", "latchkey-aws-")),
             Duration.ZERO,
             concat(
                 keysets,
@@ -199,12 +211,17 @@ public final class StartUp {
         new Application("empty", concat(ALL, DATABASE), Duration.ZERO, List.of()),
         new Application(
             "Latchkey, %d mounted files".formatted(secrets),
-            concat(SPRING_CLOUD, DATABASE),
+            concat(UNUSED, DATABASE),
             Duration.ZERO,
             files),
         new Application(
+            "AWS SDK alone, %d secrets".formatted(secrets),
+            concat(ALL, DATABASE),
+            Duration.ZERO,
+            List.of("--alone.endpoint=" + moto, "--alone.secrets=" + secrets)),
+        new Application(
             "Latchkey, %d secrets in AWS".formatted(secrets),
-            concat(SPRING_CLOUD, DATABASE.subList(1, DATABASE.size())),
+            concat(UNUSED, DATABASE.subList(1, DATABASE.size())),
             Duration.ZERO,
             aws));
   }

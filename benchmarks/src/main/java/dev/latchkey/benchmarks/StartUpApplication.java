@@ -2,7 +2,7 @@ package dev.latchkey.benchmarks;
 
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryMXBean;
-import java.sql.SQLException;
+import java.util.concurrent.Callable;
 import javax.sql.DataSource;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -19,12 +19,14 @@ public class StartUpApplication {
 
   static final String READY = "ready after ms, heap, other memory, threads: ";
 
-  public static void main(String[] arguments) throws SQLException {
+  public static void main(String[] arguments) throws Exception {
+    Callable<?> libraries = LibrariesAlone.start(arguments);
     try (ConfigurableApplicationContext context =
         SpringApplication.run(StartUpApplication.class, arguments)) {
       for (DataSource dataSource : context.getBeansOfType(DataSource.class).values()) {
         dataSource.getConnection().close();
       }
+      libraries.call();
       long time = System.currentTimeMillis() - ManagementFactory.getRuntimeMXBean().getStartTime();
       MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
       memory.gc();

@@ -17,6 +17,12 @@ class BenchmarksIntegrationTests {
   }
 
   @Test
+  void measuresCallsInTurns() throws Exception {
+    assertThat(output(CallsInTurns::main, "2 1"))
+        .containsPattern("decrypt, 16 B \\| [\\d.]+ \\| [\\d.]+ \\|");
+  }
+
+  @Test
   void measuresRotations() throws Exception {
     assertThat(
             output(
@@ -32,7 +38,8 @@ class BenchmarksIntegrationTests {
 
   @Test
   void measuresStartup() throws Exception {
-    assertThat(output(StartUp::main, "0 1"))
+    assertThat(output(StartUp::main, "0 1 0"))
+        .contains("| Tink and AWS SDK alone, 1 keyset |", "| AWS SDK alone, 1 secrets |")
         .contains("| Latchkey, file store, 1 keyset |", "| Latchkey, 1 paths, 1 keyset |")
         .contains("| Latchkey, 1 mounted files |")
         .contains("| Latchkey, 1 secrets in AWS |")
