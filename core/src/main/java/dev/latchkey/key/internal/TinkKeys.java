@@ -1,6 +1,5 @@
 package dev.latchkey.key.internal;
 
-import com.google.crypto.tink.Aead;
 import com.google.crypto.tink.KeyTemplates;
 import com.google.crypto.tink.KeysetHandle;
 import com.google.crypto.tink.Parameters;
@@ -117,10 +116,8 @@ public final class TinkKeys {
   }
 
   public static <P> P primitive(KeysetHandle keys, Class<P> type) throws GeneralSecurityException {
-    P primitive =
-        (PrimitiveFamily.needsPublicKeysOnly(type) ? publicHalf(keys) : keys)
-            .getPrimitive(RegistryConfiguration.get(), type);
-    return primitive instanceof Aead aead ? type.cast(PrimaryKeyAead.of(keys, aead)) : primitive;
+    return (PrimitiveFamily.needsPublicKeysOnly(type) ? publicHalf(keys) : keys)
+        .getPrimitive(RegistryConfiguration.get(), type);
   }
 
   /** The public keys of a keyset, whether it holds the private ones or not. */

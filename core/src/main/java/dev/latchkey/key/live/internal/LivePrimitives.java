@@ -38,7 +38,7 @@ final class LivePrimitives {
 
   private static final Map<Class<?>, Function<Slot<?>, Object>> LIVE =
       Map.ofEntries(
-          live(Aead.class, LivePrimitives::aead),
+          live(Aead.class, LiveAead::new),
           live(DeterministicAead.class, LivePrimitives::deterministicAead),
           live(StreamingAead.class, LivePrimitives::streamingAead),
           live(Mac.class, LivePrimitives::mac),
@@ -84,31 +84,6 @@ final class LivePrimitives {
   private static <P> Map.Entry<Class<?>, Function<Slot<?>, Object>> live(
       Class<P> type, Function<Slot<P>, P> live) {
     return Map.entry(type, slot -> live.apply((Slot<P>) slot));
-  }
-
-  /** The most frequent call is written out: one through {@link Slot#process} takes longer. */
-  private static Aead aead(Slot<Aead> slot) {
-    return new Aead() {
-      @Override
-      public byte[] encrypt(byte[] plaintext, byte[] associatedData)
-          throws GeneralSecurityException {
-        return slot.toProtect().encrypt(plaintext, associatedData);
-      }
-
-      @Override
-      public byte[] decrypt(byte[] ciphertext, byte[] associatedData)
-          throws GeneralSecurityException {
-        Generation generation = slot.generation();
-        try {
-          byte[] plaintext = slot.in(generation).decrypt(ciphertext, associatedData);
-          generation.countProcessed(KeyIds.ofPrefix(ciphertext));
-          return plaintext;
-        } catch (GeneralSecurityException ex) {
-          return slot.after(ex, generation, KeyIds.ofPrefix(ciphertext))
-              .decrypt(ciphertext, associatedData);
-        }
-      }
-    };
   }
 
   private static DeterministicAead deterministicAead(Slot<DeterministicAead> slot) {

@@ -36,31 +36,29 @@ final class Slot<P> {
    */
   <A, B, R> R process(long keyId, Call<P, A, B, R> call, A first, B second)
       throws GeneralSecurityException {
-    Generation generation = generation();
+    return process(generation(), keyId, call, first, second);
+  }
+
+  /** The same, beginning with a generation that the caller has read already. */
+  <A, B, R> R process(Generation generation, long keyId, Call<P, A, B, R> call, A first, B second)
+      throws GeneralSecurityException {
+    Generation used = generation;
+    R result;
     try {
-      R result = call.on(in(generation), first, second);
-      generation.countProcessed(keyId);
-      return result;
+      result = call.on(in(used), first, second);
     } catch (GeneralSecurityException ex) {
-      return call.on(after(ex, generation, keyId), first, second);
+      if (!current.isWorthRetrying(used, keyId)) {
+        throw ex;
+      }
+      used = generation();
+      result = call.on(in(used), first, second);
     }
+    used.countProcessed(keyId);
+    return result;
   }
 
   Generation generation() {
     return current.get();
-  }
-
-  /**
-   * The primitive to try again with after a failure.
-   *
-   * @throws GeneralSecurityException the failure, if it is not worth it
-   */
-  P after(GeneralSecurityException failure, Generation generation, long keyId)
-      throws GeneralSecurityException {
-    if (!current.isWorthRetrying(generation, keyId)) {
-      throw failure;
-    }
-    return get();
   }
 
   @SuppressWarnings("unchecked")
