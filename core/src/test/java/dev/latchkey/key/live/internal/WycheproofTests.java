@@ -23,6 +23,7 @@ import com.google.crypto.tink.subtle.Bytes;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.internal.KeyIds;
+import dev.latchkey.key.internal.TinkKeys;
 import java.io.File;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
@@ -350,6 +351,7 @@ class WycheproofTests {
 
     /** What a user would hold if the vector's key were the one in the keyset. */
     private P primitive(WycheproofVector vector) {
+      TinkKeys.register(family);
       LiveKeyset keyset =
           new LiveKeyset(
               family,
