@@ -13,7 +13,6 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
-import org.springframework.core.env.ConfigurableEnvironment;
 
 /** The store and the events of keysets and secrets. */
 @Configuration(proxyBeanMethods = false)
@@ -21,12 +20,12 @@ import org.springframework.core.env.ConfigurableEnvironment;
 @Import(StandaloneLookups.class)
 public class SharedConfiguration {
 
-  @Bean
+  /** Its holder closes it, after it has revoked the leases of lookups. */
+  @Bean(destroyMethod = "")
   @Lazy
   @ConditionalOnMissingBean
-  Backend latchkeyBackend(
-      ObjectProvider<BackendHolder> holder, ConfigurableEnvironment environment) {
-    return holder.getIfAvailable(() -> new BackendHolder(environment)).get();
+  Backend latchkeyBackend(ObjectProvider<BackendHolder> holder) {
+    return holder.getObject().get();
   }
 
   /** Not before there are beans: what handles observations may itself log in with a secret. */

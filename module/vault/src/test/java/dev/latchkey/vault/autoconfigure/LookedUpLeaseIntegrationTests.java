@@ -67,6 +67,22 @@ final class LookedUpLeaseIntegrationTests {
   }
 
   @Test
+  void revokesTheLeaseWhenTheApplicationAlsoHasAKeyset() {
+    String path = engine.role(Duration.ofHours(1), Duration.ofHours(1));
+    try (RecordingProxy proxy = RecordingProxy.before(server)) {
+      run(
+              "--latchkey.vault.uri=" + proxy.uri(),
+              "--latchkey.kms.type=memory",
+              "--latchkey.owner=leased-lookups",
+              "--latchkey.keysets.orders.template=AES256_GCM",
+              "--app.user=${vault@%s#username}".formatted(path))
+          .close();
+
+      assertThat(proxy.requests()).anyMatch(request -> request.contains("/sys/leases/revoke"));
+    }
+  }
+
+  @Test
   void warnsWhenALeaseReachesItsMaximumTtl(CapturedOutput output) {
     String path = engine.role(Duration.ofSeconds(8), Duration.ofSeconds(8));
 
