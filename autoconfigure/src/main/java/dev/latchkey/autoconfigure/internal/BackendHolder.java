@@ -191,6 +191,10 @@ public final class BackendHolder implements AutoCloseable {
     return known;
   }
 
+  synchronized boolean hasLookupsInStore() {
+    return lookups.containsKey(SecretReference.VAULT);
+  }
+
   public Followers followers() {
     return followers;
   }

@@ -3,6 +3,7 @@ package dev.latchkey.autoconfigure.internal;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.annotation.internal.ConfiguredKeysets;
 import dev.latchkey.env.internal.ConfiguredReferences;
+import dev.latchkey.env.internal.PropertyLookups;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.store.Backend;
@@ -31,7 +32,7 @@ public final class ConfiguredPolicies {
     ConfiguredReferences references = ConfiguredReferences.in(environment);
     StoreContext context = new StoreContext(references.environment(), Clock.systemUTC(), null);
     try (Connections opened = context.connections()) {
-      return Backend.policiesFor(context).texts(access(references, true));
+      return Backend.policiesFor(context).texts(access(references, annotated(environment), true));
     }
   }
 
@@ -60,10 +61,18 @@ public final class ConfiguredPolicies {
    * @param isShared whether other applications can use its store, so that it needs a name there
    */
   public static Access accessIn(ConfigurableEnvironment environment, boolean isShared) {
-    return access(ConfiguredReferences.in(environment), isShared);
+    return access(ConfiguredReferences.in(environment), annotated(environment), isShared);
   }
 
-  private static Access access(ConfiguredReferences references, boolean isShared) {
+  /** Only a running application knows the references in its annotations. */
+  private static List<SecretReference> annotated(ConfigurableEnvironment environment) {
+    return PropertyLookups.in(environment)
+        .map(PropertyLookups::outsideProperties)
+        .orElse(List.of());
+  }
+
+  private static Access access(
+      ConfiguredReferences references, List<SecretReference> annotated, boolean isShared) {
     Environment environment = references.environment();
     List<Keyset> keysets = new ArrayList<>();
     ConfiguredKeysets.from(environment)
@@ -78,7 +87,9 @@ public final class ConfiguredPolicies {
                         mayBeCreated(name, environment),
                         keyset.documents())));
     List<Secret> secrets = new ArrayList<>();
-    for (SecretReference each : references.lookups()) {
+    List<SecretReference> lookups = new ArrayList<>(references.lookups());
+    lookups.addAll(annotated);
+    for (SecretReference each : lookups) {
       secrets.add(new Secret(each.prefix(), each.path(), false, each.generate() != null));
     }
     references

@@ -53,6 +53,7 @@ public final class PropertyLookups implements ImportedFields {
   private final SecretTexts secrets = new SecretTexts();
   private final Fallbacks fallbacks = new Fallbacks();
   private final Imports imports = new Imports();
+  private final StartupReferences resolved = new StartupReferences();
 
   /** Whether the current thread is reading: imports cannot configure how to read. */
   private final ThreadLocal<Boolean> importsClosed = ThreadLocal.withInitial(() -> false);
@@ -100,6 +101,7 @@ public final class PropertyLookups implements ImportedFields {
     environment = context.getEnvironment();
     context.getBeanFactory().registerSingleton(BEAN_NAME, this);
     context.addApplicationListener(new KeepSourceListener(this::answerInContext));
+    context.addApplicationListener(resolved);
     return new LookupsPostProcessor(this, secrets, environment);
   }
 
@@ -238,7 +240,7 @@ public final class PropertyLookups implements ImportedFields {
         .toList();
   }
 
-  /** Returns what the properties of the application looked up, imports included. */
+  /** Returns what the application looked up in properties, imports and annotations. */
   public List<LookupStatus> status() {
     RawProperties properties = new RawProperties(environment);
     Stream<Optional<LookupStatus>> imported =
@@ -248,7 +250,23 @@ public final class PropertyLookups implements ImportedFields {
     Stream<Optional<LookupStatus>> referred =
         ReferenceUses.in(properties).stream()
             .map(use -> lookups.status(use.property(), SecretReference.parse(use.reference())));
-    return Stream.concat(imported, referred).flatMap(Optional::stream).toList();
+    Stream<Optional<LookupStatus>> annotated =
+        outsideProperties().stream().map(each -> lookups.status("(annotation)", each));
+    return Stream.of(imported, referred, annotated)
+        .flatMap(Function.identity())
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  /** Returns the references of the startup that no property contains, as in {@code @Value}. */
+  public List<SecretReference> outsideProperties() {
+    if (!refreshing) {
+      return List.of();
+    }
+    return resolved.except(
+        ReferenceUses.in(new RawProperties(environment)).stream()
+            .map(use -> SecretReference.parse(use.reference()))
+            .toList());
   }
 
   private String lookUp(SecretReference reference) {
@@ -258,6 +276,7 @@ public final class PropertyLookups implements ImportedFields {
     if (refreshing && !lookups.isOpenedHere()) {
       readAll();
     }
+    resolved.add(reference);
     return lookups.get(reference);
   }
 
