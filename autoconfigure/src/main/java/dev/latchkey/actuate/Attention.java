@@ -67,6 +67,10 @@ final class Attention {
     }
   }
 
+  void add(String text) {
+    texts.add(text);
+  }
+
   private void add(String subject, String text) {
     texts.add(text.startsWith(subject) ? text : subject + ": " + text);
   }

@@ -27,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param status {@code ok}, or {@code attention} if something requires a person
  * @param attention what that is, each with the command that helps
- * @param store the store of the keysets, or null if there are no keysets
+ * @param store the store, or null if neither keysets nor secrets use one
  * @param freshness the freshness of the least fresh keyset, or null if there are no keysets
  * @param keysets the keysets, by name
  * @param secrets the rotating secrets, by name
@@ -54,8 +55,12 @@ public record RotationDescriptor(
 
   /** Describes what is in memory, without a request to the store. */
   public static RotationDescriptor of(
-      RotationStatus status, Map<String, SecretStatus> secretStatus, List<LookupStatus> lookups) {
+      RotationStatus status,
+      Map<String, SecretStatus> secretStatus,
+      List<LookupStatus> lookups,
+      Optional<String> storeProblem) {
     Attention attention = new Attention();
+    storeProblem.ifPresent(attention::add);
     status.keysets().forEach(attention::check);
     secretStatus.forEach(attention::check);
     Map<String, SecretDescriptor> secrets = new LinkedHashMap<>();

@@ -42,28 +42,32 @@ public class RotationEndpoint {
   private final RotatingSecrets secrets;
 
   private final Supplier<List<LookupStatus>> lookups;
+  private final Supplier<Optional<String>> storeProblem;
 
   private final ApplicationEventPublisher events;
 
   /**
    * @param lookups what properties looked up at startup
+   * @param storeProblem what an operator has to do so that the store stays available, if anything
    * @param events receives who requested which action, for the audit trail
    */
   public RotationEndpoint(
       RotationService rotation,
       RotatingSecrets secrets,
       Supplier<List<LookupStatus>> lookups,
+      Supplier<Optional<String>> storeProblem,
       ApplicationEventPublisher events) {
     this.rotation = rotation;
     this.secrets = secrets;
     this.lookups = lookups;
+    this.storeProblem = storeProblem;
     this.events = events;
   }
 
   /** Returns the state of all keysets, secrets and lookups, and what requires attention. */
   @ReadOperation(producesFrom = RotationFormat.class)
   public RotationDescriptor rotation() {
-    return RotationDescriptor.of(rotation, secrets.status(), lookups.get());
+    return RotationDescriptor.of(rotation, secrets.status(), lookups.get(), storeProblem.get());
   }
 
   /**

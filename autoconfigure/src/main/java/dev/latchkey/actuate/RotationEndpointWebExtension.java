@@ -94,7 +94,10 @@ public class RotationEndpointWebExtension {
         "There is no keyset or secret named '%s'".formatted(name),
         NearestName.of(name, names)
             .map("Did you mean '%s'?"::formatted)
-            .orElse("There are these: %s.".formatted(String.join(", ", names))),
+            .orElse(
+                names.isEmpty()
+                    ? "The application has no keysets and no rotating secrets. Lookups are read once, at startup."
+                    : "There are these: %s.".formatted(String.join(", ", names))),
         null);
   }
 

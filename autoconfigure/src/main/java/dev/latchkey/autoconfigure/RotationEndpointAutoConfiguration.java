@@ -8,7 +8,6 @@ import dev.latchkey.actuate.internal.RotationAudit;
 import dev.latchkey.actuate.internal.RotationHealthIndicator;
 import dev.latchkey.actuate.internal.RotationMetrics;
 import dev.latchkey.actuate.internal.SecretMetrics;
-import dev.latchkey.autoconfigure.internal.BackendHolder;
 import dev.latchkey.autoconfigure.internal.ConfiguredPolicies;
 import dev.latchkey.autoconfigure.internal.StartupSummary;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
@@ -17,7 +16,6 @@ import dev.latchkey.env.internal.PropertyLookups;
 import dev.latchkey.key.rotation.RotationStatus;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.secret.LookupStatus;
-import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.rotating.internal.RotatingSecrets;
 import dev.latchkey.store.Backend;
 import dev.latchkey.store.StorePolicies;
@@ -26,7 +24,9 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
@@ -68,8 +68,10 @@ public final class RotationEndpointAutoConfiguration {
         RotationService rotation,
         RotatingSecrets secrets,
         ObjectProvider<PropertyLookups> lookups,
+        ObjectProvider<Backend> backend,
         ApplicationEventPublisher events) {
-      return new RotationEndpoint(rotation, secrets, status(lookups), events);
+      return new RotationEndpoint(
+          rotation, secrets, status(lookups), () -> problem(rotation, secrets, backend), events);
     }
 
     @Bean
@@ -129,9 +131,7 @@ public final class RotationEndpointAutoConfiguration {
     RotationHealthIndicator latchkeyHealthIndicator(
         RotationStatus rotation, RotatingSecrets secrets, ObjectProvider<Backend> backend) {
       return new RotationHealthIndicator(
-          rotation,
-          secrets,
-          () -> rotation.store().flatMap(open -> backend.getObject().secrets().problem()));
+          rotation, secrets, () -> problem(rotation, secrets, backend));
     }
   }
 
@@ -142,18 +142,27 @@ public final class RotationEndpointAutoConfiguration {
       RotatingSecrets secrets,
       ObjectProvider<PropertyLookups> lookups,
       ObjectProvider<Backend> backend,
-      ObjectProvider<BackendHolder> holder,
       ObjectProvider<StartupSummary.Endpoint> endpoint,
       ConfigurableListableBeanFactory beans) {
     Supplier<List<LookupStatus>> lookedUp = status(lookups);
     return new StartupSummary(
-        () -> RotationDescriptor.of(rotation, secrets.status(), lookedUp.get()),
         () ->
-            rotation.store().isPresent()
-                ? backend.getObject().secrets().description()
-                : holder.getObject().secrets(SecretReference.VAULT).description(),
+            RotationDescriptor.of(
+                rotation, secrets.status(), lookedUp.get(), problem(rotation, secrets, backend)),
+        () -> backend.getObject().secrets().description(),
         endpoint,
         beans);
+  }
+
+  /** What an operator has to do for the store, or else for the source of a rotating secret. */
+  private static Optional<String> problem(
+      RotationStatus rotation, RotatingSecrets secrets, ObjectProvider<Backend> backend) {
+    return Stream.concat(
+            rotation.store().stream().map(open -> backend.getObject().secrets()),
+            secrets.status().values().stream()
+                .map(each -> secrets.source(each.reference().prefix())))
+        .flatMap(source -> source.problem().stream())
+        .findFirst();
   }
 
   private static Supplier<List<LookupStatus>> status(ObjectProvider<PropertyLookups> lookups) {

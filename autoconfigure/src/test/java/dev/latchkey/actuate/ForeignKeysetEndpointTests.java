@@ -22,6 +22,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
@@ -84,6 +85,7 @@ class ForeignKeysetEndpointTests {
                 : new KeysetRepository(documents, keys)),
         mock(RotatingSecrets.class),
         List::of,
+        Optional::empty,
         event -> {});
   }
 

@@ -20,6 +20,7 @@ import dev.latchkey.warmup.internal.WarmUp;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 
@@ -45,7 +46,7 @@ final class KeysetWarmUp implements WarmUp {
     RotationService rotation =
         new KeysetOpener(memoryWith(keysets.get(0), time), properties, store, time, event -> {})
             .open(keysets);
-    RotationDescriptor.of(rotation, Map.of(), List.of());
+    RotationDescriptor.of(rotation, Map.of(), List.of(), Optional.empty());
   }
 
   /** Most startups read a keyset that exists, and creating one would be logged. */
