@@ -16,6 +16,7 @@ import dev.latchkey.memory.internal.MemoryKeysetStore;
 import dev.latchkey.memory.internal.MemorySecretSource;
 import dev.latchkey.store.Backend;
 import dev.latchkey.test.MutableClock;
+import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletRequestWrapper;
@@ -153,6 +154,13 @@ class RotationEndpointEndOfLifeTests {
     act("rewrap", firstKey(), 400);
     assertThat(application.getBean(Listener.class).events)
         .hasAtLeastOneElementOfType(RotationEvent.KeysetRewrapped.class);
+    assertThat(
+            application
+                .getBean(MeterRegistry.class)
+                .get("latchkey.rewraps")
+                .functionCounter()
+                .count())
+        .isEqualTo(1);
   }
 
   private String firstKey() throws Exception {
