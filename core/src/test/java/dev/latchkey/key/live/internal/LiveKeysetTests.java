@@ -92,11 +92,11 @@ class LiveKeysetTests {
 
     last.open();
     assertThat(asked).hasValue(1);
-    assertThat(keyset.usage().usage().get(active).processedCount()).isZero();
+    assertThat(keyset.usage().usage().get(active).processedCount()).isEqualTo(1);
 
     last.open();
     assertThat(asked).hasValue(1);
-    assertThat(keyset.usage().usage().get(active).processedCount()).isEqualTo(1);
+    assertThat(keyset.usage().usage().get(active).processedCount()).isEqualTo(2);
   }
 
   @ParameterizedTest

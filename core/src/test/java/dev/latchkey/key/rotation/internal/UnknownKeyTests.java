@@ -67,7 +67,7 @@ class UnknownKeyTests {
 
     assertThat(other.aead().decrypt(unknown, NONE)).isEqualTo(TEXT);
     assertThat(other.aead().decrypt(unknown, NONE)).isEqualTo(TEXT);
-    assertThat(other.usage().processedCount()).isEqualTo(1);
+    assertThat(other.usage().processedCount()).isEqualTo(2);
   }
 
   @Test
