@@ -1,6 +1,7 @@
 package dev.latchkey.env.internal;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.DaemonThreads;
 import dev.latchkey.secret.LookupStatus;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretSource;
@@ -22,6 +23,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadFactory;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +38,7 @@ final class LazyLookups {
 
   private final Function<String, SecretSource> sources;
   private final Map<String, SecretLookups> lookups = new ConcurrentHashMap<>();
+  private final ThreadFactory threads = DaemonThreads.named("latchkey-lookups");
   private final Set<String> opening = new HashSet<>();
   private volatile @Nullable Thread opener;
   private Begun begun = new Begun(Set.of(), CompletableFuture.completedFuture(Map.of()));
@@ -67,12 +70,7 @@ final class LazyLookups {
         new Begun(
             references,
             CompletableFuture.supplyAsync(
-                () -> read(references),
-                task -> {
-                  Thread thread = new Thread(task, "latchkey-lookups");
-                  thread.setDaemon(true);
-                  thread.start();
-                }));
+                () -> read(references), task -> threads.newThread(task).start()));
   }
 
   Optional<LookupStatus> status(String property, SecretReference reference) {
@@ -106,7 +104,7 @@ final class LazyLookups {
         references.stream().collect(Collectors.groupingBy(SecretReference::prefix));
     byPrefix.keySet().forEach(this::open);
     ExecutorService executor =
-        Executors.newFixedThreadPool(Math.min(MAX_CONNECTIONS, references.size()));
+        Executors.newFixedThreadPool(Math.min(MAX_CONNECTIONS, references.size()), threads);
     try {
       Map<SecretReference, LatchkeyException> failures = new HashMap<>();
       byPrefix.forEach((prefix, all) -> failures.putAll(open(prefix).readAll(all, executor)));

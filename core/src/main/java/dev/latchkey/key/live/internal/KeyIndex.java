@@ -43,10 +43,10 @@ final class KeyIndex {
 
   /** Where a key is, or would be. Ids are random, so their low bits serve as the hash. */
   private int position(long id) {
-    int mask = table.length - 1;
-    int position = (int) id & mask;
+    int last = table.length - 1;
+    int position = (int) id & last;
     for (Key key = table[position]; key != null && key.id() != id; key = table[position]) {
-      position = (position + 1) & mask;
+      position = (position + 1) & last;
     }
     return position;
   }
