@@ -247,11 +247,12 @@ public final class PropertyLookups implements ImportedFields {
         properties.imports().stream()
             .map(each -> each.getSource().imported())
             .map(each -> lookups.status(each.prefix() + "*", each.path()));
+    List<ReferenceUse> uses = ReferenceUses.in(properties);
     Stream<Optional<LookupStatus>> referred =
-        ReferenceUses.in(properties).stream()
+        uses.stream()
             .map(use -> lookups.status(use.property(), SecretReference.parse(use.reference())));
     Stream<Optional<LookupStatus>> annotated =
-        outsideProperties().stream().map(each -> lookups.status("(annotation)", each));
+        resolved.except(uses).stream().map(each -> lookups.status("(annotation)", each));
     return Stream.of(imported, referred, annotated)
         .flatMap(Function.identity())
         .flatMap(Optional::stream)
@@ -260,13 +261,9 @@ public final class PropertyLookups implements ImportedFields {
 
   /** Returns the references of the startup that no property contains, as in {@code @Value}. */
   public List<SecretReference> outsideProperties() {
-    if (!refreshing) {
-      return List.of();
-    }
-    return resolved.except(
-        ReferenceUses.in(new RawProperties(environment)).stream()
-            .map(use -> SecretReference.parse(use.reference()))
-            .toList());
+    return refreshing
+        ? resolved.except(ReferenceUses.in(new RawProperties(environment)))
+        : List.of();
   }
 
   private String lookUp(SecretReference reference) {

@@ -1,6 +1,7 @@
 package dev.latchkey.env.internal;
 
 import dev.latchkey.secret.SecretReference;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
@@ -19,8 +20,12 @@ final class StartupReferences implements ApplicationListener<ContextRefreshedEve
     }
   }
 
-  List<SecretReference> except(List<SecretReference> others) {
-    return references.stream().filter(each -> !others.contains(each)).toList();
+  List<SecretReference> except(List<ReferenceUse> uses) {
+    Set<SecretReference> others = new LinkedHashSet<>(references);
+    for (ReferenceUse use : uses) {
+      others.remove(SecretReference.parse(use.reference()));
+    }
+    return List.copyOf(others);
   }
 
   @Override
