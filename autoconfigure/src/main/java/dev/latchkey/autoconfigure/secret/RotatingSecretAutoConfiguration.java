@@ -102,10 +102,12 @@ public final class RotatingSecretAutoConfiguration {
     }
 
     @Bean
-    static StoreUse latchkeySecretsStoreUse(ObjectProvider<RotatingSecrets> secrets) {
+    static StoreUse latchkeySecretsStoreUse(
+        ObjectProvider<RotatingSecrets> secrets, ObjectProvider<SecretSource> own) {
       return () ->
           secrets.getObject().status().values().stream()
-              .anyMatch(each -> each.reference().prefix().equals(SecretReference.VAULT));
+                  .anyMatch(each -> each.reference().prefix().equals(SecretReference.VAULT))
+              && own.stream().noneMatch(each -> each.prefix().equals(SecretReference.VAULT));
     }
   }
 

@@ -145,6 +145,20 @@ class StartupSummaryTests {
   }
 
   @Test
+  void opensNoStoreWhenABeanAnswersInsteadOfVault(CapturedOutput output) {
+    try (ConfigurableApplicationContext context =
+        new SpringApplicationBuilder(Empty.class, OwnVault.class)
+            .web(WebApplicationType.NONE)
+            .run(
+                "--latchkey.store.type=memory",
+                "--latchkey.secrets.payments.reference=vault@secret/payments")) {
+      assertThat(context.getBeanFactory().containsSingleton("latchkeyBackend")).isFalse();
+    }
+
+    assertThat(output).contains("Latchkey: secrets from vault@");
+  }
+
+  @Test
   void isSilentWhenTurnedOffOrWhenNothingIsProtected(CapturedOutput output) {
     start("--latchkey.summary=false").close();
     SpringApplication.run(Empty.class, "--spring.main.banner-mode=off").close();
@@ -215,6 +229,22 @@ class StartupSummaryTests {
 
   @Configuration(proxyBeanMethods = false)
   static class Child {}
+
+  @Configuration(proxyBeanMethods = false)
+  static class OwnVault {
+
+    @Bean
+    SecretSource source() {
+      MemorySecretSource secrets = new MemorySecretSource();
+      secrets.write("secret/payments", Map.of("key", "canary"), 0);
+      return secrets;
+    }
+
+    @Bean
+    Object client(@RotatingKey("payments") RotatingSecret payments) {
+      return payments.get("key");
+    }
+  }
 
   @Configuration(proxyBeanMethods = false)
   @EnableAutoConfiguration

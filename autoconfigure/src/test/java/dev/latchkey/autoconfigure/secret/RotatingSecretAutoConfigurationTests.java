@@ -15,6 +15,7 @@ import dev.latchkey.secret.SecretEvent.SecretRotated;
 import dev.latchkey.secret.SecretValue.Kind;
 import dev.latchkey.secret.rotating.internal.RotatingSecrets;
 import dev.latchkey.store.Backend;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -67,6 +68,17 @@ class RotatingSecretAutoConfigurationTests {
                           assertThat(service.events)
                               .containsExactly(new SecretRotated("payments", Kind.KV, 2, 1)));
             });
+  }
+
+  @Test
+  void backsOffUpToTheConfiguredInterval() {
+    payments
+        .withPropertyValues("latchkey.refresh.max-interval=10m")
+        .run(
+            context ->
+                assertThat(context)
+                    .getBean("latchkeyRotatingSecrets")
+                    .hasFieldOrPropertyWithValue("maxInterval", Duration.ofMinutes(10)));
   }
 
   @Test
