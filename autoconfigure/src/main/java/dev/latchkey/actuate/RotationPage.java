@@ -28,6 +28,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -296,18 +297,29 @@ final class RotationPage {
   }
 
   private Markup commands() {
-    String name = status.keysets().keySet().stream().findFirst().orElse("<name>");
+    return Stream.concat(status.keysets().keySet().stream(), status.secrets().keySet().stream())
+        .findFirst()
+        .map(this::commands)
+        .orElse(Markup.NONE);
+  }
+
+  private Markup commands(String name) {
     return Markup.of(
         """
         <section>
         <h2>Actions</h2>
         <p>This page cannot act. With the right to do so, send a request; <code>URL</code> is the address of this page:</p>
         <p>%s</p>
-        <p class="soft">Actions: %s. Those on one key take its ID as <code>"key"</code>.</p>
+        %s
         </section>
         """,
         command(request(name, "{\"action\": \"rotate\"}")),
-        String.join(", ", Arrays.stream(KeyAction.values()).map(KeyAction::text).toList()));
+        status.keysets().isEmpty()
+            ? Markup.NONE
+            : Markup.of(
+                "<p class=\"soft\">Actions: %s. Those on one key take its ID as <code>\"key\"</code>.</p>",
+                String.join(
+                    ", ", Arrays.stream(KeyAction.values()).map(KeyAction::text).toList())));
   }
 
   private Markup timeWithDistance(@Nullable Instant time) {

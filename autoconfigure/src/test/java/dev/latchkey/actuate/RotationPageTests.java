@@ -66,6 +66,20 @@ class RotationPageTests {
   }
 
   @Test
+  void offersOnlyActionsThatApply() {
+    assertThat(page(example())).contains("schedule-destroy");
+    assertThat(page(withoutKeysets(example().secrets())))
+        .contains("<h2>Actions</h2>")
+        .doesNotContain("schedule-destroy", "&lt;name&gt;");
+    assertThat(page(withoutKeysets(Map.of()))).doesNotContain("<h2>Actions</h2>");
+  }
+
+  private static RotationDescriptor withoutKeysets(Map<String, SecretDescriptor> secrets) {
+    return new RotationDescriptor(
+        "ok", List.of(), null, null, Map.of(), secrets, example().lookups());
+  }
+
+  @Test
   void allowsItsOwnStyleAndNothingElse() throws Exception {
     String page = page(example());
 

@@ -48,7 +48,7 @@ public final class ConfiguredPolicies {
       throw new LatchkeyException(
           "There is no policy '%s' for this configuration".formatted(role),
           texts.isEmpty()
-              ? "Nothing that the application uses has access policies. For those of Vault, add"
+              ? "Nothing that the application uses has access policies. If it uses Vault, add"
                   + " dev.latchkey:latchkey-vault."
               : "Use one of: %s.".formatted(String.join(", ", texts.keySet())));
     }

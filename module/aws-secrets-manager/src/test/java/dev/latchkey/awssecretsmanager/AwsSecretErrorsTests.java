@@ -123,6 +123,18 @@ class AwsSecretErrorsTests {
   }
 
   @Test
+  void namesTheEndpointPropertyWhenNothingAnswers() {
+    AwsSecretSource source = source();
+    server.stop(0);
+
+    assertThat(
+            catchThrowableOfType(
+                    StoreUnavailableException.class, () -> source.read("prod/db", null))
+                .action())
+        .contains("secretsmanager.eu-west-1.amazonaws.com", "latchkey.aws.endpoint");
+  }
+
+  @Test
   void isUnavailableWhenThrottled() {
     refuses("ThrottlingException", "Rate exceeded");
 

@@ -109,8 +109,8 @@ public record AwsErrors(AwsService service, String region) {
   }
 
   private String reachable() {
-    return "Check the region, and the route to %s.%s.amazonaws.com: security groups, proxy, or a VPC endpoint."
-        .formatted(service.id(), region);
+    return "Check the region, and the route to %s.%s.amazonaws.com, or to %s.endpoint if that is set: security groups, proxy, or a VPC endpoint."
+        .formatted(service.id(), region, service.properties());
   }
 
   private StoreUnavailableException unavailable(String why, String action) {
