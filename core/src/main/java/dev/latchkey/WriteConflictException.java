@@ -10,7 +10,7 @@ public final class WriteConflictException extends LatchkeyException {
 
   public WriteConflictException(String location, long expectedVersion) {
     super(
-        "%s is no longer at version %d".formatted(location, expectedVersion),
+        "%s is no longer at version %s".formatted(location, expectedVersion),
         "Read it again and retry.");
   }
 }

@@ -34,7 +34,7 @@ final class Attention {
     if (active.compromised()) {
       add(
           subject,
-          "key %d is compromised and still active%s. To replace it now, send {\"action\": \"rotate\", \"force\": true}."
+          "key %s is compromised and still active%s. To replace it now, send {\"action\": \"rotate\", \"force\": true}."
               .formatted(
                   active.id(), keyset.next().at() == null ? "" : " until " + keyset.next().at()));
     }
@@ -50,7 +50,7 @@ final class Attention {
   private void check(String subject, long key, OpenDestruction open) {
     add(
         subject,
-        "the destruction of key %d is waiting: %s. %s"
+        "the destruction of key %s is waiting: %s. %s"
             .formatted(
                 key,
                 open.reason(),

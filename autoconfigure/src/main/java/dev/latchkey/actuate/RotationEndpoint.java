@@ -158,7 +158,7 @@ public class RotationEndpoint {
 
   /** Only Transit can refuse them. */
   private static String olderDocuments(KeysetStatus status) {
-    return "If an older document is restored while no instance runs, the keys in it are good ones again. To refuse it, set latchkey.keysets.%s.minimum-generation=%d"
+    return "If an older document is restored while no instance runs, the keys in it are good ones again. To refuse it, set latchkey.keysets.%s.minimum-generation=%s"
         .formatted(status.id().name(), status.generation());
   }
 

@@ -252,8 +252,8 @@ final class RotationPage {
         run.read(),
         run.reencrypted(),
         run.failed(),
-        remaining == null ? "" : ", %d remaining".formatted(remaining),
-        left == null ? "" : ", %d per second, about %s left".formatted(run.perSecond(), text(left)),
+        remaining == null ? "" : ", %s remaining".formatted(remaining),
+        left == null ? "" : ", %s per second, about %s left".formatted(run.perSecond(), text(left)),
         run.problem() == null ? "" : ". " + run.problem(),
         TimeLine.share(share, 1, left));
   }

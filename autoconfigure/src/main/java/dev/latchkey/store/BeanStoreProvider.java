@@ -69,7 +69,7 @@ final class BeanStoreProvider implements StoreProvider {
       Object bean = beans.getBeanProvider(type).getIfUnique();
       if (bean == null) {
         throw new LatchkeyException(
-            "%s=%s needs one bean of type %s, but there are %d"
+            "%s=%s needs one bean of type %s, but there are %s"
                 .formatted(
                     property, TYPE, type.getSimpleName(), beans.getBeanNamesForType(type).length),
             "Declare one, or mark one with @Primary.");

@@ -72,6 +72,6 @@ public final class DestroyedKeys {
 
   @Override
   public String toString() {
-    return "DestroyedKeys[count=%d]".formatted(ids.length);
+    return "DestroyedKeys[count=%s]".formatted(ids.length);
   }
 }

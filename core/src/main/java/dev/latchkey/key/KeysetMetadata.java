@@ -41,7 +41,7 @@ public record KeysetMetadata(
     Set<Long> ids = new HashSet<>();
     for (KeyMetadata key : keys) {
       if (!ids.add(key.id()) || destroyed.contains(key.id())) {
-        throw new IllegalArgumentException("key ID %d occurs twice".formatted(key.id()));
+        throw new IllegalArgumentException("key ID %s occurs twice".formatted(key.id()));
       }
     }
     requireCount(keys, KeyState.ACTIVE, 1, 1);
@@ -56,7 +56,7 @@ public record KeysetMetadata(
   private static void requireCount(List<KeyMetadata> keys, KeyState state, int min, int max) {
     long count = keys.stream().filter(key -> key.state() == state).count();
     if (count < min || count > max) {
-      throw new IllegalArgumentException("%d keys are %s".formatted(count, state));
+      throw new IllegalArgumentException("%s keys are %s".formatted(count, state));
     }
   }
 

@@ -75,7 +75,7 @@ final class ReferenceParser {
       throw refused(
           "requests to generate a whole path",
           "Only a field can be generated. Name it in a ${} placeholder, as in"
-              + " ${%s@%s?generate=%d#password}.".formatted(prefix, path, generate));
+              + " ${%s@%s?generate=%s#password}.".formatted(prefix, path, generate));
     }
     if (position < text.length()) {
       throw unexpected(
@@ -212,8 +212,8 @@ final class ReferenceParser {
     if (length < SecretReference.MIN_GENERATED_LENGTH
         || length > SecretReference.MAX_GENERATED_LENGTH) {
       throw refused(
-          "requests %d random characters".formatted(length),
-          "Request at least %d (fewer can be guessed) and at most %d, such as ?generate=32."
+          "requests %s random characters".formatted(length),
+          "Request at least %s (fewer can be guessed) and at most %s, such as ?generate=32."
               .formatted(
                   SecretReference.MIN_GENERATED_LENGTH, SecretReference.MAX_GENERATED_LENGTH));
     }
@@ -229,8 +229,8 @@ final class ReferenceParser {
   private LatchkeyException unexpected(String action) {
     return refused(
         position == text.length()
-            ? "ends unexpectedly at position %d".formatted(position + 1)
-            : "has an unexpected %s at position %d"
+            ? "ends unexpectedly at position %s".formatted(position + 1)
+            : "has an unexpected %s at position %s"
                 .formatted(display(text.codePointAt(position)), position + 1),
         action);
   }

@@ -59,7 +59,7 @@ final class SecretText {
       object.forEach((name, nested) -> collect(path + "." + name, nested, texts));
     } else if (value instanceof List<?> list) {
       for (int i = 0; i < list.size(); i++) {
-        collect("%s[%d]".formatted(path, i), list.get(i), texts);
+        collect("%s[%s]".formatted(path, i), list.get(i), texts);
       }
     }
   }

@@ -238,7 +238,7 @@ public final class SecretValue {
 
   @Override
   public String toString() {
-    return "SecretValue[path=%s, version=%d, kind=%s, fields=%s]"
+    return "SecretValue[path=%s, version=%s, kind=%s, fields=%s]"
         .formatted(path, version, kind, fields());
   }
 

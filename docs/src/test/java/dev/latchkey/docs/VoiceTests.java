@@ -1,11 +1,13 @@
 package dev.latchkey.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import dev.latchkey.docs.Voice.Expression;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -32,6 +34,24 @@ class VoiceTests {
     assertThat(files).map(Page.ROOT::relativize).map(Path::toString).contains("README.md");
     assertThat(files).hasSizeGreaterThan(300);
     assertThat(files.parallelStream().flatMap(file -> Voice.hits(Page.ROOT, file, EXPRESSIONS)))
+        .isEmpty();
+  }
+
+  /**
+   * Numbers end up in files, SQL and commands, where Arabic or Persian digits are not understood.
+   */
+  @Test
+  void numbersAreTheSameInEveryLocale() {
+    Pattern localized = Pattern.compile("%[-\\d$,.]*[df]");
+
+    assertThat(Voice.files(Page.ROOT))
+        .filteredOn(
+            file ->
+                file.toString().endsWith(".java")
+                    && !file.startsWith(Page.ROOT.resolve("benchmarks")))
+        .isNotEmpty()
+        .filteredOn(file -> localized.matcher(contentOf(file.toFile())).find())
+        .as("format numbers with %s, which ignores the locale", "%s")
         .isEmpty();
   }
 

@@ -27,10 +27,10 @@ final class SecretLookupFailureAnalyzer extends AbstractFailureAnalyzer<SecretLo
         new StringBuilder(
             failures.size() == 1
                 ? "A reference to a secret cannot be resolved:"
-                : "%d references to secrets cannot be resolved:".formatted(failures.size()));
+                : "%s references to secrets cannot be resolved:".formatted(failures.size()));
     shown.forEach(failure -> describe(failure, usedIn(rootFailure), description));
     if (shown.size() < failures.size()) {
-      description.append("%n%n    and %d more".formatted(failures.size() - shown.size()));
+      description.append("%n%n    and %s more".formatted(failures.size() - shown.size()));
     }
     String action =
         shown.stream()

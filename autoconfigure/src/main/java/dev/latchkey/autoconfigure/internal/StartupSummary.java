@@ -134,7 +134,7 @@ public final class StartupSummary implements ApplicationListener<ApplicationRead
             .findFirst()
             .orElseThrow();
     Instant since = active.times().get("active");
-    return "%s, generation %d, active key %s%s%s%s"
+    return "%s, generation %s, active key %s%s%s%s"
         .formatted(
             keyset.template(),
             keyset.generation(),

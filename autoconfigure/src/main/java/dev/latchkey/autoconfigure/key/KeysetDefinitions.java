@@ -206,7 +206,7 @@ final class KeysetDefinitions {
     Long limit = rotation.maxOperations();
     if (limit != null && limit < 2) {
       throw new LatchkeyException(
-          "Invalid latchkey.keysets.%s.rotation.max-operations '%d': expected 2 or more"
+          "Invalid latchkey.keysets.%s.rotation.max-operations '%s': expected 2 or more"
               .formatted(name, limit),
           "Set it to 2 or more: the keyset rotates at half of it.");
     }

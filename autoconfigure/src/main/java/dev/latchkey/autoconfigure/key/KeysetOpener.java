@@ -92,7 +92,7 @@ record KeysetOpener(
     Long minimum = keyset == null ? null : keyset.minimumGeneration();
     if (minimum != null && status.generation() < minimum) {
       throw new LatchkeyException(
-          "Keyset %s has generation %d, but latchkey.keysets.%s.minimum-generation is %d"
+          "Keyset %s has generation %s, but latchkey.keysets.%s.minimum-generation is %s"
               .formatted(name, status.generation(), name, minimum),
           "An older document was restored: find out who changed the store, and restore the newest"
               + " one. Lower the property only if the store was restored from a backup on"

@@ -54,6 +54,6 @@ public record StoredDocument(
 
   @Override
   public String toString() {
-    return "StoredDocument[generation=%d, createdAt=%s]".formatted(generation, createdAt);
+    return "StoredDocument[generation=%s, createdAt=%s]".formatted(generation, createdAt);
   }
 }

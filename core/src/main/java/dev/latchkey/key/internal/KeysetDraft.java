@@ -33,7 +33,7 @@ public record KeysetDraft(KeysetMetadata metadata, KeysetHandle handle) {
         described.add(key.id());
       }
       if (key.publishedAt() == null && key.firstGeneration() != generation) {
-        return Optional.of("does not say when key %d was published".formatted(key.id()));
+        return Optional.of("does not say when key %s was published".formatted(key.id()));
       }
     }
     return holds(described) ? Optional.empty() : Optional.of("describes other keys than it holds");

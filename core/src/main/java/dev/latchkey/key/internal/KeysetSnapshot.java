@@ -130,7 +130,7 @@ public record KeysetSnapshot(
 
   @Override
   public String toString() {
-    return "KeysetSnapshot[%s/%s, generation=%d, keys=%d]"
+    return "KeysetSnapshot[%s/%s, generation=%s, keys=%s]"
         .formatted(metadata.owner(), metadata.name(), generation, metadata.keys().size());
   }
 }

@@ -28,8 +28,8 @@ public final class MemorySecretSource implements SecretSource {
     long number = version.matches("\\d{1,18}") ? Long.parseLong(version) : 0;
     if (number < 1 || number > versions.size()) {
       throw new LatchkeyException(
-          "%s has no version %s: the newest is %d".formatted(path, version, versions.size()),
-          "Use a version from 1 to %d, or omit it for the newest.".formatted(versions.size()));
+          "%s has no version %s: the newest is %s".formatted(path, version, versions.size()),
+          "Use a version from 1 to %s, or omit it for the newest.".formatted(versions.size()));
     }
     return Optional.of(versions.get((int) number - 1));
   }

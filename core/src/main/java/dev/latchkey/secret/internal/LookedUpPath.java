@@ -203,7 +203,7 @@ final class LookedUpPath {
       }
     }
     throw new LatchkeyException(
-        "Cannot generate '%s': other writers changed %s %d times meanwhile"
+        "Cannot generate '%s': other writers changed %s %s times meanwhile"
             .formatted(reference, path, MAX_CONFLICTS),
         "Find out what keeps writing to it, then restart the application.");
   }

@@ -55,7 +55,7 @@ final class CheckCommand implements Callable<Integer> {
     } else {
       check(references, List.of(), project.otherSources(environment));
     }
-    console.line(problems.isEmpty() ? "No problems" : "Problems: %d", problems.size());
+    console.line(problems.isEmpty() ? "No problems" : "Problems: %s", problems.size());
     return problems.isEmpty() ? 0 : 1;
   }
 

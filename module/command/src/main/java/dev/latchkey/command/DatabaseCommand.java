@@ -130,7 +130,7 @@ final class DatabaseCommand implements Runnable {
     environment.getPropertySources().addFirst(new MapPropertySource("database", properties));
     for (Part each : part == null ? Part.values() : new Part[] {part}) {
       if (part == null) {
-        console.line("# %d. %s%n", each.ordinal() + 1, each.title);
+        console.line("# %s. %s%n", each.ordinal() + 1, each.title);
       }
       console.print(
           switch (each) {

@@ -148,7 +148,7 @@ final class EncryptColumnCommand implements Callable<Integer> {
     Reencryption<Object> rows = rows(attribute, id, cipher, stored.isBinary(), database);
     KeyCounts counts = rows.countByKey();
     long encrypted = counts.counts().values().stream().mapToLong(Long::longValue).sum();
-    console.line("%s: %d plain, %d encrypted", attribute, counts.unknown(), encrypted);
+    console.line("%s: %s plain, %s encrypted", attribute, counts.unknown(), encrypted);
     if (counts.unknown() == 0) {
       return true;
     }
@@ -164,9 +164,9 @@ final class EncryptColumnCommand implements Callable<Integer> {
     Progress<Object> done =
         rows.onProgress(
                 progress ->
-                    console.line("  %d of %d", progress.read(), counts.unknown() + encrypted))
+                    console.line("  %s of %s", progress.read(), counts.unknown() + encrypted))
             .run();
-    console.line("  Encrypted %d, failed %d", done.reencrypted(), done.failed());
+    console.line("  Encrypted %s, failed %s", done.reencrypted(), done.failed());
     if (attribute.isIndexed()) {
       console.line("  Fill its index: request reencrypt for the keyset of the index.");
     }

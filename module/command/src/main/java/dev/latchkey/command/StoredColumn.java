@@ -86,6 +86,6 @@ record StoredColumn(
   /** The statement that makes room. */
   String alter() {
     return alteration.formatted(
-        "%s(%d)".formatted(isBinary ? "varbinary" : "varchar", Math.max(255, necessary())));
+        "%s(%s)".formatted(isBinary ? "varbinary" : "varchar", Math.max(255, necessary())));
   }
 }

@@ -58,7 +58,7 @@ abstract class CommandMojo extends AbstractMojo {
             new PrintWriter(System.err, true),
             arguments.toArray(String[]::new));
     if (code != 0) {
-      throw new MojoFailureException("latchkey %s ended with exit code %d".formatted(name, code));
+      throw new MojoFailureException("latchkey %s ended with exit code %s".formatted(name, code));
     }
   }
 }

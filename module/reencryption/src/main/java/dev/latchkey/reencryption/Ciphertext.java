@@ -27,6 +27,6 @@ public record Ciphertext<I>(I id, byte[] bytes, byte[] associatedData, @Nullable
 
   @Override
   public String toString() {
-    return "Ciphertext[%s, %d bytes]".formatted(id, bytes.length);
+    return "Ciphertext[%s, %s bytes]".formatted(id, bytes.length);
   }
 }

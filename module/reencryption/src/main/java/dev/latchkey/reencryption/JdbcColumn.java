@@ -151,7 +151,7 @@ public final class JdbcColumn<I> implements Ciphertexts<I> {
     }
     if (withoutId > 0) {
       throw new LatchkeyException(
-          "%d %s have no %s".formatted(withoutId, what(), id),
+          "%s %s have no %s".formatted(withoutId, what(), id),
           "Use a column that is never null, such as the primary key. Nothing was changed.");
     }
   }

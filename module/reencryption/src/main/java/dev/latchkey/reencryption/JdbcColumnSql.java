@@ -84,7 +84,7 @@ record JdbcColumnSql(
     String database = connection.getMetaData().getDatabaseProductName();
     return database.equals("MySQL") || database.equals("MariaDB")
         ? "limit " + size
-        : "offset 0 rows fetch next %d rows only".formatted(size);
+        : "offset 0 rows fetch next %s rows only".formatted(size);
   }
 
   /**

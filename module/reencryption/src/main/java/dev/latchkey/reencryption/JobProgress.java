@@ -50,17 +50,17 @@ record JobProgress(
 
   @Override
   public String toString() {
-    return "%d rows read, %d re-encrypted, %d not decrypted, %s"
+    return "%s rows read, %s re-encrypted, %s not decrypted, %s"
         .formatted(read, reencrypted, failed, rest(total, read, perSecond));
   }
 
   /** Returns how many rows remain, and how long they take. */
   static String rest(@Nullable Long total, long read, long perSecond) {
     if (total == null) {
-      return "unknown remaining, %d per second".formatted(perSecond);
+      return "unknown remaining, %s per second".formatted(perSecond);
     }
     long remaining = Math.max(0, total - read);
-    String text = "%d remaining, %d per second".formatted(remaining, perSecond);
+    String text = "%s remaining, %s per second".formatted(remaining, perSecond);
     return remaining == 0 || perSecond == 0
         ? text
         : "%s, about %s left"

@@ -218,7 +218,7 @@ public final class Reencryption<I> implements KeyReferences {
 
     @Override
     public String toString() {
-      return "KeyCounts[%s, unknown=%d]".formatted(new TreeMap<>(counts), unknown);
+      return "KeyCounts[%s, unknown=%s]".formatted(new TreeMap<>(counts), unknown);
     }
   }
 }

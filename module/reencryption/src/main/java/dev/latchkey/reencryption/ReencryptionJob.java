@@ -238,7 +238,7 @@ final class ReencryptionJob implements DataReencryption, Followed {
   private static String instance() {
     long process = ProcessHandle.current().pid();
     try {
-      return "%s/%d".formatted(InetAddress.getLocalHost().getHostName(), process);
+      return "%s/%s".formatted(InetAddress.getLocalHost().getHostName(), process);
     } catch (UnknownHostException ex) {
       return "process " + process;
     }

@@ -352,7 +352,7 @@ public final class BaoCluster implements AutoCloseable {
 
     @Override
     public String toString() {
-      return "node %d at %s".formatted(number, uri);
+      return "node %s at %s".formatted(number, uri);
     }
   }
 }

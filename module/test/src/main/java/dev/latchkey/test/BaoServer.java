@@ -192,7 +192,7 @@ public final class BaoServer implements AutoCloseable {
       HttpResponse<T> response = HTTP.send(request, handler);
       if (response.statusCode() >= 300) {
         throw new IllegalStateException(
-            "%s answered %d".formatted(request.uri(), response.statusCode()));
+            "%s answered %s".formatted(request.uri(), response.statusCode()));
       }
       return response.body();
     } catch (IOException ex) {
@@ -323,7 +323,7 @@ public final class BaoServer implements AutoCloseable {
     HttpResponse<String> response = exchange(rootToken, method, path, json);
     if (response.statusCode() >= 300) {
       throw new IllegalStateException(
-          "%s %s answered %d: %s".formatted(method, path, response.statusCode(), response.body()));
+          "%s %s answered %s: %s".formatted(method, path, response.statusCode(), response.body()));
     }
     return JSON.readTree(response.body().isEmpty() ? "null" : response.body());
   }

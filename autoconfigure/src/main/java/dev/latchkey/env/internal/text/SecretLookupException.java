@@ -13,7 +13,7 @@ public final class SecretLookupException extends LatchkeyException {
     super(
         failures.size() == 1
             ? failures.get(0).toString()
-            : "%s (and %d more)".formatted(failures.get(0), failures.size() - 1),
+            : "%s (and %s more)".formatted(failures.get(0), failures.size() - 1),
         failures.get(0).cause().action(),
         failures.get(0).cause());
     this.failures = List.copyOf(failures);

@@ -112,7 +112,7 @@ final class KeysetDocument {
       return snapshot(new KeysetDraft(described, handle), stored);
     } catch (GeneralSecurityException | JacksonException | IllegalArgumentException ex) {
       throw new LatchkeyException(
-          "%s, generation %d, holds keys that this version of Latchkey cannot read"
+          "%s, generation %s, holds keys that this version of Latchkey cannot read"
               .formatted(location, stored.generation()),
           "Upgrade Latchkey in this application. Nothing was changed.");
     } finally {
@@ -138,7 +138,7 @@ final class KeysetDocument {
     byte format = take(envelope, 1)[0];
     if (format < 1 || format > FORMAT) {
       throw new LatchkeyException(
-          "%s has format %d; this version of Latchkey reads formats up to %d"
+          "%s has format %s; this version of Latchkey reads formats up to %s"
               .formatted(location, format, FORMAT),
           "Upgrade Latchkey in this application. Nothing was changed.");
     }
@@ -168,7 +168,7 @@ final class KeysetDocument {
           associatedData(envelope.format(), generation, envelope.metadata()));
     } catch (GeneralSecurityException ex) {
       throw new UnopenedDocumentException(
-          "%s does not open as generation %d of keyset %s".formatted(location, generation, keyset),
+          "%s does not open as generation %s of keyset %s".formatted(location, generation, keyset),
           "It was changed, moved, renamed or rolled back, or wrapped by another key-encryption key."
               + " Nothing was changed: put the document and its key-encryption key back where they"
               + " were. To replace the KMS, import the keyset into another table, path or"

@@ -56,13 +56,13 @@ final class PublicKeysetDocument {
     Content content = parsed(stored);
     if (content.format() != FORMAT) {
       throw new LatchkeyException(
-          "%s has format %d; this version of Latchkey reads format %d"
+          "%s has format %s; this version of Latchkey reads format %s"
               .formatted(location, content.format(), FORMAT),
           "Upgrade Latchkey in this application. Nothing was changed.");
     }
     if (!content.location().equals(location) || content.generation() != stored.generation()) {
       throw damaged(
-          "was written as generation %d of %s".formatted(content.generation(), content.location()));
+          "was written as generation %s of %s".formatted(content.generation(), content.location()));
     }
     KeysetDraft opened = new KeysetDraft(content.metadata(), keys(content));
     opened

@@ -85,7 +85,7 @@ public record WrappedKey(
       int format = JSON.readTree(header).path("format").asInt(0);
       if (format > FORMAT) {
         throw new LatchkeyException(
-            "A keyset is wrapped in format %d; this version of Latchkey reads format %d"
+            "A keyset is wrapped in format %s; this version of Latchkey reads format %s"
                 .formatted(format, FORMAT),
             "Upgrade Latchkey in this application. Nothing was changed.");
       }

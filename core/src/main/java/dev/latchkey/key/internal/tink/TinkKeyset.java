@@ -132,7 +132,7 @@ public final class TinkKeyset {
                   source,
                   associatedData.length == 0
                       ? "no associated data"
-                      : "%d bytes of associated data".formatted(associatedData.length)),
+                      : "%s bytes of associated data".formatted(associatedData.length)),
           "Configure the key and the associated data that it was encrypted with.");
     }
   }

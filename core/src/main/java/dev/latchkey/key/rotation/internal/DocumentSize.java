@@ -38,7 +38,7 @@ record DocumentSize(long bytes, long limit) {
 
   @Override
   public String toString() {
-    return "its document takes %d KB of the %d KB that the store accepts"
+    return "its document takes %s KB of the %s KB that the store accepts"
         .formatted(bytes / 1024, limit / 1024);
   }
 }

@@ -311,7 +311,7 @@ final class FollowedKeyset {
       definition.requireFits(next.metadata(), location());
     } else if (!successorRule.test(next, before)) {
       throw diverged(
-          "%s holds generation %d of keyset %s, which does not follow generation %d in use: it was rolled back or replaced"
+          "%s holds generation %s of keyset %s, which does not follow generation %s in use: it was rolled back or replaced"
               .formatted(location(), next.generation(), name(), before.generation()));
     }
     trust.observe(reading.readAt());

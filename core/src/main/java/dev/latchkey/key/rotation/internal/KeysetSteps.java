@@ -211,7 +211,7 @@ final class KeysetSteps {
     return key == null || !endsUse || references.areCounted()
         ? Optional.empty()
         : Optional.of(
-            "Keyset %s: references to key %d are not counted, and other instances may use it; %s"
+            "Keyset %s: references to key %s are not counted, and other instances may use it; %s"
                 .formatted(keyset.definition().id().name(), key, uses(key)));
   }
 
@@ -219,7 +219,7 @@ final class KeysetSteps {
     KeyUsage used = used(key);
     return used.lastProcessed() == null
         ? "this instance has not decrypted or verified with it since startup"
-        : "this instance has decrypted or verified %d times with key %d, the last time at about %s"
+        : "this instance has decrypted or verified %s times with key %s, the last time at about %s"
             .formatted(used.processedCount(), key, used.lastProcessed());
   }
 

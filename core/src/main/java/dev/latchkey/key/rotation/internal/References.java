@@ -65,10 +65,10 @@ final class References {
       return count == 0
           ? Optional.empty()
           : Optional.of(
-              "%d %s are still encrypted with key %d".formatted(count, source.what(), key));
+              "%s %s are still encrypted with key %s".formatted(count, source.what(), key));
     } catch (RuntimeException ex) {
       return Optional.of(
-          "%s cannot be counted, so that some may still be encrypted with key %d"
+          "%s cannot be counted, so that some may still be encrypted with key %s"
               .formatted(source.what(), key));
     } finally {
       Duration taken = Duration.between(start, clock.instant());

@@ -77,7 +77,7 @@ final class Restorer {
       keyset.follow();
       throw keyset.refused(
           new Step.Block(
-              "the store holds generation %d, and nothing in memory is newer"
+              "the store holds generation %s, and nothing in memory is newer"
                   .formatted(stored.generation()),
               "There is nothing to restore: this instance follows the store."));
     }
@@ -110,7 +110,7 @@ final class Restorer {
                     .filter(key -> before.isErased(key.id()))
                     .map(
                         key ->
-                            "key %d was destroyed and must be erased from the store again"
+                            "key %s was destroyed and must be erased from the store again"
                                 .formatted(key.id())))
             .collect(Collectors.joining("; "));
     return note.isEmpty() ? Optional.empty() : Optional.of(note);

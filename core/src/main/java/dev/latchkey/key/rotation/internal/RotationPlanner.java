@@ -119,7 +119,7 @@ final class RotationPlanner {
           spare.id(),
           null,
           new Block(
-              "key %d is compromised, but its outputs change with the key: rotate with force when what relies on them is ready"
+              "key %s is compromised, but its outputs change with the key: rotate with force when what relies on them is ready"
                   .formatted(active.id()),
               ""),
           editor -> {});
@@ -180,7 +180,7 @@ final class RotationPlanner {
   private @Nullable Block tooEarly(KeyMetadata spare, Instant promotable) {
     return storeNow.isBefore(promotable)
         ? new Block(
-            "key %d was published at %s and can be promoted from %s on, when every instance %s"
+            "key %s was published at %s and can be promoted from %s on, when every instance %s"
                 .formatted(
                     spare.id(),
                     spare.publishedAt(),
@@ -259,7 +259,7 @@ final class RotationPlanner {
     }
     if (key == null) {
       return Step.refused(
-          new Block("there is no key %d".formatted(id), "Its keys: " + ids() + "."));
+          new Block("there is no key %s".formatted(id), "Its keys: " + ids() + "."));
     }
     return switch (action) {
       case COMPROMISE -> compromise(List.of(key), force);
@@ -371,7 +371,7 @@ final class RotationPlanner {
     if (key.state() != DESTROY_SCHEDULED) {
       return Step.refused(
           new Block(
-              "key %d is %s, not scheduled for destruction".formatted(key.id(), key.state()),
+              "key %s is %s, not scheduled for destruction".formatted(key.id(), key.state()),
               key.state() == ACTIVE || key.state() == PENDING
                   ? advice(key.state(), Set.of())
                   : "Schedule it with \"schedule-destroy\". It can be destroyed %s later."
@@ -385,7 +385,7 @@ final class RotationPlanner {
     return storeNow.isBefore(from)
         ? Step.refused(
             new Block(
-                "key %d has been scheduled for destruction since %s and can be destroyed from %s on"
+                "key %s has been scheduled for destruction since %s and can be destroyed from %s on"
                     .formatted(key.id(), key.since(), from),
                 "Wait. Until then \"cancel-destroy\" cancels the destruction.",
                 from,
@@ -396,7 +396,7 @@ final class RotationPlanner {
   private static Step gone(long id) {
     return Step.refused(
         new Block(
-            "key %d was destroyed".formatted(id),
+            "key %s was destroyed".formatted(id),
             "There is nothing to do: the endpoint shows the receipts of the newest ones."));
   }
 
@@ -404,7 +404,7 @@ final class RotationPlanner {
     return from.contains(key.state())
         ? Step.requested(bring(key, to))
         : Step.refused(
-            new Block("key %d is %s".formatted(key.id(), key.state()), advice(key.state(), from)));
+            new Block("key %s is %s".formatted(key.id(), key.state()), advice(key.state(), from)));
   }
 
   private static String advice(KeyState state, Set<KeyState> from) {

@@ -25,7 +25,7 @@ record FieldOfSecret(RotatingSecret secret, @Nullable String field) implements R
     Set<String> fields = current.fields();
     if (fields.size() != 1) {
       throw new LatchkeyException(
-          "A RotatingValue is one field, but secret '%s' has %d and none is configured"
+          "A RotatingValue is one field, but secret '%s' has %s and none is configured"
               .formatted(secret.name(), fields.size()),
           "Set the property 'field' of secret '%s' to one of %s, or use a RotatingSecret."
               .formatted(secret.name(), String.join(", ", fields)));

@@ -63,7 +63,7 @@ public final class PinnedSecretSource implements SecretSource, AutoCloseable {
   }
 
   private void pin(String path, Lease lease, Instant at) {
-    warn(path, "leased credentials (%ds)".formatted(lease.duration().toSeconds()));
+    warn(path, "leased credentials (%ss)".formatted(lease.duration().toSeconds()));
     PinnedLease pinned = PinnedLease.follow(path, lease, at, source, followers, clock);
     boolean isLate;
     synchronized (leases) {

@@ -96,7 +96,7 @@ public final class AuditCommand implements Callable<Integer> {
     }
     if (remaining.size() < findings.size()) {
       notes.put(
-          BASELINE, "why %d more are not listed".formatted(findings.size() - remaining.size()));
+          BASELINE, "why %s more are not listed".formatted(findings.size() - remaining.size()));
     }
     String report = format.render(remaining, notes);
     if (output == null) {

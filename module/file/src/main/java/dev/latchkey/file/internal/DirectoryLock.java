@@ -149,7 +149,7 @@ final class DirectoryLock implements AutoCloseable {
         if (OwnerOnly.hasAnotherName(directory.resolve(FILE))) {
           return channel; // its text would also change under that name
         }
-        String text = "process %d since %s".formatted(ProcessHandle.current().pid(), now);
+        String text = "process %s since %s".formatted(ProcessHandle.current().pid(), now);
         channel.truncate(0);
         channel.write(ByteBuffer.wrap(text.getBytes(UTF_8)), 0);
         return channel;

@@ -98,7 +98,7 @@ final class FileSecretSource implements SecretSource {
       String path, String version, Secret oldest, Secret newest) {
     return new LatchkeyException(
         "%s has no version %s in the %s".formatted(path, version, file),
-        "Use a version from %d to %d, or omit it for the newest."
+        "Use a version from %s to %s, or omit it for the newest."
             .formatted(oldest.version(), newest.version()));
   }
 }

@@ -37,7 +37,7 @@ record StoreContents(Map<String, Document> documents, Map<String, List<Secret>> 
 
     @Override
     public String toString() {
-      return "Document[generation=%d]".formatted(generation);
+      return "Document[generation=%s]".formatted(generation);
     }
   }
 
@@ -45,7 +45,7 @@ record StoreContents(Map<String, Document> documents, Map<String, List<Secret>> 
 
     @Override
     public String toString() {
-      return "Secret[version=%d]".formatted(version);
+      return "Secret[version=%s]".formatted(version);
     }
   }
 
@@ -82,6 +82,6 @@ record StoreContents(Map<String, Document> documents, Map<String, List<Secret>> 
 
   @Override
   public String toString() {
-    return "StoreContents[documents=%d, secrets=%d]".formatted(documents.size(), secrets.size());
+    return "StoreContents[documents=%s, secrets=%s]".formatted(documents.size(), secrets.size());
   }
 }

@@ -35,7 +35,7 @@ record StoreHeader(String storeId, long generation, String keyId) {
   }
 
   byte[] line() {
-    return "%s1 %s %d %s\n".formatted(FORMAT, storeId, generation, keyId).getBytes(ISO_8859_1);
+    return "%s1 %s %s %s\n".formatted(FORMAT, storeId, generation, keyId).getBytes(ISO_8859_1);
   }
 
   private static String start(byte[] file) {

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -59,6 +60,21 @@ class FileStoreTests {
     fixture.make();
 
     assertThat(fixture.directory().resolve(".gitignore")).hasContent("*\n");
+  }
+
+  @Test
+  void opensAgainInALocaleWithOtherDigits() {
+    Locale before = Locale.getDefault(Locale.Category.FORMAT);
+    Locale.setDefault(Locale.Category.FORMAT, Locale.forLanguageTag("fa-IR"));
+    try (FileStore store = fixture.open()) {
+      store.keysets().save(ORDERS, "content", 0);
+    } finally {
+      Locale.setDefault(Locale.Category.FORMAT, before);
+    }
+
+    try (FileStore store = fixture.open()) {
+      assertThat(store.keysets().load(ORDERS)).isPresent();
+    }
   }
 
   @Test

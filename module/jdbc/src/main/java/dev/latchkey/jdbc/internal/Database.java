@@ -280,7 +280,7 @@ public final class Database implements dev.latchkey.store.Connection {
       return abandoned(
           result,
           attempt,
-          "the DataSource has no free connection within %d s".formatted(CONNECTION_SECONDS));
+          "the DataSource has no free connection within %s s".formatted(CONNECTION_SECONDS));
     }
   }
 

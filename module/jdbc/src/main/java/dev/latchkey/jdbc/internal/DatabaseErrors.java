@@ -97,7 +97,7 @@ record DatabaseErrors(String database, String table, String schema) {
         || state(ex).startsWith("08")) {
       return unavailable(ex);
     }
-    String code = "SQL state %s, error %d".formatted(state(ex), ex.getErrorCode());
+    String code = "SQL state %s, error %s".formatted(state(ex), ex.getErrorCode());
     return ex instanceof SQLTimeoutException || TRANSIENT.stream().anyMatch(state(ex)::startsWith)
         ? unavailable(code, null)
         : new LatchkeyException(

@@ -185,12 +185,12 @@ public final class JdbcKeysetStore implements KeysetStore {
     long newest = load(keyset).map(StoredDocument::generation).orElse(0L);
     if (newest < generation) {
       throw new LatchkeyException(
-          "%s is at generation %d, not yet at %d".formatted(location(keyset), newest, generation),
+          "%s is at generation %s, not yet at %s".formatted(location(keyset), newest, generation),
           "Read it again and retry.");
     }
     return new Erased(
         List.of(
-            "The row of %s was read: it holds no generation before %d."
+            "The row of %s was read: it holds no generation before %s."
                 .formatted(location(keyset), generation)),
         List.of(
             "replaced rows in the database's files, until it vacuums or purges them",

@@ -62,7 +62,7 @@ public final class ColumnSizes {
     if (size > 0 && size < (isText ? CHARACTERS : BYTES)) {
       String type = isText ? "varchar(255)" : "varbinary(255)";
       throw new LatchkeyException(
-          "Column %s has room for %d %s, too few to encrypt %s"
+          "Column %s has room for %s %s, too few to encrypt %s"
               .formatted(column, size, isText ? "characters" : "bytes", column.attribute()),
           "A ciphertext is longer than its plaintext. Alter the column:%n%n    alter table %s %s"
               .formatted(

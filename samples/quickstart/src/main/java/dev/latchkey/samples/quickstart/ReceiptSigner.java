@@ -35,6 +35,6 @@ class ReceiptSigner {
   }
 
   private static byte[] text(long order, String item) {
-    return "order %d: %s".formatted(order, item).getBytes(UTF_8);
+    return "order %s: %s".formatted(order, item).getBytes(UTF_8);
   }
 }

@@ -42,6 +42,6 @@ public record Hit(TextFile file, Setting setting, PlaintextSecret found) {
 
   @Override
   public String toString() {
-    return "%s:%d %s".formatted(file, setting.line(), setting.name());
+    return "%s:%s %s".formatted(file, setting.line(), setting.name());
   }
 }

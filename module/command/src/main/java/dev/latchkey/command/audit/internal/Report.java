@@ -17,7 +17,7 @@ public enum Report {
     public String render(List<Finding> findings, Map<String, String> notes) {
       int location = width(findings.stream().map(Report::location).toList());
       int property = width(findings.stream().map(Finding::property).toList());
-      String format = "%%-%ds  %%-%ds  %%s%%n".formatted(location, property);
+      String format = "%%-%ss  %%-%ss  %%s%%n".formatted(location, property);
       StringBuilder table = new StringBuilder();
       for (Finding each : findings) {
         String why = each.why() + (isCommitted(each) ? "; committed to Git" : "");
@@ -100,11 +100,11 @@ public enum Report {
     }
     long committed = findings.stream().filter(Report::isCommitted).count();
     long files = findings.stream().map(Finding::file).distinct().count();
-    return "%n%d plaintext secret%s in %d file%s.%n"
+    return "%n%s plaintext secret%s in %s file%s.%n"
             .formatted(findings.size(), plural(findings.size()), files, plural(files))
         + (committed == 0
             ? ""
-            : "%d in Git's history: rotate what was committed, since moving it is not enough.%n"
+            : "%s in Git's history: rotate what was committed, since moving it is not enough.%n"
                 .formatted(committed));
   }
 

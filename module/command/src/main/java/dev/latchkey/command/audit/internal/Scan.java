@@ -55,7 +55,7 @@ public record Scan(List<TextFile> files, List<Hit> hits, Map<String, String> not
     } catch (YAMLException ex) {
       String position =
           ex instanceof MarkedYAMLException marked && marked.getProblemMark() != null
-              ? " at line %d".formatted(marked.getProblemMark().getLine() + 1)
+              ? " at line %s".formatted(marked.getProblemMark().getLine() + 1)
               : "";
       notes.put(file.name(), "not valid YAML" + position);
       return file.lines();

@@ -59,7 +59,7 @@ record BuildFile(TextFile file) {
         text.substring(0, found.start()) + replacement + text.substring(found.end()),
         List.of(
             file.name(),
-            "%5d - %s".formatted(Math.max(1, line), dependency),
+            "%5s - %s".formatted(Math.max(1, line), dependency),
             "      + %s".formatted(LATCHKEY)));
   }
 

@@ -110,7 +110,7 @@ record ChangedFile(TextFile file, String text, List<String> diff) {
   private static List<String> diff(TextFile file, List<Edit> edits) {
     List<String> lines = new ArrayList<>(List.of(file.name()));
     for (Edit edit : edits) {
-      lines.add("%5d - %s: ****".formatted(edit.setting().line(), edit.setting().name()));
+      lines.add("%5s - %s: ****".formatted(edit.setting().line(), edit.setting().name()));
       lines.add("      + %s: %s".formatted(edit.name(), edit.masked()));
     }
     return lines;

@@ -161,7 +161,7 @@ public final class Plan {
   private Edit edit(
       ConfigurationFile configuration, Setting setting, List<Setting> document, String target) {
     TextFile file = configuration.file();
-    String location = "%s:%d %s".formatted(file, setting.line(), setting.name());
+    String location = "%s:%s %s".formatted(file, setting.line(), setting.name());
     configuration.unread(setting, path).forEach(each -> manual.add(location + ": " + each));
     Edit edit = SpringCloudVault.edit(setting, document, path);
     boolean isRenamed = !edit.name().equals(setting.name());

@@ -52,7 +52,7 @@ public final class DatabaseSecrets {
             "plugin_name", "postgresql-database-plugin",
             "allowed_roles", "*",
             "connection_url",
-                "postgresql://{{username}}:{{password}}@127.0.0.1:%d/postgres?sslmode=disable"
+                "postgresql://{{username}}:{{password}}@127.0.0.1:%s/postgres?sslmode=disable"
                     .formatted(database.port()),
             "username", PostgresServer.SUPERUSER,
             "password", "unused"));

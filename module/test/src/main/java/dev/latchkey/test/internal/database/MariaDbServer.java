@@ -65,7 +65,7 @@ public final class MariaDbServer {
 
   /** The URL, without a user: root has no password. */
   public String url() {
-    return "jdbc:mariadb://127.0.0.1:%d/shop".formatted(port);
+    return "jdbc:mariadb://127.0.0.1:%s/shop".formatted(port);
   }
 
   private void createTables(String script) throws IOException {

@@ -129,7 +129,7 @@ public final class PostgresServer implements AutoCloseable {
 
   /** The URL, without a user. */
   public String url() {
-    return "jdbc:postgresql://127.0.0.1:%d/postgres".formatted(port());
+    return "jdbc:postgresql://127.0.0.1:%s/postgres".formatted(port());
   }
 
   /** Runs a statement as the superuser. */

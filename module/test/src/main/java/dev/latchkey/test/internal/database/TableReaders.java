@@ -138,7 +138,7 @@ public final class TableReaders implements AutoCloseable {
 
     @Override
     public synchronized String toString() {
-      return "%d reads, %d failed, %d ms dead, slowest read %d ms%s"
+      return "%s reads, %s failed, %s ms dead, slowest read %s ms%s"
           .formatted(
               reads,
               failures,

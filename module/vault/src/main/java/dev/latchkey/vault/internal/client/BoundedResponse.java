@@ -63,7 +63,7 @@ final class BoundedResponse implements ClientHttpResponse {
   static final class TooLongException extends IOException {
 
     TooLongException() {
-      super("response longer than %d bytes".formatted(MAX_BYTES));
+      super("response longer than %s bytes".formatted(MAX_BYTES));
     }
   }
 }

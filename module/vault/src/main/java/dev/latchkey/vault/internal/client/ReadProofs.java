@@ -145,7 +145,7 @@ public final class ReadProofs {
           "Use Vault or OpenBao 2.7 or newer, or route all requests to the active node.");
     } else {
       unproven(
-          "the write to the token's cubbyhole returned status %d, %s"
+          "the write to the token's cubbyhole returned status %s, %s"
               .formatted(written.status(), written.words()),
           written.status() == 400
               ? "Use a token of type 'service': only those have a cubbyhole."

@@ -158,6 +158,6 @@ public record VaultAnswer(
 
   @Override
   public String toString() {
-    return "VaultAnswer[status=%d, date=%s]".formatted(status, date);
+    return "VaultAnswer[status=%s, date=%s]".formatted(status, date);
   }
 }

@@ -32,7 +32,7 @@ public record VaultErrors(
     }
     if (answer.isTooLarge()) {
       return new ValueTooLargeException(
-          "%s: %s refuses it because of its size (status %d)".formatted(failure(), server, status),
+          "%s: %s refuses it because of its size (status %s)".formatted(failure(), server, status),
           "Write less, or raise the limit: max_entry_size of the server's storage,"
               + " max_request_size of its listener, or the one of a proxy in front of it.");
     }
@@ -59,17 +59,17 @@ public record VaultErrors(
     }
     if (status == 412 || status >= 500) {
       return unavailable(
-          "status %d, %s".formatted(status, answer.words()),
+          "status %s, %s".formatted(status, answer.words()),
           "Check the logs of the server and of any proxy in front of it.");
     }
     if (answer.body().isMissingNode() && status != 204) {
       return new LatchkeyException(
-          "%s: the response at %s (status %d) is not from a Vault server"
+          "%s: the response at %s (status %s) is not from a Vault server"
               .formatted(failure(), server, status),
           "Correct latchkey.vault.uri: scheme, host, port, and the path if a proxy adds one.");
     }
     return new LatchkeyException(
-        "%s: %s returned status %d, %s".formatted(failure(), server, status, answer.words()),
+        "%s: %s returned status %s, %s".formatted(failure(), server, status, answer.words()),
         "Check the path and the configuration of its secrets engine.");
   }
 

@@ -150,7 +150,7 @@ final class VaultHttp {
     }
     if (!keepsMethod || isLast) {
       throw new LatchkeyException(
-          "%s sends a redirect that cannot be followed (status %d)"
+          "%s sends a redirect that cannot be followed (status %s)"
               .formatted(address, answer.status()),
           "Check that latchkey.vault.uri is the server's own address.");
     }

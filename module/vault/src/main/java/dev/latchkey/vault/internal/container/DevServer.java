@@ -22,7 +22,7 @@ interface DevServer extends VaultConnectionDetails {
   int PORT = 8200;
 
   static URI uri(String host, int port) {
-    return URI.create("http://%s:%d".formatted(host, port));
+    return URI.create("http://%s:%s".formatted(host, port));
   }
 
   /**

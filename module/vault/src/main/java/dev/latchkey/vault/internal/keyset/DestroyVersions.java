@@ -75,8 +75,8 @@ final class DestroyVersions implements OperatorStep {
 
   String evidence() {
     return destroyed.isEmpty()
-        ? "%s: no version before %d remains.".formatted(location(), end)
-        : "%s: all remaining versions before %d (%s) are read back as destroyed."
+        ? "%s: no version before %s remains.".formatted(location(), end)
+        : "%s: all remaining versions before %s (%s) are read back as destroyed."
             .formatted(location(), end, joined(destroyed.keySet()));
   }
 

@@ -63,7 +63,7 @@ final class TransitFence {
       key.decrypt(ciphertext, NOTHING_SECRET);
     } catch (GeneralSecurityException ex) {
       throw new LatchkeyException(
-          "The Transit key %s cannot decrypt what its version %d encrypted".formatted(key, version),
+          "The Transit key %s cannot decrypt what its version %s encrypted".formatted(key, version),
           "Check the server's log.",
           ex);
     }
@@ -87,14 +87,14 @@ final class TransitFence {
     OperatorStep.performAll(List.of(raise, trim), connection);
     if (!rejects(key, retained)) {
       throw new LatchkeyException(
-          "The Transit key %s decrypts what its version %d encrypted again"
+          "The Transit key %s decrypts what its version %s encrypted again"
               .formatted(key, first - 1),
           "An operator lowered its minimum version. Check the server's audit log, and try again.");
     }
     return new Erased(
         List.of(
             trim.evidence(),
-            "A ciphertext of version %d of %s is rejected as too old.".formatted(first - 1, key)),
+            "A ciphertext of version %s of %s is rejected as too old.".formatted(first - 1, key)),
         connection.copies());
   }
 
@@ -152,7 +152,7 @@ final class TransitFence {
 
     @Override
     public String requirement() {
-      return "%s must reject versions before %d".formatted(versions.path(), first);
+      return "%s must reject versions before %s".formatted(versions.path(), first);
     }
   }
 }

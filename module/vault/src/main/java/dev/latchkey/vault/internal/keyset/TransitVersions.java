@@ -125,7 +125,7 @@ final class TransitVersions {
 
   String commandToRaiseMinimum(int first) {
     return command(
-        "/config min_decryption_version=%d min_encryption_version=%d".formatted(first, first));
+        "/config min_decryption_version=%s min_encryption_version=%s".formatted(first, first));
   }
 
   /** The policy rule that allows the token to read the key. */

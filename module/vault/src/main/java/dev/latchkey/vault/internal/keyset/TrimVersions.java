@@ -33,12 +33,12 @@ final class TrimVersions implements OperatorStep {
 
   @Override
   public String command() {
-    return versions.command("/trim min_available_version=%d".formatted(first));
+    return versions.command("/trim min_available_version=%s".formatted(first));
   }
 
   @Override
   public String requirement() {
-    String trim = "%s must be trimmed to version %d".formatted(versions.path(), first);
+    String trim = "%s must be trimmed to version %s".formatted(versions.path(), first);
     return available.isPresent()
         ? trim
         : trim
@@ -48,9 +48,9 @@ final class TrimVersions implements OperatorStep {
 
   String evidence() {
     return available.isPresent()
-        ? "%s: trimmed; no version before %d is available."
+        ? "%s: trimmed; no version before %s is available."
             .formatted(versions.path(), available.getAsInt())
-        : "%s: reported as trimmed to version %d; the token may not verify it."
+        : "%s: reported as trimmed to version %s; the token may not verify it."
             .formatted(versions.path(), first);
   }
 }

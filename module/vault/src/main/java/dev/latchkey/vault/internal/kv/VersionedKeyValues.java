@@ -103,7 +103,7 @@ public final class VersionedKeyValues {
         write(path, Map.of("options", Map.of("cas", expected), "data", data), expected, errors);
     if (written.number() != expected + 1) {
       throw new LatchkeyException(
-          "%s: %s reports version %d, expected %d"
+          "%s: %s reports version %s, expected %s"
               .formatted(errors.failure(), connection, written.number(), expected + 1),
           "Check that only Latchkey writes to this path, and that the server is a single cluster.");
     }
@@ -181,7 +181,7 @@ public final class VersionedKeyValues {
         .ifPresent(
             newest -> {
               throw new LatchkeyException(
-                  "%s has no version %d in %s: the newest is %d"
+                  "%s has no version %s in %s: the newest is %s"
                       .formatted(location(path), version, connection, newest.number()),
                   "Use an existing version: `vault kv metadata get -mount=%s %s` lists them."
                       .formatted(mount, path));
@@ -192,13 +192,13 @@ public final class VersionedKeyValues {
     long version = metadata.path("version").asLong(0);
     if (metadata.path("destroyed").asBoolean(false)) {
       return new GoneVersionException(
-          "Version %d of %s is destroyed in %s".formatted(version, location(path), connection),
+          "Version %s of %s is destroyed in %s".formatted(version, location(path), connection),
           "Restore a backup of the server: a destroyed version cannot be recovered. Latchkey does"
               + " not replace it, because data that depends on it would become unreadable.");
     }
     return new GoneVersionException(
-        "Version %d of %s is deleted in %s".formatted(version, location(path), connection),
-        "Undelete it: `vault kv undelete -mount=%s -versions=%d %s`. Latchkey does not replace it."
+        "Version %s of %s is deleted in %s".formatted(version, location(path), connection),
+        "Undelete it: `vault kv undelete -mount=%s -versions=%s %s`. Latchkey does not replace it."
             .formatted(mount, version, path));
   }
 
@@ -279,7 +279,7 @@ public final class VersionedKeyValues {
             "%s will be deleted at %s: delete_version_after is set for the mount or the path"
                 .formatted(location, expires),
             (HOW_TO_KEEP
-                    + " Then keep this version: `vault kv undelete -mount=%1$s -versions=%3$d"
+                    + " Then keep this version: `vault kv undelete -mount=%1$s -versions=%3$s"
                     + " %2$s`.")
                 .formatted(mount, path, number));
       }
@@ -287,7 +287,7 @@ public final class VersionedKeyValues {
 
     @Override
     public String toString() {
-      return "Version[number=%d, createdAt=%s]".formatted(number, createdAt);
+      return "Version[number=%s, createdAt=%s]".formatted(number, createdAt);
     }
   }
 }

@@ -81,7 +81,7 @@ public record ProjectFiles(List<TextFile> files, Map<String, String> skipped) {
         }
       } else if (attributes.isRegularFile() && TextFile.isSupported(name)) {
         if (attributes.size() > MAX_SIZE) {
-          skipped.put(name, "larger than %d MB".formatted(MAX_SIZE >> 20));
+          skipped.put(name, "larger than %s MB".formatted(MAX_SIZE >> 20));
         } else {
           try {
             files.add(TextFile.read(file, name));

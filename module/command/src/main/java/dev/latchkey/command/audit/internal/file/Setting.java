@@ -35,6 +35,6 @@ public record Setting(
   /** The value is not part of the text. */
   @Override
   public String toString() {
-    return "Setting[name=%s, line=%d]".formatted(name, line);
+    return "Setting[name=%s, line=%s]".formatted(name, line);
   }
 }

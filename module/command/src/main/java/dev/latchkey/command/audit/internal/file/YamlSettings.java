@@ -87,7 +87,7 @@ final class YamlSettings {
       Form inner = form == Form.YAML && isFlow(sequence.getFlowStyle()) ? Form.YAML_FLOW : form;
       int index = 0;
       for (Node each : sequence.getValue()) {
-        visit("%s[%d]".formatted(name, index++), each, inner);
+        visit("%s[%s]".formatted(name, index++), each, inner);
       }
     } else if (node instanceof ScalarNode scalar) {
       visit(name, scalar, form);
