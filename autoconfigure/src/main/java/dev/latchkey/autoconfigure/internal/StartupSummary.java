@@ -98,7 +98,11 @@ public final class StartupSummary implements ApplicationListener<ApplicationRead
                 now.lookups().stream().map(Lookup::reference))
             .map(each -> each.substring(0, each.indexOf('@')))
             .distinct()
-            .map(prefix -> prefix.equals(SecretReference.VAULT) ? source.get() : prefix + "@")
+            .map(
+                prefix ->
+                    prefix.equals(SecretReference.VAULT) && now.store() != null
+                        ? source.get()
+                        : prefix + "@")
             .toList();
     if (!sources.isEmpty()) {
       places.add("secrets from " + String.join(" and ", sources));
