@@ -5,7 +5,8 @@ import dev.latchkey.annotation.internal.ConfiguredKeysets;
 import dev.latchkey.internal.ApplicationTime;
 import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.KeysetStore;
-import dev.latchkey.key.document.internal.SampleKeyset;
+import dev.latchkey.key.document.internal.KeysetRepository;
+import dev.latchkey.key.internal.KeysetEditor;
 import dev.latchkey.key.rotation.internal.KeysetDefinition;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
@@ -16,7 +17,6 @@ import dev.latchkey.store.Backend;
 import dev.latchkey.store.LatchkeyStoreProperties;
 import dev.latchkey.store.StoreContext;
 import dev.latchkey.warmup.internal.WarmUp;
-import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +33,7 @@ final class KeysetWarmUp implements WarmUp {
   }
 
   @Override
-  public void run() throws GeneralSecurityException {
+  public void run() {
     ConfigurableEnvironment environment =
         WarmUp.environmentWith("latchkey.keysets.warm-up.template", "AES256_GCM");
     ConfiguredKeysets.from(environment);
@@ -50,11 +50,13 @@ final class KeysetWarmUp implements WarmUp {
   }
 
   /** Most startups read a keyset that exists, and creating one would be logged. */
-  private static Backend memoryWith(KeysetDefinition keyset, ApplicationTime time)
-      throws GeneralSecurityException {
+  private static Backend memoryWith(KeysetDefinition keyset, ApplicationTime time) {
     KeysetStore store = new MemoryKeysetStore(time.clock());
     KeyEncryptionKeys keys = new MemoryKeyEncryptionKeys();
-    SampleKeyset.save(keyset.id(), keyset.template(), store, keys);
+    new KeysetRepository(store, keys)
+        .create(
+            keyset.id(),
+            KeysetEditor.create(keyset.id(), keyset.template(), Duration.ZERO).draft(false));
     return new Backend("memory", false, store, keys, new MemorySecretSource());
   }
 }

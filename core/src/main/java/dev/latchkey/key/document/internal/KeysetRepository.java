@@ -361,7 +361,7 @@ public final class KeysetRepository {
     return document(store, keyEncryptionKeys, keyset);
   }
 
-  static KeysetDocument document(
+  private static KeysetDocument document(
       KeysetStore store, KeyEncryptionKeys keyEncryptionKeys, KeysetId keyset) {
     return new KeysetDocument(keyset, store.location(keyset), keyEncryptionKeys.forKeyset(keyset));
   }
