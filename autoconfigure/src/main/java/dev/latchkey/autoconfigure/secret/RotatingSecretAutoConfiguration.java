@@ -101,13 +101,18 @@ public final class RotatingSecretAutoConfiguration {
       }
     }
 
+    /** A bean that answers instead of Vault is no reason for Latchkey to open a store. */
     @Bean
     static StoreUse latchkeySecretsStoreUse(
-        ObjectProvider<RotatingSecrets> secrets, ObjectProvider<SecretSource> own) {
+        ObjectProvider<RotatingSecrets> secrets,
+        ObjectProvider<SecretSource> own,
+        ConfigurableListableBeanFactory beans) {
+      boolean hasOwnBackend = !beans.containsBean("latchkeyBackend");
       return () ->
           secrets.getObject().status().values().stream()
                   .anyMatch(each -> each.reference().prefix().equals(SecretReference.VAULT))
-              && own.stream().noneMatch(each -> each.prefix().equals(SecretReference.VAULT));
+              && (hasOwnBackend
+                  || own.stream().noneMatch(each -> each.prefix().equals(SecretReference.VAULT)));
     }
   }
 
