@@ -56,7 +56,8 @@
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <!-- Test processes live for seconds: the optimizing compiler would cost them more than it saves. -->
-    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+    <!-- With a parallelism of 1, Java 17 would avoid the common pool, unlike on most servers. -->
+    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djava.util.concurrent.ForkJoinPool.common.parallelism=2</argLine>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- 'spring-boot:run' with '-am' visits every module; only samples have something to run. -->
     <spring-boot.run.skip>true</spring-boot.run.skip>

@@ -88,7 +88,7 @@ final class VaultHttp {
     } else if (!address.isTls()) {
       builder.sslContext(new NoTls()).sslParameters(new SSLParameters());
     }
-    return builder.build();
+    return new IsolatedHttpClient(builder.build());
   }
 
   /** As the client's default, whose threads stay for a minute after many concurrent requests. */

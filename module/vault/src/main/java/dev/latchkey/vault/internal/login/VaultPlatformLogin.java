@@ -1,6 +1,7 @@
 package dev.latchkey.vault.internal.login;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.vault.internal.client.IsolatedHttpClient;
 import dev.latchkey.vault.internal.login.VaultLoginProperties.Authentication;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -154,10 +155,11 @@ final class VaultPlatformLogin implements Function<RestOperations, ClientAuthent
   private static RestOperations metadataRequests() {
     JdkClientHttpRequestFactory requests =
         new JdkClientHttpRequestFactory(
-            HttpClient.newBuilder()
-                .followRedirects(Redirect.NEVER)
-                .connectTimeout(METADATA_TIMEOUT)
-                .build());
+            new IsolatedHttpClient(
+                HttpClient.newBuilder()
+                    .followRedirects(Redirect.NEVER)
+                    .connectTimeout(METADATA_TIMEOUT)
+                    .build()));
     requests.setReadTimeout(METADATA_TIMEOUT);
     return new RestTemplate(requests);
   }

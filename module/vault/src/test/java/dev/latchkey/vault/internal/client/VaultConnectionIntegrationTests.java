@@ -23,7 +23,9 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -80,6 +82,30 @@ final class VaultConnectionIntegrationTests {
                                   assertThatExceptionOfType(StoreUnavailableException.class)
                                       .isThrownBy(() -> source.read("secret/app/" + i, null)))
                       .toList()));
+      await("requests that timed out are aborted")
+          .until(
+              () ->
+                  Thread.getAllStackTraces().keySet().stream()
+                      .noneMatch(thread -> thread.getName().startsWith("latchkey-http-request")));
+    }
+  }
+
+  @Test
+  void logsInAndReadsWhileTheApplicationOccupiesTheCommonPool() throws Exception {
+    server.post(mount + "/data/app", Map.of("data", Map.of("x", "v")));
+    String policy = "path \"%s/*\" { capabilities = [\"read\"] }".formatted(mount);
+    int workers = ForkJoinPool.getCommonPoolParallelism();
+    Semaphore work = new Semaphore(0);
+    try (VaultConnection connection =
+        VaultConnection.to(VaultTestConnection.settings(server.uri()), appRole(policy))) {
+      for (int i = 0; i < 100; i++) {
+        ForkJoinPool.commonPool().execute(work::acquireUninterruptibly);
+      }
+      await().until(() -> work.getQueueLength() >= workers);
+
+      assertThat(connection.get(mount + "/data/app").status()).isEqualTo(200);
+    } finally {
+      work.release(100);
     }
   }
 
