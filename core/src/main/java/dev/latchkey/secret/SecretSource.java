@@ -29,8 +29,8 @@ public interface SecretSource {
 
   /**
    * Called before the first reference is read, for sources that are created with the application
-   * whether it has such references or not. The time to read the configuration: the threads that
-   * read secrets would wait for properties that are looked up themselves.
+   * whether it has such references or not. The time to read the configuration, which may contain
+   * lookups in other sources.
    */
   default void open() {}
 

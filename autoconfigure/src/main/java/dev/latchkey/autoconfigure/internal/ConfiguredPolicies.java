@@ -67,7 +67,7 @@ public final class ConfiguredPolicies {
   /** Only a running application knows the references in its annotations. */
   private static List<SecretReference> annotated(ConfigurableEnvironment environment) {
     return PropertyLookups.in(environment)
-        .map(PropertyLookups::outsideProperties)
+        .map(PropertyLookups::resolvedAtStartup)
         .orElse(List.of());
   }
 

@@ -39,6 +39,7 @@ final class LazyLookups {
   private final Function<String, SecretSource> sources;
   private final Map<String, SecretLookups> lookups = new ConcurrentHashMap<>();
   private final ThreadFactory threads = DaemonThreads.named("latchkey-lookups");
+  private final ThreadLocal<Boolean> reader = ThreadLocal.withInitial(() -> false);
   private final Set<String> opening = new HashSet<>();
   private volatile @Nullable Thread opener;
   private Begun begun = new Begun(Set.of(), CompletableFuture.completedFuture(Map.of()));
@@ -69,8 +70,7 @@ final class LazyLookups {
     begun =
         new Begun(
             references,
-            CompletableFuture.supplyAsync(
-                () -> read(references), task -> threads.newThread(task).start()));
+            CompletableFuture.supplyAsync(() -> read(references), task -> newReader(task).start()));
   }
 
   Optional<LookupStatus> status(String property, SecretReference reference) {
@@ -78,9 +78,20 @@ final class LazyLookups {
         .flatMap(open -> open.status(property, reference));
   }
 
-  /** Returns whether the current thread is opening a source, which may use lookups in others. */
-  boolean isOpenedHere() {
-    return Thread.currentThread() == opener;
+  /**
+   * Returns whether the current thread is opening or reading a source. A source may use properties,
+   * and lookups in other sources: if that waited for all reads, it would wait for itself.
+   */
+  boolean isInSource() {
+    return Thread.currentThread() == opener || reader.get();
+  }
+
+  private Thread newReader(Runnable task) {
+    return threads.newThread(
+        () -> {
+          reader.set(true);
+          task.run();
+        });
   }
 
   /** Reads paths in parallel, unless they are being read already, and returns failures. */
@@ -104,7 +115,7 @@ final class LazyLookups {
         references.stream().collect(Collectors.groupingBy(SecretReference::prefix));
     byPrefix.keySet().forEach(this::open);
     ExecutorService executor =
-        Executors.newFixedThreadPool(Math.min(MAX_CONNECTIONS, references.size()), threads);
+        Executors.newFixedThreadPool(Math.min(MAX_CONNECTIONS, references.size()), this::newReader);
     try {
       Map<SecretReference, LatchkeyException> failures = new HashMap<>();
       byPrefix.forEach((prefix, all) -> failures.putAll(open(prefix).readAll(all, executor)));

@@ -213,7 +213,7 @@ public final class PropertyLookups implements ImportedFields {
         && refreshing
         && failure == null
         && !importsClosed.get()
-        && !lookups.isOpenedHere()
+        && !lookups.isInSource()
         && !isAheadOfTime()) {
       readAll();
       known = imports.get(resource.imported());
@@ -259,18 +259,16 @@ public final class PropertyLookups implements ImportedFields {
         .toList();
   }
 
-  /** Returns the references of the startup that no property contains, as in {@code @Value}. */
-  public List<SecretReference> outsideProperties() {
-    return refreshing
-        ? resolved.except(ReferenceUses.in(new RawProperties(environment)))
-        : List.of();
+  /** Returns the references that startup resolved so far, as in {@code @Value}. Reads nothing. */
+  public List<SecretReference> resolvedAtStartup() {
+    return resolved.except(List.of());
   }
 
   private String lookUp(SecretReference reference) {
     if (!isEnabled()) {
       throw new LatchkeyDisabledException(reference.toString());
     }
-    if (refreshing && !lookups.isOpenedHere()) {
+    if (refreshing && !lookups.isInSource()) {
       readAll();
     }
     resolved.add(reference);

@@ -16,15 +16,19 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.actuate.env.EnvironmentEndpoint;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.bootstrap.BootstrapRegistry.InstanceSupplier;
+import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
+import org.springframework.core.env.StandardEnvironment;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Tests that references with other prefixes can do what those to Vault can. */
@@ -71,6 +75,42 @@ class OtherSourcesTests {
           .doesNotContain("canary");
     }
     assertThat(vault.reads()).isEmpty();
+  }
+
+  /** The property could be in the import that is being read. */
+  @Test
+  @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void startsWhenASourceUsesAPropertyWhileItReadsAnImport() {
+    StandardEnvironment environment = new StandardEnvironment();
+    SecretSource source =
+        new SecretSource() {
+          @Override
+          public String prefix() {
+            return "own";
+          }
+
+          @Override
+          public String description() {
+            return "a source with properties";
+          }
+
+          @Override
+          public Optional<SecretValue> read(String path, @Nullable String version) {
+            return Optional.of(
+                SecretValue.keyValue(
+                    path, Map.of("app.from", environment.getProperty("own.region", "default")), 1));
+          }
+        };
+
+    try (ConfigurableApplicationContext context =
+        new SpringApplicationBuilder(Application.class)
+            .web(WebApplicationType.NONE)
+            .environment(environment)
+            .addBootstrapRegistryInitializer(
+                registry -> registry.register(SecretSource.class, bootstrap -> source))
+            .run("--spring.config.import=latchkey:own@team/db")) {
+      assertThat(context.getEnvironment().getProperty("app.from")).isEqualTo("default");
+    }
   }
 
   @Test
