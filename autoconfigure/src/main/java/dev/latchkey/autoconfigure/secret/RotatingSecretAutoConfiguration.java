@@ -101,7 +101,7 @@ public final class RotatingSecretAutoConfiguration {
       }
     }
 
-    /** A bean that answers instead of Vault is no reason for Latchkey to open a store. */
+    /** Latchkey does not open a store for secrets that a bean provides instead of Vault. */
     @Bean
     static StoreUse latchkeySecretsStoreUse(
         ObjectProvider<RotatingSecrets> secrets,
