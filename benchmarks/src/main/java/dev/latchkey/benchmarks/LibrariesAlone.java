@@ -8,9 +8,16 @@ import com.google.crypto.tink.SecretKeyAccess;
 import com.google.crypto.tink.TinkProtoKeysetFormat;
 import com.google.crypto.tink.aead.AeadWrapper;
 import com.google.crypto.tink.aead.AesGcmKeyManager;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.Provider;
+import java.security.Security;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 import org.springframework.core.env.SimpleCommandLinePropertySource;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
@@ -19,8 +26,8 @@ import software.amazon.awssdk.services.kms.KmsClient;
 import software.amazon.awssdk.services.secretsmanager.SecretsManagerClient;
 
 /**
- * Does the least that an application needs from Tink and the AWS SDK, without Latchkey and in the
- * background from the first moment. What that adds to startup is the libraries' share.
+ * Does the least that an application needs from Tink, the AWS SDK and SunPKCS11, without Latchkey
+ * and in the background from the first moment. What that adds to startup is the libraries' share.
  */
 final class LibrariesAlone {
 
@@ -34,20 +41,24 @@ final class LibrariesAlone {
   static Callable<?> start(String[] arguments) {
     SimpleCommandLinePropertySource options = new SimpleCommandLinePropertySource(arguments);
     String endpoint = options.getProperty("alone.endpoint");
+    String secrets = options.getProperty("alone.secrets");
+    String library = options.getProperty("alone.library");
+    String pinFile = options.getProperty("alone.pin-file");
+    if (library != null && pinFile != null) {
+      return inBackground(() -> Keys.withHsm(library, Path.of(pinFile)));
+    }
     if (endpoint == null) {
       return () -> true;
     }
-    String secrets = options.getProperty("alone.secrets");
-    FutureTask<?> task =
-        new FutureTask<>(
-            () -> {
-              if (secrets == null) {
-                Keys.open(URI.create(endpoint));
-              } else {
-                Secrets.read(URI.create(endpoint), Integer.parseInt(secrets));
-              }
-              return true;
-            });
+    return secrets == null
+        ? inBackground(() -> Keys.withKms(URI.create(endpoint)))
+        : inBackground(
+            Executors.callable(
+                () -> Secrets.read(URI.create(endpoint), Integer.parseInt(secrets))));
+  }
+
+  private static Callable<?> inBackground(Callable<?> work) {
+    FutureTask<?> task = new FutureTask<>(work);
     new Thread(task).start();
     return task::get;
   }
@@ -55,7 +66,18 @@ final class LibrariesAlone {
   /** A class of its own, so that applications without Tink never load it. */
   private static final class Keys {
 
-    static void open(URI endpoint) throws GeneralSecurityException {
+    /** Only logs in: an application would also have to unwrap a key. */
+    static byte[] withHsm(String library, Path pinFile)
+        throws GeneralSecurityException, IOException {
+      Provider provider =
+          Security.getProvider("SunPKCS11")
+              .configure("--name = alone\nlibrary = \"%s\"\nslotListIndex = 0".formatted(library));
+      KeyStore.getInstance("PKCS11", provider)
+          .load(null, Files.readString(pinFile).strip().toCharArray());
+      return encrypt();
+    }
+
+    static byte[] withKms(URI endpoint) throws GeneralSecurityException {
       try (KmsClient kms =
           KmsClient.builder()
               .httpClientBuilder(UrlConnectionHttpClient.builder())
@@ -64,11 +86,15 @@ final class LibrariesAlone {
               .build()) {
         kms.generateDataKey(it -> it.keyId(StartUp.KMS_KEY).numberOfBytes(32));
       }
+      return encrypt();
+    }
+
+    private static byte[] encrypt() throws GeneralSecurityException {
       AeadWrapper.register();
       AesGcmKeyManager.register(true);
       SecretKeyAccess access = InsecureSecretKeyAccess.get();
       KeysetHandle created = KeysetHandle.generateNew(AesGcmKeyManager.aes256GcmTemplate());
-      TinkProtoKeysetFormat.parseKeyset(
+      return TinkProtoKeysetFormat.parseKeyset(
               TinkProtoKeysetFormat.serializeKeyset(created, access), access)
           .getPrimitive(RegistryConfiguration.get(), Aead.class)
           .encrypt(new byte[1], new byte[0]);

@@ -50,6 +50,8 @@ public final class StartUp {
   private static final List<String> ALL =
       List.of("latchkey-", "tink-", "spring-cloud-", "spring-vault-");
 
+  private static final List<String> ALL_BUT_TINK =
+      List.of("latchkey-", "spring-cloud-", "spring-vault-");
   private static final String KEYSET = "--latchkey.keysets.orders.template=AES256_GCM";
 
   private StartUp() {}
@@ -158,7 +160,7 @@ public final class StartUp {
         new Application("empty, with a DataSource", ALL, Duration.ZERO, dataSource),
         new Application(
             "Tink and AWS SDK alone, 1 keyset",
-            List.of("latchkey-", "spring-cloud-", "spring-vault-"),
+            ALL_BUT_TINK,
             Duration.ZERO,
             concat(dataSource, List.of("--alone.endpoint=" + moto))),
         new Application(
@@ -172,6 +174,15 @@ public final class StartUp {
                     "--latchkey.kms.type=aws",
                     "--latchkey.kms.aws.region=eu-west-1",
                     "--latchkey.kms.aws.endpoint=" + moto))),
+        new Application(
+            "Tink and SunPKCS11 alone, 1 keyset",
+            ALL_BUT_TINK,
+            Duration.ZERO,
+            concat(
+                dataSource,
+                List.of(
+                    "--alone.library=" + SoftHsm.shared().library(),
+                    "--alone.pin-file=" + SoftHsm.shared().pinFile()))),
         new Application(
             "Latchkey, database and HSM, 1 keyset",
             concat(UNUSED, List.of("latchkey-kms-aws", "latchkey-aws-")),

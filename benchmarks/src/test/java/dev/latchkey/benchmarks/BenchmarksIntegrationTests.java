@@ -39,7 +39,10 @@ class BenchmarksIntegrationTests {
   @Test
   void measuresStartup() throws Exception {
     assertThat(output(StartUp::main, "0 1 0"))
-        .contains("| Tink and AWS SDK alone, 1 keyset |", "| AWS SDK alone, 1 secrets |")
+        .contains(
+            "| Tink and AWS SDK alone, 1 keyset |",
+            "| Tink and SunPKCS11 alone, 1 keyset |",
+            "| AWS SDK alone, 1 secrets |")
         .contains("| Latchkey, file store, 1 keyset |", "| Latchkey, 1 paths, 1 keyset |")
         .contains("| Latchkey, 1 mounted files |")
         .contains("| Latchkey, 1 secrets in AWS |")
