@@ -58,6 +58,9 @@
     <!-- Test processes live for seconds: the optimizing compiler would cost them more than it saves. -->
     <!-- With a parallelism of 1, Java 17 would avoid the common pool, unlike on most servers. -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djava.util.concurrent.ForkJoinPool.common.parallelism=2</argLine>
+    <!-- Seconds for the tests of one module. A deadlock then fails the build, and its threads are dumped. -->
+    <surefire.timeout>1200</surefire.timeout>
+    <failsafe.timeout>${surefire.timeout}</failsafe.timeout>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- 'spring-boot:run' with '-am' visits every module; only samples have something to run. -->
     <spring-boot.run.skip>true</spring-boot.run.skip>
@@ -355,6 +358,9 @@
     <profile>
       <!-- These tests also run by default, with fewer iterations, but for a fleet on a database. -->
       <id>thorough</id>
+      <properties>
+        <surefire.timeout>0</surefire.timeout>
+      </properties>
       <build>
         <plugins>
           <plugin>
