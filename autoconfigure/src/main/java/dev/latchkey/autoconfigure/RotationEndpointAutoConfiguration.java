@@ -160,7 +160,9 @@ public final class RotationEndpointAutoConfiguration {
     return Stream.concat(
             rotation.store().stream().map(open -> backend.getObject().secrets()),
             secrets.status().values().stream()
-                .map(each -> secrets.source(each.reference().prefix())))
+                .map(each -> each.reference().prefix())
+                .distinct()
+                .map(secrets::source))
         .flatMap(source -> source.problem().stream())
         .findFirst();
   }

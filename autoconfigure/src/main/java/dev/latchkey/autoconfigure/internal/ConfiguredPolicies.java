@@ -14,8 +14,10 @@ import dev.latchkey.store.StorePolicies.Keyset;
 import dev.latchkey.store.StorePolicies.Secret;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 
@@ -32,7 +34,8 @@ public final class ConfiguredPolicies {
     ConfiguredReferences references = ConfiguredReferences.in(environment);
     StoreContext context = new StoreContext(references.environment(), Clock.systemUTC(), null);
     try (Connections opened = context.connections()) {
-      return Backend.policiesFor(context).texts(access(references, annotated(environment), true));
+      return Backend.policiesFor(context)
+          .texts(access(references, resolvedAtStartup(environment), true));
     }
   }
 
@@ -61,18 +64,18 @@ public final class ConfiguredPolicies {
    * @param isShared whether other applications can use its store, so that it needs a name there
    */
   public static Access accessIn(ConfigurableEnvironment environment, boolean isShared) {
-    return access(ConfiguredReferences.in(environment), annotated(environment), isShared);
+    return access(ConfiguredReferences.in(environment), resolvedAtStartup(environment), isShared);
   }
 
   /** Only a running application knows the references in its annotations. */
-  private static List<SecretReference> annotated(ConfigurableEnvironment environment) {
+  private static List<SecretReference> resolvedAtStartup(ConfigurableEnvironment environment) {
     return PropertyLookups.in(environment)
         .map(PropertyLookups::resolvedAtStartup)
         .orElse(List.of());
   }
 
   private static Access access(
-      ConfiguredReferences references, List<SecretReference> annotated, boolean isShared) {
+      ConfiguredReferences references, List<SecretReference> resolved, boolean isShared) {
     Environment environment = references.environment();
     List<Keyset> keysets = new ArrayList<>();
     ConfiguredKeysets.from(environment)
@@ -87,8 +90,8 @@ public final class ConfiguredPolicies {
                         mayBeCreated(name, environment),
                         keyset.documents())));
     List<Secret> secrets = new ArrayList<>();
-    List<SecretReference> lookups = new ArrayList<>(references.lookups());
-    lookups.addAll(annotated);
+    Set<SecretReference> lookups = new LinkedHashSet<>(references.lookups());
+    lookups.addAll(resolved);
     for (SecretReference each : lookups) {
       secrets.add(new Secret(each.prefix(), each.path(), false, each.generate() != null));
     }

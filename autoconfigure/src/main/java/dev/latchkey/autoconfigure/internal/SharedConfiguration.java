@@ -37,24 +37,20 @@ public class SharedConfiguration {
   @Bean
   static SmartInitializingSingleton latchkeyObservations(
       ObjectProvider<BackendHolder> holder, ObjectProvider<ObservationRegistry> registry) {
-    return () ->
-        registry.ifAvailable(found -> holder.ifAvailable(backend -> backend.observe(found)));
+    return () -> registry.ifAvailable(found -> holder.getObject().observe(found));
   }
 
   /**
    * Its threads end when there is nothing to follow, so closing the beans that use it is enough.
    */
   @Bean(destroyMethod = "")
-  Followers latchkeyFollowers(ObjectProvider<BackendHolder> holder, ApplicationTime time) {
-    return holder.stream()
-        .findFirst()
-        .map(BackendHolder::followers)
-        .orElseGet(() -> new Followers(time.clock()));
+  Followers latchkeyFollowers(ObjectProvider<BackendHolder> holder) {
+    return holder.getObject().followers();
   }
 
   @Bean
   ApplicationTime latchkeyTime(ObjectProvider<BackendHolder> holder) {
-    return holder.stream().findFirst().map(BackendHolder::time).orElseGet(ApplicationTime::new);
+    return holder.getObject().time();
   }
 
   @Bean

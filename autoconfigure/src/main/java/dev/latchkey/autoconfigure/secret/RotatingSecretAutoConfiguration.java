@@ -14,6 +14,7 @@ import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.secret.rotating.internal.RotatingSecrets;
 import dev.latchkey.store.Backend;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.springframework.beans.factory.ObjectProvider;
@@ -64,9 +65,7 @@ public final class RotatingSecretAutoConfiguration {
       return new RotatingSecrets(
           properties.definitions(),
           prefix ->
-              own.stream()
-                  .filter(each -> each.prefix().equals(prefix))
-                  .findFirst()
+              answering(prefix, own)
                   .orElseGet(
                       () ->
                           prefix.equals(SecretReference.VAULT)
@@ -77,6 +76,11 @@ public final class RotatingSecretAutoConfiguration {
           followers,
           time.clock(),
           events);
+    }
+
+    private static Optional<SecretSource> answering(
+        String prefix, ObjectProvider<SecretSource> beans) {
+      return beans.stream().filter(each -> each.prefix().equals(prefix)).findFirst();
     }
 
     /** Reads the secrets that beans have, so that a missing one fails startup. */
@@ -111,8 +115,7 @@ public final class RotatingSecretAutoConfiguration {
       return () ->
           secrets.getObject().status().values().stream()
                   .anyMatch(each -> each.reference().prefix().equals(SecretReference.VAULT))
-              && (hasOwnBackend
-                  || own.stream().noneMatch(each -> each.prefix().equals(SecretReference.VAULT)));
+              && (hasOwnBackend || answering(SecretReference.VAULT, own).isEmpty());
     }
   }
 

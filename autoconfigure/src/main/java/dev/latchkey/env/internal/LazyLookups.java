@@ -26,7 +26,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Lookups in sources that are opened for their first lookup. References that are needed soon can be
@@ -39,9 +38,9 @@ final class LazyLookups {
   private final Function<String, SecretSource> sources;
   private final Map<String, SecretLookups> lookups = new ConcurrentHashMap<>();
   private final ThreadFactory threads = DaemonThreads.named("latchkey-lookups");
-  private final ThreadLocal<Boolean> reader = ThreadLocal.withInitial(() -> false);
+  private final ThreadLocal<Boolean> inSource = ThreadLocal.withInitial(() -> false);
   private final Set<String> opening = new HashSet<>();
-  private volatile @Nullable Thread opener;
+
   private Begun begun = new Begun(Set.of(), CompletableFuture.completedFuture(Map.of()));
 
   /**
@@ -83,13 +82,13 @@ final class LazyLookups {
    * and lookups in other sources: if that waited for all reads, it would wait for itself.
    */
   boolean isInSource() {
-    return Thread.currentThread() == opener || reader.get();
+    return inSource.get();
   }
 
   private Thread newReader(Runnable task) {
     return threads.newThread(
         () -> {
-          reader.set(true);
+          inSource.set(true);
           task.run();
         });
   }
@@ -139,13 +138,14 @@ final class LazyLookups {
             "Properties that configure the store's location and authentication cannot contain"
                 + " references. Set a literal value, for example with an environment variable.");
       }
-      opener = Thread.currentThread();
+      boolean wasInSource = inSource.get();
+      inSource.set(true);
       try {
         open = new SecretLookups(sources.apply(prefix), new SecureRandom(), Clock.systemUTC());
         lookups.put(prefix, open);
       } finally {
         opening.remove(prefix);
-        opener = opening.isEmpty() ? null : opener;
+        inSource.set(wasInSource);
       }
     }
     return open;

@@ -261,7 +261,7 @@ public final class PropertyLookups implements ImportedFields {
 
   /** Returns the references that startup resolved so far, as in {@code @Value}. Reads nothing. */
   public List<SecretReference> resolvedAtStartup() {
-    return resolved.except(List.of());
+    return resolved.all();
   }
 
   private String lookUp(SecretReference reference) {

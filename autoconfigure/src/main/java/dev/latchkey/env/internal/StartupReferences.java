@@ -20,6 +20,10 @@ final class StartupReferences implements ApplicationListener<ContextRefreshedEve
     }
   }
 
+  List<SecretReference> all() {
+    return List.copyOf(references);
+  }
+
   List<SecretReference> except(List<ReferenceUse> uses) {
     Set<SecretReference> others = new LinkedHashSet<>(references);
     for (ReferenceUse use : uses) {
