@@ -8,6 +8,7 @@ import dev.latchkey.WriteConflictException;
 import dev.latchkey.internal.NearestName;
 import dev.latchkey.key.rotation.RotationRefusedException;
 import java.security.Principal;
+import java.time.Clock;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
@@ -34,14 +35,17 @@ public class RotationEndpointWebExtension {
 
   private final RotationEndpoint endpoint;
   private final Supplier<Map<String, String>> policies;
+  private final Clock clock;
 
   /**
    * @param policies the policies of the application, by the name of their holder
+   * @param clock the clock by which keys and secrets rotate
    */
   public RotationEndpointWebExtension(
-      RotationEndpoint endpoint, Supplier<Map<String, String>> policies) {
+      RotationEndpoint endpoint, Supplier<Map<String, String>> policies, Clock clock) {
     this.endpoint = endpoint;
     this.policies = policies;
+    this.clock = clock;
   }
 
   /** Returns the state of everything: to a browser as a page, to all others as JSON. */
@@ -49,7 +53,7 @@ public class RotationEndpointWebExtension {
   public WebEndpointResponse<?> rotation(RotationFormat format) {
     RotationDescriptor status = endpoint.rotation();
     return new WebEndpointResponse<>(
-        format == RotationFormat.PAGE ? RotationPage.of(status, Instant.now()) : status, format);
+        format == RotationFormat.PAGE ? RotationPage.of(status, clock.instant()) : status, format);
   }
 
   /**

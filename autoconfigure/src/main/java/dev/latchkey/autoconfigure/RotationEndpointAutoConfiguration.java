@@ -13,6 +13,7 @@ import dev.latchkey.autoconfigure.internal.StartupSummary;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import dev.latchkey.autoconfigure.secret.RotatingSecretAutoConfiguration;
 import dev.latchkey.env.internal.PropertyLookups;
+import dev.latchkey.internal.ApplicationTime;
 import dev.latchkey.key.rotation.RotationStatus;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.secret.LookupStatus;
@@ -20,7 +21,6 @@ import dev.latchkey.secret.rotating.internal.RotatingSecrets;
 import dev.latchkey.store.Backend;
 import dev.latchkey.store.StorePolicies;
 import io.micrometer.core.instrument.binder.MeterBinder;
-import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -104,13 +104,15 @@ public final class RotationEndpointAutoConfiguration {
         RotationEndpoint endpoint,
         RotationStatus rotation,
         ObjectProvider<Backend> backend,
-        ConfigurableEnvironment environment) {
+        ConfigurableEnvironment environment,
+        ApplicationTime time) {
       return new RotationEndpointWebExtension(
           endpoint,
           () ->
               rotation.store().isEmpty()
                   ? ConfiguredPolicies.in(environment) // without opening a store
-                  : policies(backend.getObject(), environment));
+                  : policies(backend.getObject(), environment),
+          time.clock());
     }
 
     private static Map<String, String> policies(
@@ -184,14 +186,14 @@ public final class RotationEndpointAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean
-    RotationMetrics latchkeyRotationMetrics(RotationStatus rotation) {
-      return new RotationMetrics(rotation, Clock.systemUTC());
+    RotationMetrics latchkeyRotationMetrics(RotationStatus rotation, ApplicationTime time) {
+      return new RotationMetrics(rotation, time.clock());
     }
 
     @Bean
     @ConditionalOnMissingBean
-    SecretMetrics latchkeySecretMetrics(RotatingSecrets secrets) {
-      return new SecretMetrics(secrets, Clock.systemUTC());
+    SecretMetrics latchkeySecretMetrics(RotatingSecrets secrets, ApplicationTime time) {
+      return new SecretMetrics(secrets, time.clock());
     }
   }
 }

@@ -41,7 +41,8 @@ class ForeignKeysetEndpointTests {
   @Test
   void refusesEveryActionAndNamesOwner() {
     RotationEndpoint endpoint = endpoint(KeysetAccess.READ);
-    RotationEndpointWebExtension web = new RotationEndpointWebExtension(endpoint, Map::of);
+    RotationEndpointWebExtension web =
+        new RotationEndpointWebExtension(endpoint, Map::of, Clock.systemUTC());
     for (KeyAction action : KeyAction.values()) {
       String key = action.needsKey() ? "1" : null;
       WebEndpointResponse<?> response =

@@ -18,6 +18,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -189,7 +190,7 @@ class WebStackTests {
     @ConditionalOnProperty("policies")
     RotationEndpointWebExtension extension(RotationEndpoint endpoint) {
       return new RotationEndpointWebExtension(
-          endpoint, () -> Map.of("operator", "path \"x\" {}\n"));
+          endpoint, () -> Map.of("operator", "path \"x\" {}\n"), Clock.systemUTC());
     }
   }
 
