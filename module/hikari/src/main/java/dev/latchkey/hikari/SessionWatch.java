@@ -2,6 +2,7 @@ package dev.latchkey.hikari;
 
 import com.zaxxer.hikari.SQLExceptionOverride;
 import dev.latchkey.client.internal.AuthenticationErrors;
+import dev.latchkey.internal.Durations;
 import dev.latchkey.secret.RotatingSecret;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -29,7 +30,7 @@ final class SessionWatch implements SQLExceptionOverride {
   private final Clock clock;
   private final @Nullable SQLExceptionOverride own;
   private Duration pause = FIRST_PAUSE;
-  private Instant notBefore = Instant.MIN;
+  private @Nullable Instant readAt;
 
   /**
    * @param doubt runs with each such failure and must not block
@@ -56,17 +57,19 @@ final class SessionWatch implements SQLExceptionOverride {
   }
 
   private synchronized void begin() {
-    pause = FIRST_PAUSE;
-    notBefore = Instant.MIN;
+    readAt = null;
   }
 
   private synchronized boolean isTimeToRead() {
     Instant now = clock.instant();
-    if (now.isBefore(notBefore)) {
+    if (Durations.isWithin(pause, readAt, now)) {
       return false;
     }
-    notBefore = now.plus(pause);
-    pause = Collections.min(List.of(pause.multipliedBy(2), LONGEST_PAUSE));
+    pause =
+        readAt == null
+            ? FIRST_PAUSE
+            : Collections.min(List.of(pause.multipliedBy(2), LONGEST_PAUSE));
+    readAt = now;
     return true;
   }
 }

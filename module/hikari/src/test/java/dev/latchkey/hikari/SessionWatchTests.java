@@ -49,6 +49,16 @@ class SessionWatchTests {
   }
 
   @Test
+  void readsAgainWhenTheClockWasSetBack() {
+    watch.adjudicate(DENIED);
+    clock.advance(Duration.ofDays(-1));
+
+    watch.adjudicate(DENIED);
+
+    assertThat(secret.questions).hasSize(2);
+  }
+
+  @Test
   void readsImmediatelyWhenTheSecretRotated() {
     for (int i = 0; i < 1000; i++) {
       watch.adjudicate(DENIED);

@@ -28,6 +28,9 @@ record JobState(
   /** How many heartbeats may be missed until another instance takes over. */
   private static final int MISSED = 3;
 
+  /** A heartbeat further in the future was written before the store's clock was set back. */
+  private static final Duration MAX_AHEAD = Duration.ofMinutes(10);
+
   static JobState requested(String by, Instant now) {
     return new JobState(FORMAT, by, now, null, Duration.ZERO, JobProgress.NONE);
   }
@@ -47,7 +50,9 @@ record JobState(
    */
   boolean isClaimable(Duration age) {
     return !progress.complete()
-        && (instance == null || age.compareTo(heartbeat.multipliedBy(MISSED)) > 0);
+        && (instance == null
+            || age.compareTo(heartbeat.multipliedBy(MISSED)) > 0
+            || age.plus(MAX_AHEAD).isNegative());
   }
 
   KeysetStatus.Reencryption status() {

@@ -7,6 +7,7 @@ import dev.latchkey.follow.internal.Followers;
 import dev.latchkey.follow.internal.Following;
 import dev.latchkey.follow.internal.Step;
 import dev.latchkey.internal.DaemonThreads;
+import dev.latchkey.internal.Durations;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.StoredDocument;
@@ -53,7 +54,7 @@ final class ReencryptionJob implements DataReencryption, Followed {
   private volatile @Nullable Stored stored;
   private volatile @Nullable ReencryptionWork work;
   private @Nullable Thread worker;
-  private Instant loggedAt = Instant.MIN;
+  private @Nullable Instant loggedAt;
   private @Nullable String problem;
 
   /** The newest known document. */
@@ -199,7 +200,7 @@ final class ReencryptionJob implements DataReencryption, Followed {
 
   private void log(JobProgress progress, boolean ended) {
     Instant now = clock.instant();
-    if (ended || now.isAfter(loggedAt.plus(LOG_INTERVAL))) {
+    if (ended || !Durations.isWithin(LOG_INTERVAL, loggedAt, now)) {
       loggedAt = now;
       logger.info("{}: {}{}", description(), progress.complete() ? "done: " : "", progress);
     }

@@ -4,6 +4,7 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.ValueTooLargeException;
 import dev.latchkey.WriteConflictException;
+import dev.latchkey.internal.Durations;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.document.KekVersion;
 import dev.latchkey.key.document.internal.KeysetReading;
@@ -122,7 +123,7 @@ final class FollowedKeyset {
     private static final Duration VALID = Duration.ofDays(1);
 
     boolean isOver(Instant now) {
-      return Duration.between(at, now).abs().compareTo(VALID) >= 0; // a clock can be set back
+      return !Durations.isWithin(VALID, at, now);
     }
   }
 

@@ -2,6 +2,7 @@ package dev.latchkey.key.rotation.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.WriteConflictException;
+import dev.latchkey.internal.Durations;
 import dev.latchkey.key.KeyDestruction;
 import dev.latchkey.key.KeyDestruction.Fence;
 import dev.latchkey.key.KeyDestruction.Receipt;
@@ -84,7 +85,7 @@ final class KeyDestroyer {
     List<KeyMetadata> begun =
         keyset.metadata().keys().stream().filter(KeyMetadata::destructionIsOpen).toList();
     open.keySet().removeIf(id -> begun.stream().noneMatch(key -> key.id() == id));
-    if (begun.isEmpty() || (lastChecked != null && now.isBefore(lastChecked.plus(INTERVAL)))) {
+    if (begun.isEmpty() || Durations.isWithin(INTERVAL, lastChecked, now)) {
       return;
     }
     lastChecked = now;

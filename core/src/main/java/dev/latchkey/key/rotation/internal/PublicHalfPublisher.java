@@ -2,6 +2,7 @@ package dev.latchkey.key.rotation.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.WriteConflictException;
+import dev.latchkey.internal.Durations;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetMetadata;
@@ -73,8 +74,7 @@ final class PublicHalfPublisher {
   private record Intact(KeysetSnapshot owned, Instant at) {
 
     boolean isValid(KeysetSnapshot held, Instant now) {
-      return owned == held
-          && Duration.between(at, now).abs().compareTo(INTERVAL) < 0; // a clock can be set back
+      return owned == held && Durations.isWithin(INTERVAL, at, now);
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.latchkey.key.rotation.internal;
 
 import dev.latchkey.internal.DurationText;
+import dev.latchkey.internal.Durations;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.rotation.KeyReferences;
 import java.time.Clock;
@@ -87,7 +88,7 @@ final class References {
   Set<Long> found() {
     Instant now = clock.instant();
     return found.entrySet().stream()
-        .filter(each -> now.isBefore(each.getValue().plus(VALID)))
+        .filter(each -> Durations.isWithin(VALID, each.getValue(), now))
         .map(Map.Entry::getKey)
         .collect(Collectors.toUnmodifiableSet());
   }

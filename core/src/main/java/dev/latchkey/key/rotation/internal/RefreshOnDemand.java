@@ -1,5 +1,6 @@
 package dev.latchkey.key.rotation.internal;
 
+import dev.latchkey.internal.Durations;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,7 +29,7 @@ final class RefreshOnDemand {
   private final Duration timeout;
   private final Semaphore mayWait;
   private @Nullable CompletableFuture<@Nullable Void> running;
-  private Instant lastAsked = Instant.MIN;
+  private @Nullable Instant lastAsked;
 
   /**
    * @param interval the interval of the regular refreshes; two on demand are at least a sixth of it
@@ -71,7 +72,7 @@ final class RefreshOnDemand {
       return running;
     }
     Instant now = clock.instant();
-    if (now.isBefore(lastAsked.plus(interval.dividedBy(6)))) {
+    if (Durations.isWithin(interval.dividedBy(6), lastAsked, now)) {
       return null;
     }
     lastAsked = now;

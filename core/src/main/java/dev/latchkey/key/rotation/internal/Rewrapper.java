@@ -2,6 +2,7 @@ package dev.latchkey.key.rotation.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.WriteConflictException;
+import dev.latchkey.internal.Durations;
 import dev.latchkey.key.document.KekVersion;
 import dev.latchkey.key.rotation.KeysetStatus.Wrapping;
 import java.time.Duration;
@@ -92,8 +93,7 @@ final class Rewrapper {
     private static final Duration RECENT = Duration.ofDays(1);
 
     boolean isRecent(@Nullable KekVersion version, Instant now) {
-      return Objects.equals(version, newest)
-          && Duration.between(at, now).abs().compareTo(RECENT) < 0; // a clock can be set back
+      return Objects.equals(version, newest) && Durations.isWithin(RECENT, at, now);
     }
   }
 

@@ -206,6 +206,23 @@ class KeyDestructionTests {
   }
 
   @Test
+  void resumesWhenTheClockWasSetBack() {
+    TestInstance instance = instance();
+    long key = scheduled(instance);
+    clock.advance(WEEK);
+    erasure.denied = "erase";
+    instance.perform(KeyAction.DESTROY, key);
+    clock.advance(WEEK);
+    instance.rotator.refresh();
+    clock.advance(WEEK.negated());
+    erasure.denied = "";
+
+    instance.rotator.refresh();
+
+    assertThat(instance.key(key).erased()).isTrue();
+  }
+
+  @Test
   void canBeTakenBackUntilTheBytesAreOut() {
     TestInstance instance = instance();
     byte[] ciphertext = instance.encrypt();

@@ -71,6 +71,21 @@ class UnknownKeyTests {
   }
 
   @Test
+  void refreshesAgainWhenTheClockWasSetBack() {
+    byte[] forged = new byte[40];
+    forged[0] = 1;
+    int before = store.loads.get();
+
+    for (Duration jump : List.of(Duration.ofDays(1), Duration.ofDays(-1))) {
+      clock.advance(jump);
+      assertThatExceptionOfType(GeneralSecurityException.class)
+          .isThrownBy(() -> other.aead().decrypt(forged, NONE));
+    }
+
+    assertThat(store.loads.get() - before).isEqualTo(2);
+  }
+
+  @Test
   void forgedIdsPutNoLoadOnTheStore() {
     int before = store.loads.get();
     for (int i = 0; i < 10_000; i++) {

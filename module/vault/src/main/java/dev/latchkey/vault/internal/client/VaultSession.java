@@ -2,6 +2,7 @@ package dev.latchkey.vault.internal.client;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.DurationText;
+import dev.latchkey.internal.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -130,7 +131,7 @@ final class VaultSession implements SessionManager {
 
   private VaultToken authenticate(Instant at) {
     Rejection previous = rejection;
-    if (previous != null && at.isBefore(previous.at.plus(previous.delay))) {
+    if (previous != null && Durations.isWithin(previous.delay, previous.at, at)) {
       throw previous.reason;
     }
     try {

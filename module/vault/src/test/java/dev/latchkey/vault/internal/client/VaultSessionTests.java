@@ -236,6 +236,17 @@ final class VaultSessionTests {
     }
 
     @Test
+    void triesRejectedCredentialsAgainWhenTheClockWasSetBack() {
+      rejectsLogins = true;
+      assertThatExceptionOfType(VaultLoginException.class).isThrownBy(session::getSessionToken);
+      scheduler.advance("-24h");
+
+      assertThatExceptionOfType(VaultLoginException.class).isThrownBy(session::getSessionToken);
+
+      assertThat(loginCount).isEqualTo(2);
+    }
+
+    @Test
     void triesRejectedCredentialsAsRarelyWhileTheTokenIsStillValid() {
       logins.add(token("first", "3h", false));
       session.getSessionToken();
