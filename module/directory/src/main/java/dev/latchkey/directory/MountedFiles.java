@@ -20,6 +20,7 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,9 +36,15 @@ import org.jspecify.annotations.Nullable;
  * @param place the file or directory of the secret, with all links resolved
  * @param isDirectory whether each file is a field
  * @param replacedAtOnce whether the platform replaces all files by replacing one link
+ * @param placeChanged when the place itself changed, as a directory does when a file is removed
  */
 record MountedFiles(
-    Path root, Path place, boolean isDirectory, boolean replacedAtOnce, List<MountedFile> files) {
+    Path root,
+    Path place,
+    boolean isDirectory,
+    boolean replacedAtOnce,
+    FileTime placeChanged,
+    List<MountedFile> files) {
 
   /** The link that Kubernetes replaces, to a directory whose name also begins with two dots. */
   private static final String LINK = "..data";
@@ -67,7 +74,8 @@ record MountedFiles(
           Stream.iterate(place, each -> !each.equals(root), Path::getParent)
               .anyMatch(each -> each.getFileName().toString().startsWith(HIDDEN));
       List<MountedFile> files = isDirectory ? list(place) : List.of(MountedFile.at(place));
-      return new MountedFiles(root, place, isDirectory, replacedAtOnce, files);
+      return new MountedFiles(
+          root, place, isDirectory, replacedAtOnce, MountedFile.at(place).changed(), files);
     } catch (NoSuchFileException ex) {
       return Files.exists(secret) ? at(path, configuredRoot) : null; // replaced meanwhile
     }
@@ -77,8 +85,8 @@ record MountedFiles(
     List<MountedFile> files = new ArrayList<>();
     try (Stream<Path> entries = Files.list(directory)) {
       for (Path each : entries.sorted().toList()) {
-        if (!each.getFileName().toString().startsWith(HIDDEN) && Files.isRegularFile(each)) {
-          files.add(MountedFile.at(each));
+        if (!each.getFileName().toString().startsWith(HIDDEN)) {
+          MountedFile.ifFile(each).ifPresent(files::add);
         }
       }
     }
@@ -90,7 +98,8 @@ record MountedFiles(
     if (replacedAtOnce) {
       return Duration.ZERO;
     }
-    Duration left = settle.minus(Duration.between(changedAt(), now));
+    Instant lastChange = Collections.max(List.of(changedAt(), placeChanged.toInstant()));
+    Duration left = settle.minus(Duration.between(lastChange, now));
     return left.isNegative() ? Duration.ZERO : left.compareTo(settle) > 0 ? settle : left;
   }
 
@@ -106,7 +115,7 @@ record MountedFiles(
   }
 
   /**
-   * Reads all files. A file that cannot be read does not prevent using the others.
+   * Reads all files. A file that is denied or invalid does not prevent using the others.
    *
    * @param name what messages call the secret
    */
@@ -124,6 +133,8 @@ record MountedFiles(
   private Object textOrFailure(Path file) {
     try {
       return text(file);
+    } catch (StoreUnavailableException ex) {
+      throw ex; // as a field, it would stay until the files change
     } catch (LatchkeyException ex) {
       return ex;
     }
@@ -178,7 +189,7 @@ record MountedFiles(
             "%s is not readable by the user of the application".formatted(file),
             "Change its owner or mode. In Kubernetes, set securityContext.fsGroup of the pod.",
             cause)
-        : new LatchkeyException(
+        : new StoreUnavailableException(
             "Cannot read %s: %s".formatted(file, cause.getClass().getSimpleName()),
             "Check the volume that is mounted there.",
             cause);
@@ -201,6 +212,19 @@ record MountedFiles(
     static MountedFile at(Path path) throws IOException {
       BasicFileAttributes file = Files.readAttributes(path, BasicFileAttributes.class);
       return new MountedFile(path, file.fileKey(), file.size(), changed(path, file));
+    }
+
+    /** What cannot be examined counts as a file, not as absent: reading it shows why. */
+    static Optional<MountedFile> ifFile(Path path) {
+      try {
+        return Files.readAttributes(path, BasicFileAttributes.class).isRegularFile()
+            ? Optional.of(at(path))
+            : Optional.empty();
+      } catch (NoSuchFileException ex) {
+        return Optional.empty();
+      } catch (IOException ex) {
+        return Optional.of(new MountedFile(path, null, 0, FileTime.from(Instant.EPOCH)));
+      }
     }
 
     /** A copy may keep the time of modification, but not that of the change. */

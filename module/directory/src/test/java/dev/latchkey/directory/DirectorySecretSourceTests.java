@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.secret.SecretSource.News;
 import dev.latchkey.secret.SecretValue;
@@ -135,6 +136,42 @@ class DirectorySecretSourceTests {
     assertThat(source().readInstead("db", held).orElseThrow().get("password"))
         .isEqualTo("old and half");
     assertThat(source().readInstead("db", read("db"))).isEmpty();
+  }
+
+  @Test
+  void keepsTheValueUntilTheRemovalOfAFileHasSettled() throws IOException {
+    Path file = Files.createDirectory(root.resolve("db")).resolve("password");
+    Files.writeString(file, "old");
+    SecretValue held = read("db");
+
+    Files.delete(file);
+
+    assertThat(source(Duration.ofHours(1), Clock.systemUTC()).check("db", held))
+        .isEqualTo(News.UNPROVED);
+    assertThat(source().check("db", held)).isEqualTo(News.CHANGED);
+  }
+
+  @Test
+  void isUnavailableWhenReadingAFileFails() throws IOException {
+    Path file = Files.createDirectory(root.resolve("db")).resolve("password");
+    Files.writeString(file, "pw");
+    MountedFiles listed = MountedFiles.at("db", root);
+    Files.delete(file);
+    Files.createDirectory(file);
+
+    assertThatExceptionOfType(StoreUnavailableException.class)
+        .isThrownBy(() -> listed.read("dir@db"))
+        .withMessageContaining("Cannot read");
+  }
+
+  @Test
+  void doesNotReportAFileAsAbsentWhenItCannotBeExamined() throws IOException {
+    Path file = Files.createDirectory(root.resolve("db")).resolve("password");
+    Files.createSymbolicLink(file, file);
+
+    assertThatExceptionOfType(StoreUnavailableException.class)
+        .isThrownBy(() -> read("db"))
+        .withMessageContainingAll("Cannot read", "db/password");
   }
 
   @Test
