@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class FileKeyEncryptionKeys implements KeyEncryptionKeys {
 
   private final KeyFiles files;
-  private final Map<String, StoreKey> keys = new ConcurrentHashMap<>();
+  private final Map<String, DerivedKeys> keys = new ConcurrentHashMap<>();
 
   /**
    * @param keyFile absolute path of the key file, or null for {@code
@@ -41,13 +41,19 @@ public final class FileKeyEncryptionKeys implements KeyEncryptionKeys {
     return key(keyset).versionOf(keyset, wrapped);
   }
 
-  private StoreKey key(KeysetId keyset) {
+  @Override
+  public Optional<KekVersion> newestVersion(KeysetId keyset) {
+    return key(keyset).newestVersion(keyset);
+  }
+
+  private DerivedKeys key(KeysetId keyset) {
     return keys.computeIfAbsent(keyset.owner(), owner -> existing(keyset));
   }
 
-  private StoreKey existing(KeysetId keyset) {
+  private DerivedKeys existing(KeysetId keyset) {
     KeyFile file = files.locate(keyset.owner());
     return file.read()
+        .map(key -> new DerivedKeys(key, file))
         .orElseThrow(
             () ->
                 new LatchkeyException(
@@ -65,7 +71,7 @@ public final class FileKeyEncryptionKeys implements KeyEncryptionKeys {
         keyset.owner(),
         owner -> {
           KeyFile file = files.locate(owner);
-          return file.read().orElseGet(file::create);
+          return new DerivedKeys(file.read().orElseGet(file::create), file);
         });
   }
 }

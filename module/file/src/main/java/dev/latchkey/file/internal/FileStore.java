@@ -124,7 +124,7 @@ public final class FileStore implements Connection {
   }
 
   public KeyEncryptionKeys keyEncryptionKeys() {
-    return file.key();
+    return file.keys();
   }
 
   public SecretSource secrets() {

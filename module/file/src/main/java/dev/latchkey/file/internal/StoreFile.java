@@ -26,17 +26,18 @@ final class StoreFile {
   private final StoreDirectory directory;
   private final DirectoryLock lock;
   private final String storeId;
-  private final StoreKey key;
+  private final DerivedKeys keys;
   private final Aead aead;
   private long newestGeneration;
   private boolean closed;
 
-  private StoreFile(StoreDirectory directory, DirectoryLock lock, String storeId, StoreKey key) {
+  private StoreFile(
+      StoreDirectory directory, DirectoryLock lock, String storeId, DerivedKeys keys) {
     this.directory = directory;
     this.lock = lock;
     this.storeId = storeId;
-    this.key = key;
-    this.aead = key.aead("store");
+    this.keys = keys;
+    this.aead = keys.key().aead("store");
   }
 
   static StoreFile open(StoreDirectory directory, DirectoryLock lock, KeyFiles keyFiles) {
@@ -50,7 +51,8 @@ final class StoreFile {
           "Set latchkey.store.file.key to the file that contains key %s."
               .formatted(header.keyId()));
     }
-    StoreFile file = new StoreFile(directory, lock, header.storeId(), key);
+    StoreFile file =
+        new StoreFile(directory, lock, header.storeId(), new DerivedKeys(key, keyFile));
     file.read();
     return file;
   }
@@ -60,7 +62,7 @@ final class StoreFile {
     String storeId = HexFormat.of().formatHex(Random.randBytes(STORE_ID_BYTES));
     KeyFile keyFile = keyFiles.locate(storeId);
     StoreKey key = keyFile.read().orElseGet(keyFile::create);
-    StoreFile file = new StoreFile(directory, lock, storeId, key);
+    StoreFile file = new StoreFile(directory, lock, storeId, new DerivedKeys(key, keyFile));
     file.write(StoreContents.EMPTY);
     return file;
   }
@@ -69,8 +71,8 @@ final class StoreFile {
     return storeId;
   }
 
-  StoreKey key() {
-    return key;
+  DerivedKeys keys() {
+    return keys;
   }
 
   StoreContents read() {
@@ -116,7 +118,7 @@ final class StoreFile {
   }
 
   private void write(StoreContents contents) {
-    StoreHeader header = new StoreHeader(storeId, newestGeneration + 1, key.id());
+    StoreHeader header = new StoreHeader(storeId, newestGeneration + 1, keys.key().id());
     byte[] json = contents.toJson();
     try {
       byte[] body = aead.encrypt(json, header.line());

@@ -8,9 +8,6 @@ import com.google.crypto.tink.InsecureSecretKeyAccess;
 import com.google.crypto.tink.subtle.AesGcmJce;
 import com.google.crypto.tink.subtle.Hkdf;
 import com.google.crypto.tink.util.SecretBytes;
-import dev.latchkey.key.KeysetId;
-import dev.latchkey.key.document.KekVersion;
-import dev.latchkey.key.document.KeyEncryptionKeys;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.Base64;
@@ -18,7 +15,7 @@ import java.util.HexFormat;
 import java.util.Optional;
 
 /** The store's key: 256 random bits, from which one key is derived for each purpose. */
-final class StoreKey implements KeyEncryptionKeys {
+final class StoreKey {
 
   private static final int BYTES = 32;
   private static final int ID_BYTES = 8;
@@ -66,20 +63,6 @@ final class StoreKey implements KeyEncryptionKeys {
     } finally {
       Arrays.fill(derived, (byte) 0);
     }
-  }
-
-  @Override
-  public Aead forKeyset(KeysetId keyset) {
-    return aead("keyset " + keyset);
-  }
-
-  /** Does nothing: a derived key always exists, and AES-GCM binds associated data. */
-  @Override
-  public void createIfAbsent(KeysetId keyset) {}
-
-  @Override
-  public Optional<KekVersion> versionOf(KeysetId keyset, byte[] wrapped) {
-    return Optional.of(new KekVersion("file", id(), null));
   }
 
   private byte[] derive(String purpose, int size) {

@@ -50,6 +50,30 @@ class FileKeyEncryptionKeysTests {
   }
 
   @Test
+  void noticesWhenTheKeyFileIsReplaced() throws IOException {
+    KeyEncryptionKeys keys = keys();
+    keys.createIfAbsent(ORDERS);
+    assertThat(keys.newestVersion(ORDERS)).isEmpty();
+
+    Files.write(key, StoreKey.random().encoded());
+
+    assertThatThrownBy(() -> keys.newestVersion(ORDERS))
+        .hasMessageEndingWith("is no longer at " + key);
+  }
+
+  @Test
+  void noticesWhenTheKeyFileOfAnEmbeddedStoreIsDeleted() throws IOException {
+    try (FileStore store = fixture.open()) {
+      Files.delete(fixture.key());
+
+      assertThatThrownBy(() -> store.keyEncryptionKeys().newestVersion(ORDERS))
+          .isInstanceOfSatisfying(
+              LatchkeyException.class,
+              lost -> assertThat(lost.action()).startsWith("DO NOT RESTART"));
+    }
+  }
+
+  @Test
   void refusesAKeyFileThatOtherUsersCanRead() throws IOException {
     keys().createIfAbsent(ORDERS);
     StoreFixture.chmod(key, "rw-r--r--");
