@@ -1,5 +1,6 @@
 package dev.latchkey.key.rotation.internal;
 
+import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.document.Closing;
 import dev.latchkey.key.document.internal.KeysetRepository;
@@ -49,6 +50,12 @@ final class OldGenerations {
     if (closing.needsWrite()) {
       keyset.write(editor -> {});
       closing = repository.closing(keyset.definition().id(), compromised);
+    }
+    if (closing.needsWrite()) {
+      throw new StoreUnavailableException(
+          "Keyset %s is still wrapped by the old version of its key-encryption key"
+              .formatted(keyset.definition().id()),
+          "Do not raise the minimum version yet: the next refresh rewraps it.");
     }
     return closing.commands();
   }

@@ -123,6 +123,18 @@ class RewrapTests {
   }
 
   @Test
+  void showsHowToRaiseTheMinimumOnlyWhenTheDocumentIsRewrapped() {
+    TestInstance instance = instance();
+
+    instance.perform(KeyAction.COMPROMISE, null);
+    assertThat(instance.status().closingCommands()).isEmpty();
+
+    keys.version = 2;
+    instance.rotator.refresh();
+    assertThat(instance.status().closingCommands()).containsExactly("raise the minimum");
+  }
+
+  @Test
   void writesOnceWhenTheKmsNamesAVersionThatItDoesNotUse() {
     TestInstance instance = instance();
     keys.named = 7;
@@ -210,7 +222,10 @@ class RewrapTests {
 
     @Override
     public Closing closing(KeysetId keyset, Instant before, byte[] wrapped) {
-      throw closingFailure;
+      if (closingFailure != null) {
+        throw closingFailure;
+      }
+      return new Closing(wrapped[0] < 2, List.of("raise the minimum"));
     }
 
     @Override
