@@ -48,6 +48,14 @@ public interface KeyEncryptionKeys {
   default void createdByAnother(KeysetId keyset) {}
 
   /**
+   * Called when the store has accepted a document. Until then, the key that wrapped the previous
+   * one is still needed.
+   *
+   * @param wrapped what {@link #forKeyset} encrypted for it
+   */
+  default void stored(KeysetId keyset, byte[] wrapped) {}
+
+  /**
    * The version of the key-encryption key that wrapped a generation. Sends no request.
    *
    * @param wrapped a generation, as wrapped by the key-encryption key

@@ -117,6 +117,7 @@ public abstract class KeyEncryptionKeysContract extends OperatorContract {
 
     String retained = withOperator(orders, () -> keys().fence(orders, before));
     byte[] after = key(orders).encrypt(PLAINTEXT, ASSOCIATED_DATA);
+    keys().stored(orders, after);
     assertThat(keys().isBeyond(retained, after)).isTrue();
     assertThat(keys().isBeyond(retained, before)).isEqualTo(retained.isEmpty());
     Erased ended = withOperator(orders, () -> keys().end(orders, retained, false));

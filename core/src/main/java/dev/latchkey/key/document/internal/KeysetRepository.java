@@ -204,6 +204,7 @@ public final class KeysetRepository {
   public KeysetReading save(KeysetId keyset, KeysetDraft draft, long heldGeneration) {
     StoredDocument stored =
         store.save(keyset, document(keyset).seal(draft, heldGeneration + 1), heldGeneration);
+    keyEncryptionKeys.stored(keyset, document(keyset).wrapped(stored));
     return new KeysetReading(
         KeysetSnapshot.of(draft, stored.generation(), stored.createdAt()),
         wrappedBy(keyset, stored),

@@ -22,6 +22,9 @@ public interface DataKeys {
    */
   byte[] unwrap(WrappedKey wrapped, byte[] associatedData) throws GeneralSecurityException;
 
+  /** Called with the key-encryption key of each document that was opened or stored. */
+  default void stored(String kek) {}
+
   /**
    * A new data key.
    *

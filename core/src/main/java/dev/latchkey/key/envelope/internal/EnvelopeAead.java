@@ -8,6 +8,7 @@ import dev.latchkey.key.envelope.internal.DataKeys.DataKey;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -33,6 +34,9 @@ public final class EnvelopeAead implements Aead {
 
   /** Names of all keys that are known to have wrapped a generation, the newest one last. */
   private final Set<String> keks = Collections.synchronizedSet(new LinkedHashSet<>());
+
+  /** The key of the document in the store, and those of later writes that may have reached it. */
+  private final Set<String> inUse = new HashSet<>();
 
   public EnvelopeAead(String kms, DataKeys dataKeys) {
     this.kms = kms;
@@ -79,6 +83,7 @@ public final class EnvelopeAead implements Aead {
                   Bytes.concat(header, bound));
       wrapped.earlier().forEach(this::use);
       use(wrapped.key());
+      stored(wrapped.key());
       return plaintext;
     } finally {
       Arrays.fill(dataKey, (byte) 0);
@@ -88,6 +93,7 @@ public final class EnvelopeAead implements Aead {
   private List<String> earlierThan(DataKey dataKey) {
     use(dataKey.kek());
     synchronized (keks) {
+      inUse.add(dataKey.kek());
       return keks.stream().filter(kek -> !kek.equals(dataKey.kek())).toList();
     }
   }
@@ -99,10 +105,19 @@ public final class EnvelopeAead implements Aead {
     }
   }
 
-  /** Whether a key wrapped the newest generation that was read or written here. */
+  /** The store has a document that this key wrapped. */
+  void stored(String kek) {
+    synchronized (keks) {
+      inUse.clear();
+      inUse.add(kek);
+    }
+    dataKeys.stored(kek);
+  }
+
+  /** Whether the document in the store may need a key. */
   boolean isWrappedBy(Predicate<String> kek) {
     synchronized (keks) {
-      return keks.stream().reduce((first, last) -> last).filter(kek).isPresent();
+      return inUse.stream().anyMatch(kek);
     }
   }
 

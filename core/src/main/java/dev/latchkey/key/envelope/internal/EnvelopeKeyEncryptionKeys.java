@@ -63,6 +63,15 @@ public abstract class EnvelopeKeyEncryptionKeys implements KeyEncryptionKeys {
 
   @Override
   public final Aead forKeyset(KeysetId keyset) {
+    return envelope(keyset);
+  }
+
+  @Override
+  public final void stored(KeysetId keyset, byte[] wrapped) {
+    envelope(keyset).stored(header(wrapped).key());
+  }
+
+  private EnvelopeAead envelope(KeysetId keyset) {
     return keysets.computeIfAbsent(keyset, it -> new EnvelopeAead(kms, dataKeys(it)));
   }
 

@@ -31,7 +31,7 @@ record KeyDeletion(AwsDataKeys keys, String key) {
   String require(boolean onTrust) {
     KeyMetadata found;
     try {
-      found = keys.describe(key);
+      found = keys.describe(keys.key().withId(key).text());
     } catch (NotFoundException ex) {
       return "KMS key %s is deleted%s.".formatted(key, key.startsWith(MULTI_REGION) ? HERE : "");
     } catch (SdkException ex) {

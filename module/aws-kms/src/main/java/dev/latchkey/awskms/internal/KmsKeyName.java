@@ -42,8 +42,16 @@ public record KmsKeyName(String text) {
     if (!key.matches()) {
       throw new GeneralSecurityException("not the ARN of a KMS key");
     }
+    return withId(key.group(3));
+  }
+
+  /**
+   * Another key in the account and region of this one. AWS looks for an ID alone in the caller's
+   * account.
+   */
+  KmsKeyName withId(String id) {
     Matcher arn = ARN.matcher(text);
-    return new KmsKeyName(arn.matches() ? arn.group(1) + "key/" + key.group(3) : key.group(3));
+    return new KmsKeyName(arn.matches() ? arn.group(1) + "key/" + id : id);
   }
 
   boolean isAlias() {

@@ -35,7 +35,9 @@ import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.kms.KmsClient;
 import software.amazon.awssdk.services.kms.model.DecryptRequest;
+import software.amazon.awssdk.services.kms.model.DescribeKeyRequest;
 import software.amazon.awssdk.services.kms.model.GenerateDataKeyRequest;
+import software.amazon.awssdk.services.kms.model.KeyMetadata;
 
 class AwsKeyEncryptionKeysIntegrationTests extends KeyEncryptionKeysContract {
 
@@ -115,14 +117,28 @@ class AwsKeyEncryptionKeysIntegrationTests extends KeyEncryptionKeysContract {
     shared.forKeyset(tokens).encrypt(KEYSET, BOUND);
     move("alias/for-all");
     String retained = shared.fence(ORDERS, wrapped);
-    shared.forKeyset(ORDERS).encrypt(KEYSET, BOUND);
+    shared.stored(ORDERS, shared.forKeyset(ORDERS).encrypt(KEYSET, BOUND));
+    byte[] notStoredYet = shared.forKeyset(tokens).encrypt(KEYSET, BOUND);
 
     assertThatThrownBy(() -> shared.end(ORDERS, retained, false))
         .hasMessageEndingWith(" still wraps shop/tokens, which Latchkey rewraps within an hour");
 
-    shared.forKeyset(tokens).encrypt(KEYSET, BOUND);
+    shared.stored(tokens, notStoredYet);
     assertThatThrownBy(() -> shared.end(ORDERS, retained, false))
         .hasMessageContaining(" must be deleted");
+  }
+
+  @Test
+  void looksForAnOldKeyInTheConfiguredAccount() {
+    KeyMetadata old = client.createKey().keyMetadata();
+    String alias = old.arn().replaceFirst("key/.*", "alias/elsewhere");
+    KeyEncryptionKeys elsewhere = new AwsKeyEncryptionKeys(() -> client, alias, false);
+    REQUESTS.clear();
+
+    assertThatThrownBy(() -> elsewhere.end(ORDERS, old.keyId(), false))
+        .hasMessageContaining(" must be deleted");
+
+    assertThat(((DescribeKeyRequest) REQUESTS.get(0)).keyId()).isEqualTo(old.arn());
   }
 
   @Test
@@ -134,7 +150,7 @@ class AwsKeyEncryptionKeysIntegrationTests extends KeyEncryptionKeysContract {
     byte[] wrapped = keys.forKeyset(keyset).encrypt(KEYSET, BOUND);
     move("alias/latchkey/" + keyset);
     String retained = keys.fence(keyset, wrapped);
-    keys.forKeyset(keyset).encrypt(KEYSET, BOUND);
+    keys.stored(keyset, keys.forKeyset(keyset).encrypt(KEYSET, BOUND));
 
     String command = "aws kms schedule-key-deletion --region %s --key-id %s";
     assertThatThrownBy(() -> keys.end(keyset, retained, false))

@@ -65,7 +65,7 @@ final class TokenDataKeys implements DataKeys {
       return found;
     }
     int newerBy = Integer.compare(keys.number(found), keys.number(named));
-    if (newerBy < 0) {
+    if (newerBy <= 0 && !found.equals(named) && !keys.has(named)) {
       throw keys.missing(named);
     }
     newer = newerBy > 0 ? found : null;
@@ -101,20 +101,24 @@ final class TokenDataKeys implements DataKeys {
         token
             .withCipher(wrapped.key(), cipher -> cipher.decrypt(wrapped.dataKey(), associatedData))
             .orElseThrow(() -> new GeneralSecurityException("not wrapped by key " + wrapped.key()));
-    settle(wrapped.key());
+    deleteSuperfluous(wrapped.key());
     return dataKey;
+  }
+
+  @Override
+  public void stored(String kek) {
+    label = kek;
+    String next = newer;
+    if (next != null && keys.number(next) <= keys.number(kek)) {
+      newer = null;
+    }
   }
 
   /**
    * The first document decides which of several new keys is used. If it names ours, the answer to
    * our write was lost.
    */
-  private void settle(String named) {
-    label = named;
-    String next = newer;
-    if (next != null && keys.number(next) <= keys.number(named)) {
-      newer = null;
-    }
+  private void deleteSuperfluous(String named) {
     String ours = superfluous;
     superfluous = null;
     if (ours != null && !ours.equals(named)) {

@@ -53,6 +53,10 @@ record TokenKeys(Token token, TokenSettings settings, KeysetId keyset, String pr
     }
   }
 
+  boolean has(String label) {
+    return labels().contains(label);
+  }
+
   private List<String> labels() {
     return token.withKeys(
         keys ->

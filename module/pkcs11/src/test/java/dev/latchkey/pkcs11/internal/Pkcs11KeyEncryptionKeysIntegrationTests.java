@@ -280,6 +280,32 @@ class Pkcs11KeyEncryptionKeysIntegrationTests extends KeyEncryptionKeysContract 
   }
 
   @Test
+  void noticesThatItsKeyIsGoneWhenAnotherHasTheSameNumber() throws GeneralSecurityException {
+    wrapped(keys, orders);
+    String own = labels(orders).get(0);
+    create(own.substring(0, own.lastIndexOf('.')) + ".0", 256);
+    assertThat(keys.newestVersion(orders).orElseThrow().key()).isEqualTo(own);
+
+    hsm.delete(own);
+
+    assertThatThrownBy(() -> keys.newestVersion(orders))
+        .hasMessageContainingAll(own, "DO NOT RESTART");
+  }
+
+  @Test
+  void doesNotReturnToAReplacedKeyWhenTheNewOneIsGone() throws GeneralSecurityException {
+    keys.fence(orders, wrapped(keys, orders));
+    byte[] rewrapped = keys.forKeyset(orders).encrypt(KEYSET, BOUND);
+    keys.stored(orders, rewrapped);
+    String next = keys.versionOf(orders, rewrapped).orElseThrow().key();
+
+    hsm.delete(next);
+
+    assertThatThrownBy(() -> keys.newestVersion(orders))
+        .hasMessageContainingAll(next, "DO NOT RESTART");
+  }
+
+  @Test
   void doesNotReplaceAKeyThatIsGone() throws GeneralSecurityException {
     byte[] wrapped = wrapped(keys, orders);
     String label = labels(orders).get(0);
@@ -316,7 +342,7 @@ class Pkcs11KeyEncryptionKeysIntegrationTests extends KeyEncryptionKeysContract 
   void doesNotTakeAnEmptyTokenForADeletedKey() throws GeneralSecurityException {
     byte[] wrapped = wrapped(keys, orders);
     String retained = keys.fence(orders, wrapped);
-    keys.forKeyset(orders).encrypt(KEYSET, BOUND);
+    keys.stored(orders, keys.forKeyset(orders).encrypt(KEYSET, BOUND));
     labels(orders).forEach(hsm::delete);
 
     assertThatThrownBy(() -> keys.end(orders, retained, false))

@@ -7,15 +7,16 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.DaemonThreads;
 import dev.latchkey.vault.internal.client.VaultAnswer;
 import java.security.GeneralSecurityException;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ThreadFactory;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A Transit key as an {@link Aead}. The first use verifies that the engine authenticates associated
@@ -34,6 +35,7 @@ final class TransitAead implements Aead {
   private final TransitKey key;
   private volatile boolean verified;
   private volatile boolean exportable;
+  private volatile @Nullable Use document;
 
   TransitAead(TransitKey key) {
     this.key = key;
@@ -65,9 +67,12 @@ final class TransitAead implements Aead {
     if (!isCanonical(text)) {
       throw new GeneralSecurityException("not a Transit ciphertext");
     }
-    if (verified) {
-      return key.decrypt(text, bound);
-    }
+    byte[] plaintext = verified ? key.decrypt(text, bound) : decryptAndVerify(text, bound);
+    stored(text);
+    return plaintext;
+  }
+
+  private byte[] decryptAndVerify(String text, byte[] bound) throws GeneralSecurityException {
     CompletableFuture<Boolean> binds =
         CompletableFuture.supplyAsync(
             () -> bindsAssociatedData(text, bound), task -> CHECKS.newThread(task).start());
@@ -82,7 +87,7 @@ final class TransitAead implements Aead {
 
   void createIfAbsent() {
     if (key.exists()) {
-      newestVersion();
+      read();
     } else {
       key.create();
     }
@@ -92,18 +97,48 @@ final class TransitAead implements Aead {
     }
   }
 
+  /** The store has a document with this ciphertext, which the key has just created or opened. */
+  void stored(String ciphertext) {
+    Instant at = key.usedAt();
+    document = at == null ? null : new Use(TransitVersions.of(ciphertext), at);
+  }
+
   /**
-   * Looks up the newest version, and warns once of a key that can leave Vault. An operator may
-   * allow that at any time.
+   * Looks up the newest version. A key that was deleted and created again repeats its numbers, but
+   * does not open the document: its version has another name until that is rewrapped.
    *
-   * @return empty if the token may not read the key
+   * @throws LatchkeyException if the key does not exist
    */
-  OptionalInt newestVersion() {
+  String newestVersion() {
+    JsonNode data = read();
+    int version = data.path("latest_version").asInt(0);
+    if (version == 0) {
+      return Integer.toString(versionThatEncrypts());
+    }
+    Use last = document;
+    Instant createdAt = TransitVersions.createdAt(data.at("/keys/" + version));
+    return last != null && last.version() == version && createdAt.isAfter(last.at())
+        ? version + " of " + createdAt
+        : Integer.toString(version);
+  }
+
+  /** For a token that may not read the key. An encryption could create a missing one. */
+  private int versionThatEncrypts() {
+    if (!key.exists()) {
+      throw key.lost();
+    }
+    return TransitVersions.of(key.encrypt(new byte[0], new byte[0]));
+  }
+
+  /** Warns once of a key that can leave Vault. An operator may allow that at any time. */
+  private JsonNode read() {
     VaultAnswer answer = key.read();
     exportable = exportable || key.warnIfExportable(answer);
-    int version = answer.body().at("/data/latest_version").asInt(0);
-    return version > 0 ? OptionalInt.of(version) : OptionalInt.empty();
+    return answer.body().path("data");
   }
+
+  /** A version of the key, and a time at which it existed. */
+  private record Use(int version, Instant at) {}
 
   private void verify(String ciphertext, byte[] plaintext, byte[] associatedData) {
     try {

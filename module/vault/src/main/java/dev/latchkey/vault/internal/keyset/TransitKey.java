@@ -5,9 +5,11 @@ import dev.latchkey.vault.internal.client.PolicyLine;
 import dev.latchkey.vault.internal.client.VaultAnswer;
 import dev.latchkey.vault.internal.client.VaultConnection;
 import java.security.GeneralSecurityException;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The requests for one Transit key, with a specific error for each response. */
 final class TransitKey {
@@ -18,6 +20,7 @@ final class TransitKey {
   private final VaultConnection connection;
   private final String mount;
   private final String name;
+  private volatile @Nullable Instant usedAt;
 
   TransitKey(VaultConnection connection, String mount, String name) {
     this.connection = connection;
@@ -124,6 +127,19 @@ final class TransitKey {
     connection.proofs().prove(); // later requests find the key on every node
   }
 
+  /** When it last encrypted or decrypted here, by Vault's clock; null if that is unknown. */
+  @Nullable Instant usedAt() {
+    return usedAt;
+  }
+
+  /** It is missing, while this instance has the keyset in memory. */
+  LatchkeyException lost() {
+    return new LatchkeyException(
+        "The Transit key %s no longer exists in %s".formatted(this, connection),
+        "DO NOT RESTART: running instances rewrap the keyset once you have created it: `%s`."
+            .formatted(commandToCreate()));
+  }
+
   LatchkeyException missing() {
     return new LatchkeyException(
         "The Transit key %s does not exist in %s".formatted(this, connection),
@@ -136,7 +152,11 @@ final class TransitKey {
     if (associatedData.length > 0) {
       complete.put("associated_data", associatedData);
     }
-    return connection.post(path(operation), complete);
+    VaultAnswer answer = connection.post(path(operation), complete);
+    if (answer.isSuccess()) {
+      usedAt = answer.date();
+    }
+    return answer;
   }
 
   private LatchkeyException failure(String operation, VaultAnswer answer) {

@@ -14,7 +14,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -58,27 +57,21 @@ public final class TransitKeyEncryptionKeys implements KeyEncryptionKeys {
 
   @Override
   public Optional<KekVersion> versionOf(KeysetId keyset, byte[] wrapped) {
-    return Optional.of(version(keyset, new String(wrapped, US_ASCII)));
+    return version(keyset, Integer.toString(TransitVersions.of(new String(wrapped, US_ASCII))));
   }
 
-  /** If the token may not read the key, the response to an encryption contains the version, too. */
+  @Override
+  public void stored(KeysetId keyset, byte[] wrapped) {
+    key(keyset).stored(new String(wrapped, US_ASCII));
+  }
+
   @Override
   public Optional<KekVersion> newestVersion(KeysetId keyset) {
-    OptionalInt newest = key(keyset).newestVersion();
-    return Optional.of(
-        newest.isPresent()
-            ? version(keyset, newest.getAsInt())
-            : version(
-                keyset,
-                new TransitKey(connection, mount, name(keyset)).encrypt(new byte[0], new byte[0])));
+    return version(keyset, key(keyset).newestVersion());
   }
 
-  private KekVersion version(KeysetId keyset, String ciphertext) {
-    return version(keyset, TransitVersions.of(ciphertext));
-  }
-
-  private KekVersion version(KeysetId keyset, int version) {
-    return new KekVersion(TYPE, mount + "/" + name(keyset), Integer.toString(version));
+  private Optional<KekVersion> version(KeysetId keyset, String version) {
+    return Optional.of(new KekVersion(TYPE, mount + "/" + name(keyset), version));
   }
 
   @Override

@@ -115,7 +115,7 @@ final class TransitVersions {
         isRaised ? List.of() : List.of(commandToRaiseMinimum(first.getAsInt())));
   }
 
-  private static Instant createdAt(JsonNode version) {
+  static Instant createdAt(JsonNode version) {
     return Instant.ofEpochSecond(version.asLong(0));
   }
 

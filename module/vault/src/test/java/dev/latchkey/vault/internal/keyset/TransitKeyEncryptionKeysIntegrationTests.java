@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.google.crypto.tink.Aead;
 import dev.latchkey.LatchkeyException;
@@ -109,13 +110,50 @@ final class TransitKeyEncryptionKeysIntegrationTests extends KeyEncryptionKeysCo
   void distinguishesAMissingKeyFromAnInvalidCiphertext() throws Exception {
     keys.createIfAbsent(ORDERS);
     byte[] ciphertext = keys.forKeyset(ORDERS).encrypt(PLAINTEXT, BOUND);
-    server.post("%s/keys/%s/config".formatted(mount, KEY), Map.of("deletion_allowed", true));
-    server.delete("%s/keys/%s".formatted(mount, KEY));
+    deleteKey();
 
     fails(
         () -> keys.forKeyset(ORDERS).decrypt(ciphertext, BOUND),
         "The Transit key %s/%s does not exist".formatted(mount, KEY),
         "restore a backup");
+  }
+
+  @Test
+  void noticesADeletedKeyWithoutCreatingIt() {
+    keys.createIfAbsent(ORDERS);
+    deleteKey();
+
+    fails(() -> keys.newestVersion(ORDERS), "no longer exists", "DO NOT RESTART");
+    assertThat(keys.commandsToCreate(ORDERS)).isNotEmpty();
+  }
+
+  @Test
+  void namesAnotherVersionUntilAKeyThatWasCreatedAgainWrapsTheDocument() throws Exception {
+    keys.createIfAbsent(ORDERS);
+    byte[] first = keys.forKeyset(ORDERS).encrypt(PLAINTEXT, BOUND);
+    keys.stored(ORDERS, first);
+    KeyEncryptionKeys reader = keys(server.rootToken());
+    reader.forKeyset(ORDERS).decrypt(first, BOUND);
+    assertThat(keys.newestVersion(ORDERS)).isEqualTo(keys.versionOf(ORDERS, first));
+
+    // Vault reports whole seconds
+    await()
+        .untilAsserted(
+            () -> {
+              deleteKey();
+              server.post("%s/keys/%s".formatted(mount, KEY), Map.of());
+              assertThat(reader.newestVersion(ORDERS)).isNotEqualTo(keys.versionOf(ORDERS, first));
+            });
+    byte[] second = keys.forKeyset(ORDERS).encrypt(PLAINTEXT, BOUND);
+    assertThat(keys.newestVersion(ORDERS)).isNotEqualTo(keys.versionOf(ORDERS, first));
+
+    keys.stored(ORDERS, second);
+    assertThat(keys.newestVersion(ORDERS)).isEqualTo(keys.versionOf(ORDERS, second));
+  }
+
+  private void deleteKey() {
+    server.post("%s/keys/%s/config".formatted(mount, KEY), Map.of("deletion_allowed", true));
+    server.delete("%s/keys/%s".formatted(mount, KEY));
   }
 
   @Test
