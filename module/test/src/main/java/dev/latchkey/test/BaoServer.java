@@ -3,6 +3,7 @@ package dev.latchkey.test;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;
+import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -339,14 +340,21 @@ public final class BaoServer implements AutoCloseable {
    * so no connection takes it in the meantime.
    */
   public static int freePort() {
+    try (ServerSocket socket = listenOnFreePort("0.0.0.0")) {
+      return socket.getLocalPort();
+    } catch (IOException ex) {
+      throw new UncheckedIOException(ex);
+    }
+  }
+
+  /** Keeps the port: one that was released may be in use when it is bound again. */
+  static ServerSocket listenOnFreePort(String address) throws IOException {
     while (true) {
       int port = ThreadLocalRandom.current().nextInt(10_000, 32_768);
-      try (ServerSocket socket = new ServerSocket(port)) {
-        return socket.getLocalPort();
+      try {
+        return new ServerSocket(port, 50, InetAddress.getByName(address));
       } catch (BindException ex) {
         // another server uses it
-      } catch (IOException ex) {
-        throw new UncheckedIOException(ex);
       }
     }
   }

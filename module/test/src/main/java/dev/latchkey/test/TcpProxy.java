@@ -3,7 +3,6 @@ package dev.latchkey.test;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -25,7 +24,7 @@ public final class TcpProxy implements AutoCloseable {
 
   private TcpProxy(List<InetSocketAddress> targets) throws IOException {
     this.targets = targets;
-    this.listener = listen(BaoServer.freePort());
+    this.listener = serve(BaoServer.listenOnFreePort("127.0.0.1"));
   }
 
   /** Starts a proxy for ports of the loopback interface. */
@@ -62,14 +61,13 @@ public final class TcpProxy implements AutoCloseable {
     int port = port();
     join();
     try {
-      listener = listen(port);
+      listener = serve(new ServerSocket(port, 50, listener.getInetAddress()));
     } catch (IOException ex) {
       throw new UncheckedIOException(ex);
     }
   }
 
-  private ServerSocket listen(int port) throws IOException {
-    ServerSocket socket = new ServerSocket(port, 50, InetAddress.getByName("127.0.0.1"));
+  private ServerSocket serve(ServerSocket socket) {
     start(() -> accept(socket));
     return socket;
   }
