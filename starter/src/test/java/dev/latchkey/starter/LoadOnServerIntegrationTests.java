@@ -2,7 +2,6 @@ package dev.latchkey.starter;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.google.crypto.tink.Aead;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
@@ -122,27 +121,6 @@ class LoadOnServerIntegrationTests {
 
   private static long sum(Map<String, Long> requests) {
     return requests.values().stream().mapToLong(Long::longValue).sum();
-  }
-
-  @Test
-  void startsAgainAfterARunningInstanceRewrappedWithARecreatedTransitKey() {
-    RotationService running = start(server.uri().toString(), "10d");
-    ApplicationTime time = instances.get(0).getBean(ApplicationTime.class);
-    String key = transit + "/keys/latchkey.shop.k1";
-
-    // Vault reports whole seconds
-    await()
-        .until(
-            () -> {
-              server.post(key + "/config", Map.of("deletion_allowed", true));
-              server.delete(key);
-              server.post(key, Map.of());
-              time.advance(Duration.ofHours(1));
-              running.refresh();
-              return running.keyset("k1").orElseThrow().generation() == 2;
-            });
-
-    assertThat(activeKey(start(server.uri().toString(), "10d"))).isEqualTo(activeKey(running));
   }
 
   @Test

@@ -204,10 +204,11 @@ public final class KeysetRepository {
   public KeysetReading save(KeysetId keyset, KeysetDraft draft, long heldGeneration) {
     StoredDocument stored =
         store.save(keyset, document(keyset).seal(draft, heldGeneration + 1), heldGeneration);
-    keyEncryptionKeys.stored(keyset, document(keyset).wrapped(stored));
+    byte[] wrapped = document(keyset).wrapped(stored);
+    keyEncryptionKeys.stored(keyset, wrapped);
     return new KeysetReading(
         KeysetSnapshot.of(draft, stored.generation(), stored.createdAt()),
-        wrappedBy(keyset, stored),
+        keyEncryptionKeys.versionOf(keyset, wrapped).orElse(null),
         stored.readAt(),
         stored.content().length(),
         stored.provedAt());

@@ -68,7 +68,7 @@ final class Rewrapper {
           && !wrapping.isCurrent()
           && (attempt == null || !attempt.isRecent(wrapping.newest(), now))) {
         keyset.write(editor -> {});
-        attempt = new Attempt(wrapping.newest(), now);
+        attempt = isCurrentAfterWrite() ? null : new Attempt(wrapping.newest(), now);
       }
       problem = null;
       next = now.plus(INTERVAL);
@@ -84,9 +84,22 @@ final class Rewrapper {
     }
   }
 
+  /** A key that was created again has the same version as before, which only the KMS can tell. */
+  private boolean isCurrentAfterWrite() {
+    if (!isCurrent()) {
+      look();
+    }
+    return isCurrent();
+  }
+
+  private boolean isCurrent() {
+    Wrapping wrapping = wrapping();
+    return wrapping == null || wrapping.isCurrent();
+  }
+
   /**
-   * The last time that the document was rewrapped. A KMS may name a version that it does not use
-   * yet: the document is not written again every hour until it does.
+   * The last time that the document was rewrapped without effect. A KMS may name a version that it
+   * does not use yet: the document is not written again every hour until it does.
    */
   private record Attempt(@Nullable KekVersion newest, Instant at) {
 

@@ -3,6 +3,7 @@ package dev.latchkey.vault.internal.keyset;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import com.google.crypto.tink.Aead;
+import com.google.crypto.tink.util.Bytes;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.DaemonThreads;
 import dev.latchkey.vault.internal.client.VaultAnswer;
@@ -35,6 +36,7 @@ final class TransitAead implements Aead {
   private final TransitKey key;
   private volatile boolean verified;
   private volatile boolean exportable;
+  private volatile @Nullable Use encrypted;
   private volatile @Nullable Use document;
 
   TransitAead(TransitKey key) {
@@ -56,6 +58,7 @@ final class TransitAead implements Aead {
     if (!verified) {
       verify(ciphertext, plaintext, bound);
     }
+    encrypted = new Use(ciphertext, Bytes.copyFrom(bound), key.usedAt());
     return ciphertext.getBytes(US_ASCII);
   }
 
@@ -68,7 +71,7 @@ final class TransitAead implements Aead {
       throw new GeneralSecurityException("not a Transit ciphertext");
     }
     byte[] plaintext = verified ? key.decrypt(text, bound) : decryptAndVerify(text, bound);
-    stored(text);
+    document = new Use(text, Bytes.copyFrom(bound), key.usedAt());
     return plaintext;
   }
 
@@ -97,10 +100,10 @@ final class TransitAead implements Aead {
     }
   }
 
-  /** The store has a document with this ciphertext, which the key has just created or opened. */
+  /** The store has a document with this ciphertext, which the key has just created. */
   void stored(String ciphertext) {
-    Instant at = key.usedAt();
-    document = at == null ? null : new Use(TransitVersions.of(ciphertext), at);
+    Use last = encrypted;
+    document = last != null && last.ciphertext().equals(ciphertext) ? last : null;
   }
 
   /**
@@ -113,21 +116,27 @@ final class TransitAead implements Aead {
     JsonNode data = read();
     int version = data.path("latest_version").asInt(0);
     if (version == 0) {
-      return Integer.toString(versionThatEncrypts());
+      return versionThatEncrypts();
     }
     Use last = document;
     Instant createdAt = TransitVersions.createdAt(data.at("/keys/" + version));
-    return last != null && last.version() == version && createdAt.isAfter(last.at())
-        ? version + " of " + createdAt
-        : Integer.toString(version);
+    return name(version, last != null && last.version() == version && last.isBefore(createdAt));
   }
 
   /** For a token that may not read the key. An encryption could create a missing one. */
-  private int versionThatEncrypts() {
-    if (!key.exists()) {
+  private String versionThatEncrypts() {
+    Use last = document;
+    boolean opens =
+        last != null && key.opens(last.ciphertext(), last.associatedData().toByteArray());
+    if (!opens && !key.exists()) {
       throw key.lost();
     }
-    return TransitVersions.of(key.encrypt(new byte[0], new byte[0]));
+    int version = TransitVersions.of(key.encrypt(new byte[0], new byte[0]));
+    return name(version, last != null && last.version() == version && !opens);
+  }
+
+  private static String name(int version, boolean recreated) {
+    return recreated ? version + " of a new key" : Integer.toString(version);
   }
 
   /** Warns once of a key that can leave Vault. An operator may allow that at any time. */
@@ -137,8 +146,17 @@ final class TransitAead implements Aead {
     return answer.body().path("data");
   }
 
-  /** A version of the key, and a time at which it existed. */
-  private record Use(int version, Instant at) {}
+  /** A ciphertext, and a time at which the key could decrypt it, if that is known. */
+  private record Use(String ciphertext, Bytes associatedData, @Nullable Instant at) {
+
+    int version() {
+      return TransitVersions.of(ciphertext);
+    }
+
+    boolean isBefore(Instant time) {
+      return at != null && at.isBefore(time);
+    }
+  }
 
   private void verify(String ciphertext, byte[] plaintext, byte[] associatedData) {
     try {

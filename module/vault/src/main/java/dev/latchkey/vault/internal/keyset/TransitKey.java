@@ -96,6 +96,15 @@ final class TransitKey {
     return !answer.says("encryption key not found");
   }
 
+  /** Whether a ciphertext still decrypts. */
+  boolean opens(String ciphertext, byte[] associatedData) {
+    VaultAnswer answer = post("decrypt", Map.of("ciphertext", ciphertext), associatedData);
+    if (answer.status() != 200 && answer.status() != 400) {
+      throw failure("decrypt", answer);
+    }
+    return answer.isSuccess();
+  }
+
   /** The command with which an operator creates the key. */
   String commandToCreate() {
     return "vault write -f " + path("keys");
