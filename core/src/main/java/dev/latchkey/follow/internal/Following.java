@@ -73,8 +73,9 @@ public final class Following {
     next = stopped || delay == null ? null : after(delay, () -> take(subject::step));
   }
 
+  /** Takes a step now, whatever delay a step that is running returns. */
   public void wake() {
-    start(Duration.ZERO);
+    Future<?> ignored = after(Duration.ZERO, () -> take(subject::step));
   }
 
   /**

@@ -74,6 +74,24 @@ class FollowersTests {
   }
 
   @Test
+  void takesAStepWhenItIsWokenJustBeforeALaterOneIsScheduled() {
+    AtomicInteger steps = new AtomicInteger();
+
+    for (int i = 0; i < 100; i++) {
+      Following following =
+          follow(
+              () -> {
+                steps.incrementAndGet();
+                return IN_AN_HOUR;
+              });
+      following.wake();
+      following.start(Duration.ofHours(1));
+    }
+
+    await().until(() -> steps.get() == 100);
+  }
+
+  @Test
   void doesNotDelayASubjectWhenAllOthersAreSlow() {
     CountDownLatch release = new CountDownLatch(1);
     CountDownLatch slow = new CountDownLatch(20);
