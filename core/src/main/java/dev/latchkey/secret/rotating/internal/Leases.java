@@ -65,16 +65,13 @@ final class Leases {
   }
 
   /**
-   * Starts using another lease, or none.
+   * Starts using another lease, or none. The one before is kept for the overlap, or to its end.
    *
    * @param at when it was requested
-   * @param expired whether the one before is known to have expired; otherwise it is kept for the
-   *     overlap, or to its end
    */
-  synchronized void take(
-      @Nullable Lease lease, Instant at, Instant now, Duration overlap, boolean expired) {
+  synchronized void take(@Nullable Lease lease, Instant at, Instant now, Duration overlap) {
     LeaseTerm before = term;
-    if (before != null && !expired && !before.isOver(now)) {
+    if (before != null && !before.isOver(now)) {
       Instant until = now.plus(granted(before, overlap));
       retired.add(
           new Retired(before, until.isBefore(before.endsAt()) ? until : before.endsAt(), true));
@@ -116,6 +113,11 @@ final class Leases {
   /** The store denied a renewal: the lease is replaced before it expires. */
   void cannotRenew(LeaseTerm current) {
     replace(current, current.unrenewable());
+  }
+
+  /** The lease in use no longer exists: its replacement is due until it succeeds. */
+  void expired(LeaseTerm current, Instant now) {
+    replace(current, current.unrenewable().endingWith(now));
   }
 
   /**

@@ -55,8 +55,11 @@ final class OpenableSecret {
 
   void rotate() {
     if (open) {
-      follower.rotate();
-      following.wake();
+      try {
+        follower.rotate();
+      } finally {
+        following.wake();
+      }
     } else {
       open();
     }

@@ -38,8 +38,9 @@ final class PinnedLease implements Followed {
       Followers followers,
       Clock clock) {
     PinnedLease pinned = new PinnedLease(path, source, followers, clock);
-    pinned.leases.take(lease, takenAt, takenAt, Duration.ZERO, false);
+    pinned.leases.take(lease, takenAt, takenAt, Duration.ZERO);
     pinned.following.start(pinned.next().next());
+    source.onLogin(pinned::endsWithLogin);
     return pinned;
   }
 
@@ -83,13 +84,25 @@ final class PinnedLease implements Followed {
     return new Step(next.compareTo(Pacing.SHORTEST) > 0 ? next : Pacing.SHORTEST, false);
   }
 
+  /** Only the first new login concerns the lease: it was taken with the one before. */
+  private void endsWithLogin(Instant end) {
+    if (leases.term().filter(term -> term.loginEndsAt().equals(Instant.MAX)).isPresent()) {
+      leases.endWith(end);
+      warn("expires with its login, at " + end + " or earlier");
+    }
+  }
+
   private Step expires(String how) {
+    warn(how);
+    return Step.last();
+  }
+
+  private void warn(String how) {
     logger.warn(
         "The lease of {} {}. Whatever uses these credentials fails from then on, until you restart"
             + " the application",
         path,
         how);
-    return Step.last();
   }
 
   CompletableFuture<@Nullable Void> close() {

@@ -36,6 +36,7 @@ final class SecretFollower implements Followed {
   private volatile Instant previousLoginEndsAt = Instant.MAX;
   private volatile @Nullable Thread reader;
   private volatile @Nullable SecretValue held;
+  private boolean ownLogin;
   private boolean closed;
 
   SecretFollower(
@@ -77,7 +78,7 @@ final class SecretFollower implements Followed {
   synchronized Duration open() {
     requireOpen();
     try {
-      read(false);
+      read();
     } catch (LatchkeyException ex) {
       throw new LatchkeyException(
           "Cannot read secret '%s' (%s): %s"
@@ -105,7 +106,7 @@ final class SecretFollower implements Followed {
    */
   synchronized void rotate() {
     requireOpen();
-    read(false);
+    read();
   }
 
   /** After that, nothing would revoke a new lease. */
@@ -126,7 +127,9 @@ final class SecretFollower implements Followed {
    */
   boolean loggedInAgain(Instant previousEndsAt) {
     boolean isOwnLogin = Thread.currentThread() == reader;
-    if (!isOwnLogin) {
+    if (isOwnLogin) {
+      ownLogin = true;
+    } else {
       previousLoginEndsAt = previousEndsAt;
       anotherLogin = true;
     }
@@ -159,7 +162,7 @@ final class SecretFollower implements Followed {
   private void follow() {
     switch (held().kind()) {
       case KV -> followKeyValue();
-      case STATIC_ROLE -> read(false);
+      case STATIC_ROLE -> read();
       case LEASE -> followLease();
     }
   }
@@ -174,7 +177,7 @@ final class SecretFollower implements Followed {
     try {
       renew(term);
     } catch (StoreUnavailableException ex) {
-      read(false); // it cannot be renewed if what it gives access to is gone
+      read(); // it cannot be renewed if what it gives access to is gone
     }
   }
 
@@ -186,15 +189,17 @@ final class SecretFollower implements Followed {
       source
           .get()
           .readInstead(definition.reference().path(), held())
-          .ifPresent(next -> use(next, at, false));
+          .ifPresent(next -> use(next, at));
     }
   }
 
   private void followKeyValue() {
     switch (source.get().check(definition.reference().path(), held())) {
       case CHANGED -> {
-        schedule.polled(true);
-        read(false);
+        SecretValue before = live.held();
+        read();
+        // a source without versions can only say that it may have changed
+        schedule.polled(live.held() != before || !held().proved());
       }
       case UNCHANGED -> {
         schedule.polled(false);
@@ -209,7 +214,7 @@ final class SecretFollower implements Followed {
     boolean due = term.isDue(clock.instant());
     if (anotherLogin || (due && term.capped())) {
       try {
-        read(false);
+        read();
       } catch (LatchkeyException ex) {
         if (due && !term.capped()) {
           renew(term);
@@ -228,7 +233,8 @@ final class SecretFollower implements Followed {
       live.confirm(confirmation(now));
     } catch (LeaseExpiredException ex) {
       events.leaseExpired(term.lease(), ex);
-      read(true);
+      leases.expired(term, now);
+      read();
     } catch (StoreUnavailableException ex) {
       throw ex;
     } catch (LatchkeyException ex) {
@@ -237,15 +243,12 @@ final class SecretFollower implements Followed {
     }
   }
 
-  /**
-   * @param leaseExpired whether the lease in use is known to have expired
-   */
-  private void read(boolean leaseExpired) {
+  private void read() {
     Instant at = clock.instant();
-    use(readByThisLogin(), at, leaseExpired);
+    use(readByThisLogin(), at);
   }
 
-  private void use(SecretValue next, Instant at, boolean leaseExpired) {
+  private void use(SecretValue next, Instant at) {
     SecretValue before = held;
     if (before != null && next.lease().isEmpty() && before.kind() == next.kind()) {
       if (!next.proved() && isOlder(next, before)) {
@@ -259,7 +262,8 @@ final class SecretFollower implements Followed {
         return;
       }
     }
-    leases.take(next.lease().orElse(null), at, clock.instant(), live.wantedOverlap(), leaseExpired);
+    boolean leaseExpired = leases.term().filter(term -> term.isOver(at)).isPresent();
+    leases.take(next.lease().orElse(null), at, clock.instant(), live.wantedOverlap());
     if (anotherLogin) {
       leases.endWith(previousLoginEndsAt); // the lease may have been taken with that login
     }
@@ -296,12 +300,15 @@ final class SecretFollower implements Followed {
   private SecretValue readByThisLogin() {
     boolean wasAnother = anotherLogin;
     anotherLogin = false;
+    ownLogin = false;
     reader = Thread.currentThread();
     try {
       String path = definition.reference().path();
       return source.get().readNewest(path).orElseThrow(() -> absent(path));
     } catch (LatchkeyException ex) {
-      anotherLogin |= wasAnother;
+      if (wasAnother || ownLogin) {
+        anotherLogin = true;
+      }
       throw ex;
     } finally {
       reader = null;

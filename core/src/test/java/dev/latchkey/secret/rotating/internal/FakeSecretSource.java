@@ -36,6 +36,7 @@ final class FakeSecretSource implements SecretSource {
   Duration greatest = Duration.ofSeconds(600);
   boolean renewable = true;
   boolean proved = true;
+  boolean showsChanges = true;
   @Nullable LatchkeyException failure;
   @Nullable LatchkeyException readFailure;
   @Nullable LatchkeyException renewFailure;
@@ -127,6 +128,9 @@ final class FakeSecretSource implements SecretSource {
   public News check(String path, SecretValue held) {
     request("check");
     checking.run();
+    if (!showsChanges) {
+      return News.CHANGED;
+    }
     if (value.version() == 0
         ? !value.values().equals(held.values())
         : value.version() != held.version() || !value.changedAt().equals(held.changedAt())) {

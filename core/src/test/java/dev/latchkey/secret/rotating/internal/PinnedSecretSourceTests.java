@@ -3,6 +3,9 @@ package dev.latchkey.secret.rotating.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.follow.internal.Followers;
@@ -12,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 class PinnedSecretSourceTests {
 
@@ -26,6 +30,24 @@ class PinnedSecretSourceTests {
   @AfterEach
   void stop() {
     followers.close();
+  }
+
+  @Test
+  void warnsOnceWhenALeaseExpiresWithItsLogin() {
+    pinned.read("database/creds/orders", null).orElseThrow();
+    Logger logger = (Logger) LoggerFactory.getLogger(PinnedSecretSource.class);
+    ListAppender<ILoggingEvent> log = new ListAppender<>();
+    log.start();
+    logger.addAppender(log);
+
+    source.loginChanges(START.plusSeconds(30));
+    source.loginChanges(START.plusSeconds(90));
+
+    logger.detachAppender(log);
+    assertThat(log.list)
+        .singleElement()
+        .asString()
+        .contains("expires with its login, at 2026-01-01T00:00:30Z");
   }
 
   private PinnedLease lease() {

@@ -229,6 +229,22 @@ class RotatingSecretsTests {
   }
 
   @Test
+  void replacesCredentialsWhenAReadLoggedInAgainAndFailed() {
+    source.leasing(Duration.ofHours(1), Duration.ofHours(10));
+    RotatingSecret payments = opened();
+    source.reading =
+        () -> {
+          source.reading = () -> {};
+          source.loginChanges(clock.instant());
+          throw new LatchkeyException("the database is down", "Start it");
+        };
+
+    assertThatExceptionOfType(LatchkeyException.class).isThrownBy(() -> secrets.rotate("payments"));
+
+    await().until(() -> payments.get("username").equals("user2"));
+  }
+
+  @Test
   void refusesToReadWhenItIsClosed() {
     source.leasing(Duration.ofHours(1), Duration.ofHours(10));
     RotatingSecret payments = opened();

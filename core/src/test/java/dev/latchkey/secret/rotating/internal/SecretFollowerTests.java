@@ -76,6 +76,13 @@ class SecretFollowerTests {
   }
 
   @Test
+  void pollsLessOftenWhenOnlyAReadShowsThatNothingChanged() {
+    source.showsChanges = false;
+
+    pollsLessOftenWhileASecretDoesNotChange();
+  }
+
+  @Test
   void pollsAtTheIntervalWhenNoLongerOneIsAllowed() {
     SecretFollower follower = opened();
 
@@ -519,6 +526,21 @@ class SecretFollowerTests {
     source.renewing = () -> follower.loggedInAgain(clock.instant().plusSeconds(60));
 
     assertThat(follower.refresh().next()).isEqualTo(Duration.ofMillis(100));
+  }
+
+  @Test
+  void replacesARevokedLeaseWhenTheFirstAttemptFailed() {
+    source.leasing(Duration.ofHours(1), Duration.ofHours(10));
+    SecretFollower follower = opened();
+    source.expireAllLeases();
+    source.readFailure = new LatchkeyException("the database is down", "Start it");
+    follower.refresh();
+    source.readFailure = null;
+
+    step(follower);
+
+    assertAlive(follower);
+    assertThat(follower.live().previous()).isEmpty();
   }
 
   @Test
