@@ -49,6 +49,10 @@ final class LookedUpPath {
 
   private final Set<String> generated = new HashSet<>();
   private @Nullable Optional<SecretValue> known;
+
+  /** What the next write is based on: newer than what is known, if another writer came first. */
+  private Optional<SecretValue> newest = Optional.empty();
+
   private Instant readAt = Instant.MIN;
 
   LookedUpPath(
@@ -163,6 +167,7 @@ final class LookedUpPath {
     Optional<SecretValue> answer = source.read(path, reference.version());
     readAt = clock.instant();
     known = answer;
+    newest = answer;
     return answer;
   }
 
@@ -174,10 +179,11 @@ final class LookedUpPath {
   private String generate(SecretReference reference, String field, int length) {
     String value = randomText(length);
     for (int conflicts = 0; conflicts < MAX_CONFLICTS; conflicts++) {
-      Optional<SecretValue> current = known != null ? known : read();
+      Optional<SecretValue> current = newest;
       Map<String, @Nullable Object> fields = new LinkedHashMap<>();
       current.ifPresent(found -> fields.putAll(found.values()));
       if (current.isPresent() && fields.containsKey(field)) {
+        add(current.get());
         return current.get().get(field);
       }
       long expectedVersion = current.map(SecretValue::version).orElse(0L);
@@ -191,7 +197,7 @@ final class LookedUpPath {
       fields.put(field, value);
       try {
         source.write(path, fields, expectedVersion);
-        known = Optional.of(SecretValue.keyValue(path, fields, expectedVersion + 1));
+        add(SecretValue.keyValue(path, fields, expectedVersion + 1));
         generated.add(field);
         logger.info(
             "Generated a value for {} (version {})",
@@ -199,13 +205,22 @@ final class LookedUpPath {
             expectedVersion + 1);
         return value;
       } catch (WriteConflictException lost) {
-        known = null;
+        newest = source.read(path, null);
       }
     }
     throw new LatchkeyException(
         "Cannot generate '%s': other writers changed %s %s times meanwhile"
             .formatted(reference, path, MAX_CONFLICTS),
         "Find out what keeps writing to it, then restart the application.");
+  }
+
+  /** Adds the new fields of a later version. The others may have been looked up already. */
+  private void add(SecretValue later) {
+    later.deletedAt().ifPresent(this::refuseToLose);
+    Map<String, @Nullable Object> fields = new LinkedHashMap<>(later.values());
+    Objects.requireNonNull(known).ifPresent(first -> fields.putAll(first.values()));
+    known = Optional.of(SecretValue.keyValue(path, fields, later.version()));
+    newest = Optional.of(later);
   }
 
   private String randomText(int length) {

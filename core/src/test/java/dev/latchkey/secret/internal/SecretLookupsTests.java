@@ -340,6 +340,22 @@ class SecretLookupsTests {
   }
 
   @Test
+  void keepsWhatWasLookedUpWhenAFieldIsGeneratedInANewerVersion() {
+    SecretReference username = PASSWORD.at("username");
+    source.with("secret/db", "username", "first");
+    assertThat(lookups.get(username)).isEqualTo("first");
+    source.with("secret/db", "username", "second");
+
+    String password = lookups.get(GENERATED);
+    String pin = lookups.get(PASSWORD.at("pin").generating(32));
+
+    assertThat(lookups.get(username)).isEqualTo("first");
+    assertThat(lookups.get(PASSWORD)).isEqualTo(password);
+    assertThat(source.read("secret/db", null).orElseThrow().values())
+        .isEqualTo(Map.of("username", "second", "password", password, "pin", pin));
+  }
+
+  @Test
   void agreesOnOneValueWhenManyInstancesStartTogether() throws Exception {
     int starts = 16;
     CyclicBarrier together = new CyclicBarrier(starts);
