@@ -146,6 +146,27 @@ class SecretsInMessagesTests {
   }
 
   @Test
+  void doesNotShowShortSecretInAnInvalidList(CapturedOutput output) {
+    secrets.with("secret/db", "pin", "canary");
+    LookupApplication application =
+        new LookupApplication(secrets, ValidatedList.class)
+            .with("app.pins[0]", "${vault@secret/db#pin}");
+
+    Throwable failure = catchThrowable(application::run);
+
+    assertThat(output).contains("Failed to bind 'app.pins': its secret violates @Size");
+    assertThat(everything(failure) + output).doesNotContain("canary");
+  }
+
+  @Test
+  void doesNotShowSecretOfAnObjectThatIsInvalidAsAWhole(CapturedOutput output) {
+    Throwable failure = start(ValidatedObject.class, "${app.secret}");
+
+    assertThat(output).contains("Failed to bind 'app': its secret violates @Weak");
+    assertThat(everything(failure) + output).doesNotContain("canary");
+  }
+
+  @Test
   void doesNotShowSecretWhenPlaceholderCannotBeResolved(CapturedOutput output) {
     Throwable failure = start(Text.class, "${app.secret} ${not.there}");
 
@@ -206,6 +227,35 @@ class SecretsInMessagesTests {
               errors.rejectValue("text", "Weak", "'" + properties.text() + "' is weak"));
     }
   }
+
+  @Configuration(proxyBeanMethods = false)
+  @EnableAutoConfiguration
+  @EnableConfigurationProperties(TextProperties.class)
+  static class ValidatedObject {
+
+    @Bean
+    static Validator configurationPropertiesValidator() {
+      return Validator.forInstanceOf(
+          TextProperties.class,
+          (properties, errors) -> errors.reject("Weak", properties + " is weak"));
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @EnableAutoConfiguration
+  @EnableConfigurationProperties(ListProperties.class)
+  static class ValidatedList {
+
+    @Bean
+    static Validator configurationPropertiesValidator() {
+      return Validator.forInstanceOf(
+          ListProperties.class,
+          (properties, errors) -> errors.rejectValue("pins", "Size", "too few"));
+    }
+  }
+
+  @ConfigurationProperties("app")
+  record ListProperties(List<String> pins) {}
 
   @ConfigurationProperties("app")
   record TextProperties(String text) {}

@@ -47,30 +47,35 @@ public final class SecretBindHandler extends AbstractBindHandler {
   }
 
   private void refuseInvalidSecrets(BindValidationException validation) {
-    List<FieldError> invalid =
-        validation.getValidationErrors().getAllErrors().stream()
-            .filter(FieldError.class::isInstance)
-            .map(FieldError.class::cast)
-            .filter(error -> secrets.contain(name(error)))
-            .toList();
+    List<ObjectError> invalid =
+        validation.getValidationErrors().getAllErrors().stream().filter(this::showsSecret).toList();
     if (!invalid.isEmpty()) {
       throw new LatchkeyException(
           invalid.stream()
               .map(
                   error ->
                       "Failed to bind '%s': its secret violates @%s"
-                          .formatted(name(error), code(error)))
+                          .formatted(name(error), error.getCode()))
               .collect(Collectors.joining("; ")),
           "Correct the secret, or refer to another one.");
     }
   }
 
-  private static ConfigurationPropertyName name(FieldError error) {
-    return ConfigurationPropertyName.adapt(
-        error.getObjectName() + "." + DataObjectPropertyName.toDashedForm(error.getField()), '.');
+  private boolean showsSecret(ObjectError error) {
+    ConfigurationPropertyName name = name(error);
+    if (error instanceof FieldError field) {
+      return secrets.contain(name)
+          || secrets.containBelow(name)
+          || secrets.mayBeIn(name.getParent(), field.getRejectedValue());
+    }
+    return secrets.mayBeIn(name, error.getDefaultMessage());
   }
 
-  private static @Nullable String code(ObjectError error) {
-    return error.getCode();
+  private static ConfigurationPropertyName name(ObjectError error) {
+    String field =
+        error instanceof FieldError each
+            ? "." + DataObjectPropertyName.toDashedForm(each.getField())
+            : "";
+    return ConfigurationPropertyName.adapt(error.getObjectName() + field, '.');
   }
 }

@@ -15,6 +15,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyS
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.PropertySource;
+import org.springframework.util.ObjectUtils;
 
 /**
  * Determines which properties are masked since they contain a secret: those that resolve to a
@@ -69,6 +70,17 @@ public final class SecretProperties {
     return isSecret(name) || isSecretInAnySpelling(name.toString());
   }
 
+  /** Returns whether an element or a nested property of a property resolves to a secret. */
+  boolean containBelow(ConfigurationPropertyName name) {
+    String plain = plain(name.toString());
+    return anyIsSecret(each -> each.startsWith(plain));
+  }
+
+  /** Returns whether the text of something that was bound below a name may show a secret. */
+  boolean mayBeIn(ConfigurationPropertyName name, @Nullable Object bound) {
+    return mayHold.test(ObjectUtils.nullSafeToString(bound)) && containBelow(name);
+  }
+
   private boolean isSecret(ConfigurationPropertyName name) {
     for (ConfigurationPropertyName each = name; !each.isEmpty(); each = each.getParent()) {
       if (EffectiveProperty.find(each, environment)
@@ -85,11 +97,14 @@ public final class SecretProperties {
    * of a map as its property does, as in {@code app.clients[Order-Data].password}.
    */
   private boolean isSecretInAnySpelling(String name) {
-    String plain = plain(name);
+    return anyIsSecret(plain(name)::startsWith);
+  }
+
+  private boolean anyIsSecret(Predicate<String> plainName) {
     for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
       if (source instanceof IterableConfigurationPropertySource names
           && names.stream()
-              .filter(each -> plain.startsWith(plain(each.toString())))
+              .filter(each -> plainName.test(plain(each.toString())))
               .map(source::getConfigurationProperty)
               .anyMatch(
                   property ->
