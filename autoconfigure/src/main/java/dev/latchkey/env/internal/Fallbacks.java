@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Detects whether a reference has a fallback, which Spring does not pass on: for <code>
  * ${vault@a/b#c:fallback}</code> it requests the whole text and then, on the same thread, the part
- * before the colon. If the fallback contains a placeholder, it requests the part before the colon
+ * before the colon. If either part contains a placeholder, it requests the part before the colon
  * only.
  */
 final class Fallbacks {
@@ -29,14 +29,15 @@ final class Fallbacks {
     return same;
   }
 
-  /** Notes the fallbacks in a text that is not in a property. */
-  void noteIn(String text) {
+  /** Notes the fallbacks in a text whose references are not read at startup. */
+  void noteIn(String text, RawProperties properties) {
     if (text.indexOf('@') < 0) {
       return;
     }
     for (Placeholder placeholder : Placeholders.in(text)) {
-      if (placeholder.fallback() != null && placeholder.fallback().contains("${")) {
-        nestedInTexts.add(placeholder.name());
+      if (placeholder.fallback() != null && placeholder.text().contains("${")) {
+        nestedInTexts.add(properties.resolve(placeholder.name()));
+        noteIn(placeholder.fallback(), properties);
       }
     }
   }

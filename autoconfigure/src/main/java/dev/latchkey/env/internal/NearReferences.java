@@ -17,7 +17,10 @@ final class NearReferences {
 
   private static final String REFERENCE = PREFIX + "[\\w.%/-]*(?:\\?\\w+=[\\w-]*)?#[\\w.%-]*";
 
-  private static final Pattern UNRESOLVED = Pattern.compile("\\$\\{" + PREFIX);
+  /** Ends where a reference must end: the text around it may be a secret of its own. */
+  private static final String START = PREFIX + "[\\w.%/-]*(?:\\?\\w+=[\\w-]*)?(?:#[\\w.%-]*)?}?";
+
+  private static final Pattern UNRESOLVED = Pattern.compile("\\$\\{" + START);
 
   private static final Mistake BARE =
       new Mistake(
@@ -76,9 +79,10 @@ final class NearReferences {
 
   /** Rejects a reference in a file of a configuration tree, which Spring does not resolve. */
   static void refuseUnresolved(CharSequence text, Place place) {
-    if (!(text instanceof String) && UNRESOLVED.matcher(text).find()) {
+    Matcher unresolved = UNRESOLVED.matcher(text);
+    if (!(text instanceof String) && unresolved.find()) {
       throw new SecretLookupException(
-          text.toString().strip(),
+          unresolved.group(),
           place,
           new LatchkeyException(
               "Spring does not resolve placeholders in the files of a configuration tree",
@@ -96,10 +100,9 @@ final class NearReferences {
     void refuse(CharSequence text, Place place) {
       Matcher matcher = pattern.matcher(text);
       if (matcher.find()) {
+        String shown = matcher.group(1).replaceFirst("(?s)(" + START + ").*", "$1");
         throw new SecretLookupException(
-            matcher.group(1),
-            place,
-            new LatchkeyException(reason, action.formatted(matcher.group(1))));
+            shown, place, new LatchkeyException(reason, action.formatted(shown)));
       }
     }
   }

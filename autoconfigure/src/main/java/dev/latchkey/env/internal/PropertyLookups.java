@@ -60,6 +60,7 @@ public final class PropertyLookups implements ImportedFields {
 
   private volatile ConfigurableEnvironment environment;
   private volatile boolean refreshing;
+  private volatile boolean complete;
   private volatile boolean parsedTwice;
   private volatile @Nullable LatchkeyException failure;
   private boolean allRead;
@@ -133,6 +134,10 @@ public final class PropertyLookups implements ImportedFields {
    */
   void environmentIsComplete(boolean parsedTwice) {
     this.parsedTwice = parsedTwice;
+    synchronized (this) {
+      complete = true;
+      allRead = false; // a condition may have needed a secret before @PropertySource was processed
+    }
     answerInContext();
     if (!isAheadOfTime()) {
       readAll();
@@ -149,7 +154,7 @@ public final class PropertyLookups implements ImportedFields {
     NearReferences.refuse(text, Place.OUTSIDE_PROPERTIES);
     new RawProperties(environment).refuseMisuse(text, Place.OUTSIDE_PROPERTIES);
     secrets.startResolving(text);
-    fallbacks.noteIn(text);
+    fallbacks.noteIn(text, new RawProperties(environment));
   }
 
   /**
@@ -176,6 +181,7 @@ public final class PropertyLookups implements ImportedFields {
       return override != null ? override : quote(lookUp(reference));
     } catch (AbsentSecretException absent) {
       List<ReferenceUse> uses = ReferenceUses.in(properties);
+      ReferenceUses.fallbacksIn(properties).forEach(each -> fallbacks.noteIn(each, properties));
       if (hasFallback || fallbacks.isNestedIn(uses, name)) {
         return null;
       }
@@ -272,7 +278,22 @@ public final class PropertyLookups implements ImportedFields {
       readAll();
     }
     resolved.add(reference);
-    return lookups.get(reference);
+    try {
+      return lookups.get(reference);
+    } catch (AbsentSecretException absent) {
+      if (complete || !refreshing || lookups.isInSource()) {
+        throw absent;
+      }
+      generateEarly(reference);
+      return lookups.get(reference);
+    }
+  }
+
+  /** Generates a value that is needed now, if a property asks for it. Others may be overridden. */
+  private void generateEarly(SecretReference needed) {
+    Reading reading = new Reading(new RawProperties(environment), lookups, imports);
+    reading.readReferences(needed.generating(null)::equals);
+    reading.failIfIncomplete();
   }
 
   private String quote(String text) {
@@ -333,7 +354,7 @@ public final class PropertyLookups implements ImportedFields {
     }
     reading.failIfIncomplete();
     if (enabled) {
-      reading.readReferences();
+      reading.readReferences(each -> complete);
       reading.failIfIncomplete();
     }
   }

@@ -13,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Reads the imports and references of an environment, with paths in parallel. */
 final class Reading {
@@ -75,8 +76,10 @@ final class Reading {
   /**
    * Reads the required references that were not read together with the imports. Values are
    * generated last, and only if everything else was read, so that a startup that fails leaves none.
+   *
+   * @param generates which of the missing values to generate now
    */
-  void readReferences() {
+  void readReferences(Predicate<SecretReference> generates) {
     Map<SecretReference, ReferenceUse> needed = needed(failures);
     Map<SecretReference, SecretReference> generating = new LinkedHashMap<>();
     Set<SecretReference> rest = new LinkedHashSet<>();
@@ -100,6 +103,7 @@ final class Reading {
             failures.add(use.failure(failure));
           }
         });
+    generating.keySet().removeIf(generates.negate());
     if (failures.isEmpty() && !generating.isEmpty()) {
       read(Set.copyOf(generating.values()));
       needed.forEach(

@@ -28,6 +28,7 @@ final class ReferenceUses {
   private final RawProperties properties;
   private final List<ReferenceUse> uses = new ArrayList<>();
   private final List<String> paths = new ArrayList<>();
+  private final List<String> fallbacks = new ArrayList<>();
 
   private ReferenceUses(RawProperties properties) {
     this.properties = properties;
@@ -44,6 +45,11 @@ final class ReferenceUses {
   /** Returns the effective properties that are a path, as those of rotating secrets are. */
   static List<String> pathsIn(RawProperties properties) {
     return find(properties).paths;
+  }
+
+  /** Returns the fallbacks of references. What they refer to is read only if it is needed. */
+  static List<String> fallbacksIn(RawProperties properties) {
+    return find(properties).fallbacks;
   }
 
   private static ReferenceUses find(RawProperties properties) {
@@ -116,6 +122,9 @@ final class ReferenceUses {
       String fallback = placeholder.fallback();
       if (SecretReference.isReference(name)) {
         uses.add(new ReferenceUse(name, fallback != null, property, origin));
+        if (fallback != null) {
+          fallbacks.add(fallback);
+        }
       } else if (fallback != null && properties.raw(name) == null) {
         collect(fallback, property, origin);
       }

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
@@ -203,6 +204,32 @@ class LookupsTests {
   }
 
   @Test
+  void checksAnnotatedPropertySourcesWhenAConditionLookedUpASecretBefore() {
+    LookupApplication application =
+        new LookupApplication(secrets, WithCondition.class)
+            .with("app.secret", "${vault@secret/db#password}")
+            .with("app.generated", "${vault@secret/new?generate=32#password}");
+
+    assertThatExceptionOfType(SecretLookupException.class)
+        .isThrownBy(application::run)
+        .withMessageContaining("It is not inside ${}");
+    assertThat(secrets.writes()).isEmpty();
+  }
+
+  @Test
+  void generatesEarlyWhatAConditionNeeds() {
+    LookupApplication application =
+        new LookupApplication(secrets, WithCondition.class)
+            .with("app.secret", "${vault@secret/new#password}")
+            .with("app.generated", "${vault@secret/new?generate=32#password}")
+            .with("app.password", "overrides the mistake");
+
+    try (ConfigurableApplicationContext context = application.run()) {
+      assertThat(context.getEnvironment().getProperty("app.secret")).hasSize(32);
+    }
+  }
+
+  @Test
   void fallsBackWhenSecretIsAbsent() {
     LookupApplication application =
         application()
@@ -211,16 +238,24 @@ class LookupsTests {
             .with("app.field", "${vault@secret/db#no:fall:back}")
             .with("app.empty", "${vault@secret/no#e:}")
             .with("app.nested", "${vault@secret/no#y:<${app.other}>}")
+            .with("app.twice", "${vault@secret/no#a:${vault@secret/no#b:${app.other}}}")
             .with("app.chained", "${vault@secret/no#z:${vault@secret/db#password}}");
 
     try (ConfigurableApplicationContext context = application.run()) {
       Binder binder = Binder.get(context.getEnvironment());
       Map.of(
-              "app.path", "fallback",
-              "app.field", "fall:back",
-              "app.empty", "",
-              "app.nested", "<other>",
-              "app.chained", "pw")
+              "app.path",
+              "fallback",
+              "app.field",
+              "fall:back",
+              "app.empty",
+              "",
+              "app.nested",
+              "<other>",
+              "app.twice",
+              "other",
+              "app.chained",
+              "pw")
           .forEach(
               (name, value) -> {
                 assertThat(context.getEnvironment().getProperty(name)).isEqualTo(value);
@@ -238,6 +273,8 @@ class LookupsTests {
       WithFallback bean = context.getBean(WithFallback.class);
       assertThat(bean.simple).isEqualTo("fallback");
       assertThat(bean.nested).isEqualTo("other");
+      assertThat(bean.withVariable).isEqualTo("none");
+      assertThat(bean.inFallback).isEqualTo("other");
     }
   }
 
@@ -454,6 +491,21 @@ class LookupsTests {
     assertThat(secrets.reads()).isEmpty();
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "user=${vault@secret/db#user&password=canary",
+        "CORP\\${vault@secret/db#user;password=canary",
+        "${ vault@secret/db#user:canary}",
+        "'${vault@secret/db#user:canary}'"
+      })
+  void showsOnlyTheReferenceOfATextWithAMistake(String text) {
+    assertThatExceptionOfType(SecretLookupException.class)
+        .isThrownBy(() -> application().with("app.url", text).run())
+        .withMessageContaining("vault@secret/db#user")
+        .withMessageNotContaining("canary");
+  }
+
   @Test
   void refusesAPathInAPropertyThatTakesAValue() {
     assertThatExceptionOfType(SecretLookupException.class)
@@ -466,13 +518,14 @@ class LookupsTests {
 
   @Test
   void refusesReferenceInAFileOfAConfigurationTree(@TempDir Path tree) throws IOException {
-    Files.writeString(tree.resolve("app.password"), "${vault@secret/db#password}\n");
+    Files.writeString(tree.resolve("app.password"), "canary ${vault@secret/db#password} canary\n");
 
     assertThatExceptionOfType(SecretLookupException.class)
         .isThrownBy(() -> application().run("--spring.config.import=configtree:" + tree + "/"))
         .withMessageContaining("in property 'app.password'")
-        .withMessageContaining(
-            "does not resolve placeholders in the files of a configuration tree");
+        .withMessageContaining("does not resolve placeholders in the files of a configuration tree")
+        .withMessageContaining("${vault@secret/db#password}")
+        .withMessageNotContaining("canary");
   }
 
   @Test
@@ -653,6 +706,15 @@ class LookupsTests {
   static class Annotated {}
 
   @Configuration(proxyBeanMethods = false)
+  static class WithCondition {
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnProperty("app.secret")
+    @PropertySource("classpath:dev/latchkey/env/mistaken.properties")
+    static class Mistaken {}
+  }
+
+  @Configuration(proxyBeanMethods = false)
   static class TwoConfigurers {
 
     @Bean
@@ -677,5 +739,11 @@ class LookupsTests {
 
     @Value("${vault@secret/no#y:${app.other}}")
     String nested;
+
+    @Value("${vault@secret/${app.other}/db#password:none}")
+    String withVariable;
+
+    @Value("${app.unset:${vault@secret/no#z:${app.other}}}")
+    String inFallback;
   }
 }
