@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -90,15 +91,10 @@ final class ClientSecrets {
 
   /** Whether the bean is the one that is injected if nothing more is said. */
   private boolean isPrimary(String bean, ClientSecret secret) {
-    List<String> candidates = beanNames().stream().filter(each -> named(each).isEmpty()).toList();
-    List<String> remaining = candidates;
-    if (remaining.size() > 1) {
-      remaining = remaining.stream().filter(this::isDefaultCandidate).toList();
-    }
-    if (remaining.size() > 1) {
-      remaining = remaining.stream().filter(each -> definition(each).isPrimary()).toList();
-    }
-    if (remaining.size() != 1 && candidates.size() > 1) {
+    List<String> remaining = prefer(beanNames(), this::isDefaultCandidate);
+    remaining = prefer(remaining, each -> definition(each).isPrimary());
+    List<String> candidates = remaining.stream().filter(each -> named(each).isEmpty()).toList();
+    if (candidates.size() > 1) {
       throw new LatchkeyException(
           "%s matches several beans of type %s, and none is primary: %s"
               .formatted(
@@ -108,7 +104,11 @@ final class ClientSecrets {
           "Set %s.%s.secret=%s for the intended one."
               .formatted(client.namedPrefix(), candidates.get(0), secret.name()));
     }
-    return remaining.contains(bean);
+    return candidates.contains(bean);
+  }
+
+  private static List<String> prefer(List<String> beans, Predicate<String> preferred) {
+    return beans.stream().anyMatch(preferred) ? beans.stream().filter(preferred).toList() : beans;
   }
 
   private boolean isDefaultCandidate(String bean) {

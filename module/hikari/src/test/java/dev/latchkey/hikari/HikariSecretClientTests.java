@@ -550,6 +550,21 @@ class HikariSecretClientTests {
   }
 
   @Test
+  void doesNotGiveThePrimarySecretToAnotherPoolWhenThePrimaryPoolIsNamed() {
+    runner
+        .withUserConfiguration(TwoPools.class)
+        .withPropertyValues(
+            "latchkey.datasource.secret=orders-db", "latchkey.datasources.orders-pool.secret=")
+        .run(
+            context ->
+                assertThat(
+                        context
+                            .getBean("reportingPool", HikariDataSource.class)
+                            .getCredentialsProvider())
+                    .isNull());
+  }
+
+  @Test
   void failsWhenADataSourceDoesNotNameASecret() {
     fails(runner.withPropertyValues("latchkey.datasources.dataSource.username-field=name"))
         .tells(
