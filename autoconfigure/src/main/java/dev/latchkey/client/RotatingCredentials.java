@@ -3,6 +3,7 @@ package dev.latchkey.client;
 import dev.latchkey.secret.RotatingSecret;
 import dev.latchkey.secret.SecretValue;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +32,7 @@ public final class RotatingCredentials {
   private final RotatingSecret secret;
   private final ClientSecret client;
   private final @Nullable String defaultUsername;
-  private volatile @Nullable UsernamePassword rejected;
+  private final AtomicReference<@Nullable UsernamePassword> rejected = new AtomicReference<>();
 
   RotatingCredentials(
       RotatingSecret secret, ClientSecret client, @Nullable String defaultUsername) {
@@ -147,21 +148,22 @@ public final class RotatingCredentials {
 
   /** Takes note that the server rejected credentials, and reads the secret in the background. */
   public void reject(UsernamePassword used) {
-    rejected = used;
+    rejected.set(used);
     used.reject(secret, Duration.ZERO);
   }
 
   /** Whether the current credentials were rejected, so that {@link #next} waits for newer ones. */
   public boolean isRejected() {
-    UsernamePassword last = rejected;
+    UsernamePassword last = rejected.get();
     return last != null && last.isOf(secret.current());
   }
 
   /** The credentials for the next login: newer ones if the current ones were rejected. */
   public UsernamePassword next() {
-    UsernamePassword last = rejected;
+    UsernamePassword last = rejected.get();
     if (last != null) {
       last.reject(secret, TIMEOUT);
+      rejected.compareAndSet(last, null); // the server may accept them by now
     }
     return current();
   }

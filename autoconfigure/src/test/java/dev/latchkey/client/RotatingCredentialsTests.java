@@ -104,6 +104,15 @@ class RotatingCredentialsTests {
     assertThat(attempts).containsExactly("user1", "user2");
   }
 
+  @Test
+  void waitsOnlyOnceWhenRejectedCredentialsStayTheNewest() {
+    credentials.reject(credentials.current());
+
+    assertThat(credentials.next().username()).isEqualTo("user1");
+
+    assertThat(credentials.isRejected()).isFalse();
+  }
+
   private static String attempt(UsernamePassword used, List<String> attempts) {
     attempts.add(used.username());
     if (used.username().equals("user1")) {
