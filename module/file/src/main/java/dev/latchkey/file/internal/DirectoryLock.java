@@ -60,6 +60,7 @@ final class DirectoryLock implements AutoCloseable {
     synchronized (HELD) {
       DirectoryLock held = HELD.get(directory);
       if (held != null) {
+        held.requireHeld();
         held.holders++;
         return held;
       }

@@ -171,6 +171,18 @@ class FileStoreRefusalTests {
   }
 
   @Test
+  void createsNothingWhenTheLockOfAnOpenStoreWasRemoved() throws IOException {
+    FileStore opened = fixture.open();
+    try (opened) {
+      Files.delete(fixture.directory().resolve("lock"));
+      Files.delete(fixture.storeFile());
+
+      refuses(fixture::open, "was removed or replaced", "Restart this application");
+      assertThat(fixture.storeFile()).doesNotExist();
+    }
+  }
+
+  @Test
   void leavesNoPartOfAKeyFileThatCannotBeWritten() throws IOException {
     Path parent = Files.createDirectory(fixture.root().resolve("keys"));
     Path file = parent.resolve("key");
