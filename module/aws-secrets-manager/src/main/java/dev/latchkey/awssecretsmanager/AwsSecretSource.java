@@ -11,6 +11,7 @@ import dev.latchkey.store.StorePolicies;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -30,11 +31,15 @@ final class AwsSecretSource implements SecretSource, StorePolicies {
 
   private static final String CURRENT = "AWSCURRENT";
   private static final String PENDING = "AWSPENDING";
+  private static final String PREVIOUS = "AWSPREVIOUS";
 
   /** Any other version is a staging label. */
   private static final Pattern VERSION_ID = Pattern.compile("[0-9A-Za-z-]{32,64}");
 
   private final SecretsManager manager;
+
+  /** The current version of each secret that a server rejected last. */
+  private final Map<String, String> rejectedVersions = new ConcurrentHashMap<>();
 
   AwsSecretSource(StoreContext context) {
     this.manager = SecretsManager.of(context);
@@ -94,10 +99,14 @@ final class AwsSecretSource implements SecretSource, StorePolicies {
   @Override
   public News check(String path, SecretValue held) {
     String name = name(path);
-    List<String> stages =
-        describe(name).versionIdsToStages().getOrDefault(held.revision().orElse(""), List.of());
-    // a pending version is held only if the server rejected the current one
-    return stages.contains(CURRENT) || stages.contains(PENDING) ? News.UNCHANGED : News.CHANGED;
+    Map<String, List<String>> versions = describe(name).versionIdsToStages();
+    List<String> stages = versions.getOrDefault(held.revision().orElse(""), List.of());
+    List<String> ofRejected =
+        versions.getOrDefault(rejectedVersions.getOrDefault(name, ""), List.of());
+    // the label AWSPENDING can outlast its rotation
+    boolean isRotating =
+        stages.contains(PENDING) && !stages.contains(PREVIOUS) && ofRejected.contains(CURRENT);
+    return stages.contains(CURRENT) || isRotating ? News.UNCHANGED : News.CHANGED;
   }
 
   @Override
@@ -107,8 +116,15 @@ final class AwsSecretSource implements SecretSource, StorePolicies {
     Map<String, List<String>> stages = describe(name).versionIdsToStages();
     String other = stages.getOrDefault(held, List.of()).contains(CURRENT) ? PENDING : CURRENT;
     if (stages.entrySet().stream()
-        .noneMatch(each -> each.getValue().contains(other) && !each.getKey().equals(held))) {
+        .noneMatch(
+            each ->
+                each.getValue().contains(other)
+                    && !each.getValue().contains(PREVIOUS)
+                    && !each.getKey().equals(held))) {
       return Optional.empty();
+    }
+    if (other.equals(PENDING)) {
+      rejectedVersions.put(name, held);
     }
     try {
       return Optional.of(value(name, request("GetSecretValue", name, () -> get(name, other))));

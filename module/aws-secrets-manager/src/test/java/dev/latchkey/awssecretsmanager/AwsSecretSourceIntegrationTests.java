@@ -83,6 +83,34 @@ class AwsSecretSourceIntegrationTests extends SecretSourceContract {
     assertThat(source.check(path, held)).isEqualTo(News.CHANGED);
   }
 
+  @Test
+  void leavesThePendingVersionWhenItsRotationIsRolledBack() {
+    String first = secrets.put(path, Map.of("password", "one"));
+    String second = secrets.put(path, "{\"password\":\"two\"}", "AWSPENDING");
+    SecretValue pending =
+        source.readInstead(path, source.readNewest(path).orElseThrow()).orElseThrow();
+
+    secrets.promote(path, first, second);
+    secrets.promote(path, second, first);
+    secrets.keepPending(path, second);
+
+    assertThat(source.check(path, pending)).isEqualTo(News.CHANGED);
+    assertThat(source.readInstead(path, source.readNewest(path).orElseThrow())).isEmpty();
+  }
+
+  @Test
+  void leavesThePendingVersionWhenAnotherOneBecomesCurrent() {
+    secrets.put(path, Map.of("password", "one"));
+    String second = secrets.put(path, "{\"password\":\"two\"}", "AWSPENDING");
+    SecretValue pending =
+        source.readInstead(path, source.readNewest(path).orElseThrow()).orElseThrow();
+
+    secrets.put(path, Map.of("password", "three"));
+    secrets.keepPending(path, second);
+
+    assertThat(source.check(path, pending)).isEqualTo(News.CHANGED);
+  }
+
   /** The fallback of a reference must not replace a secret that can be restored. */
   @Test
   void failsWhenTheSecretIsDeleted() {

@@ -66,6 +66,12 @@ final class MotoSecrets implements AutoCloseable {
                 .moveToVersionId(to));
   }
 
+  /** In AWS, the label stays until it is removed. */
+  void keepPending(String name, String version) {
+    client.updateSecretVersionStage(
+        it -> it.secretId(name).versionStage("AWSPENDING").moveToVersionId(version));
+  }
+
   @Override
   public void close() {
     client.close();
