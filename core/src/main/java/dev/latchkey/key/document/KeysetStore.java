@@ -56,9 +56,10 @@ public interface KeysetStore {
    * need not read each of them. The response only saves reads: it proves nothing about the keys,
    * and Latchkey still reads each keyset at intervals.
    *
-   * @return empty if the store cannot show that, may not, or cannot prove that its response is
-   *     current. By default, each document is read instead
-   * @throws dev.latchkey.LatchkeyException if the store does not answer
+   * @return empty if the store cannot show that, or may not: Latchkey then reads each document, and
+   *     asks again after up to 30 minutes
+   * @throws dev.latchkey.LatchkeyException if the store does not answer, or cannot prove that its
+   *     response is current
    */
   default Optional<DocumentVersions> versions(String owner) {
     return Optional.empty();

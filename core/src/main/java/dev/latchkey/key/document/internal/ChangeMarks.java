@@ -41,7 +41,8 @@ public final class ChangeMarks {
      * that came before the mark, even if another node answers.
      *
      * @param seen the mark that was read before, or null
-     * @return empty if there is none, or if it cannot be read or proven to be current
+     * @return empty if there is none, or if it may not be read
+     * @throws dev.latchkey.StoreUnavailableException if it cannot be read or proven to be current
      */
     Optional<Mark> read(String owner, @Nullable Version seen);
 

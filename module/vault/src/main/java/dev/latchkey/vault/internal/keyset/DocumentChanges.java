@@ -44,6 +44,9 @@ public final class DocumentChanges implements ChangeMarks.Marks {
   private final ChangeMarks marks = new ChangeMarks(this);
   private final Set<PolicyLine> missing = ConcurrentHashMap.newKeySet();
 
+  /** The content of writes without a response, which may have been stored without a mark. */
+  private final Map<KeysetId, String> unanswered = new ConcurrentHashMap<>();
+
   DocumentChanges(
       VaultConnection connection, String mount, String path, VersionedKeyValues values) {
     this.connection = connection;
@@ -76,6 +79,22 @@ public final class DocumentChanges implements ChangeMarks.Marks {
     DocumentVersions.Version mark = marks.seen(keyset.owner());
     Optional<StoredDocument> document = read.get();
     document.ifPresent(it -> marks.loaded(keyset, mark, it));
+    document
+        .filter(it -> unanswered.remove(keyset, it.content()))
+        .ifPresent(it -> saved(keyset, it));
+    return document;
+  }
+
+  StoredDocument save(KeysetId keyset, String content, Supplier<StoredDocument> write) {
+    StoredDocument document;
+    try {
+      document = write.get();
+    } catch (StoreUnavailableException ex) {
+      unanswered.put(keyset, content);
+      throw ex;
+    }
+    unanswered.remove(keyset);
+    saved(keyset, document);
     return document;
   }
 
@@ -83,7 +102,7 @@ public final class DocumentChanges implements ChangeMarks.Marks {
     return Boolean.TRUE.equals(values.isHashiCorp());
   }
 
-  void saved(KeysetId keyset, StoredDocument document) {
+  private void saved(KeysetId keyset, StoredDocument document) {
     if (usesMarks() && isFollowed(keyset)) {
       marks.saved(keyset, document);
     }
@@ -91,7 +110,11 @@ public final class DocumentChanges implements ChangeMarks.Marks {
 
   /** No instance waits for changes of the other documents next to a keyset. */
   private static boolean isFollowed(KeysetId keyset) {
-    return !keyset.name().contains(".") || keyset.name().endsWith(".public");
+    return isKeyset(keyset) || keyset.name().endsWith(".public");
+  }
+
+  private static boolean isKeyset(KeysetId document) {
+    return !document.name().contains(".");
   }
 
   Optional<Instant> noticeableSince(KeysetId keyset, long generation, Instant writtenAt) {
@@ -111,11 +134,23 @@ public final class DocumentChanges implements ChangeMarks.Marks {
               all -> {
                 Map<KeysetId, DocumentVersions.Version> followed = new HashMap<>(all.newest());
                 followed.keySet().removeIf(keyset -> !isFollowed(keyset));
+                // the owner checks public halves for forgeries, which come without a mark
+                documents.stream()
+                    .filter(DocumentChanges::isKeyset)
+                    .forEach(keyset -> followed.remove(keyset.companion("public")));
                 return new DocumentVersions(followed, all.readAt());
               });
     }
-    ReadProof proof = connection.proofs().current();
-    return proof.proves() ? list(owner, documents, proof) : Optional.empty();
+    return list(owner, documents, require(connection.proofs().current()));
+  }
+
+  /** Unlike a missing permission, this is over with the next proof: polls must not pause. */
+  private ReadProof require(ReadProof proof) {
+    if (!proof.proves()) {
+      throw new StoreUnavailableException(
+          "Reads from %s are unproven".formatted(connection), "The log says why.");
+    }
+    return proof;
   }
 
   private Optional<DocumentVersions> list(String owner, Set<KeysetId> documents, ReadProof proof) {
@@ -164,19 +199,16 @@ public final class DocumentChanges implements ChangeMarks.Marks {
    */
   @Override
   public Optional<ChangeMarks.Mark> read(String owner, DocumentVersions.@Nullable Version seen) {
-    ReadProof proof = connection.proofs().current();
-    if (!proof.proves()) {
-      return Optional.empty();
-    }
+    ReadProof proof = require(connection.proofs().current());
     try {
-      return values
-          .readNewest(markOf(owner), proof)
-          .map(mark -> new ChangeMarks.Mark(version(mark), mark.readAt()))
-          .filter(
-              mark ->
-                  proof.always()
-                      || mark.version().equals(seen)
-                      || connection.proofs().prove().proves());
+      Optional<ChangeMarks.Mark> mark =
+          values
+              .readNewest(markOf(owner), proof)
+              .map(it -> new ChangeMarks.Mark(version(it), it.readAt()));
+      if (mark.isPresent() && !proof.always() && !mark.get().version().equals(seen)) {
+        require(connection.proofs().prove());
+      }
+      return mark;
     } catch (StoreUnavailableException ex) {
       throw ex;
     } catch (LatchkeyException ex) {

@@ -117,17 +117,18 @@ public final class VaultKeysetStore implements KeysetStore {
 
   @Override
   public StoredDocument save(KeysetId keyset, String content, long expectedGeneration) {
+    return changes.save(keyset, content, () -> write(keyset, content, expectedGeneration));
+  }
+
+  private StoredDocument write(KeysetId keyset, String content, long expectedGeneration) {
     if (expectedGeneration == 0) {
       values.failIfVersionsExpire(path(keyset));
     }
     known.put(keyset, UNKNOWN);
     Version written = values.write(path(keyset), Map.of(FIELD, content), expectedGeneration);
     known.put(keyset, written.number());
-    StoredDocument saved =
-        new StoredDocument(
-            content, written.number(), written.createdAt(), written.readAt(), written.readAt());
-    changes.saved(keyset, saved);
-    return saved;
+    return new StoredDocument(
+        content, written.number(), written.createdAt(), written.readAt(), written.readAt());
   }
 
   @Override

@@ -22,6 +22,7 @@ import tools.jackson.databind.JsonNode;
  */
 public final class VersionedKeyValues {
 
+  private static final int MAX_CONFLICTS = 16;
   private static final String CONFLICT =
       "check-and-set parameter did not match the current version";
 
@@ -99,8 +100,12 @@ public final class VersionedKeyValues {
         expected == 0
             ? errors("write " + location(path), path, "create", "update")
             : errors("write " + location(path), path, "update");
-    Version written =
-        write(path, Map.of("options", Map.of("cas", expected), "data", data), expected, errors);
+    VaultAnswer answer =
+        connection.post(apiPath(path), Map.of("options", Map.of("cas", expected), "data", data));
+    if (answer.status() == 400 && answer.errors().contains(CONFLICT)) {
+      throw new WriteConflictException(location(path), expected);
+    }
+    Version written = written(answer, errors);
     if (written.number() != expected + 1) {
       throw new LatchkeyException(
           "%s: %s reports version %s, expected %s"
@@ -113,18 +118,27 @@ public final class VersionedKeyValues {
 
   /** Writes the next version of a path, whatever its newest one is. */
   public Version writeNext(String path, Map<String, ? extends @Nullable Object> data) {
-    return write(
-        path,
-        Map.of("data", data),
-        -1,
-        errors("write " + location(path), path, "create", "update"));
+    VaultAnswer answer = connection.post(apiPath(path), Map.of("data", data));
+    return answer.status() == 400 && answer.says("check-and-set parameter required")
+        ? writeAfterNewest(path, data)
+        : written(answer, errors("write " + location(path), path, "create", "update"));
   }
 
-  private Version write(String path, Object body, long expected, VaultErrors errors) {
-    VaultAnswer answer = connection.post(apiPath(path), body);
-    if (answer.status() == 400 && answer.errors().contains(CONFLICT)) {
-      throw new WriteConflictException(location(path), expected);
+  /** For a mount with {@code cas_required}. */
+  private Version writeAfterNewest(String path, Map<String, ? extends @Nullable Object> data) {
+    for (int conflicts = 1; ; conflicts++) {
+      long newest = readNewest(path, connection.proofs().prove()).map(Version::number).orElse(0L);
+      try {
+        return write(path, data, newest);
+      } catch (WriteConflictException ex) {
+        if (conflicts == MAX_CONFLICTS) {
+          throw ex;
+        }
+      }
     }
+  }
+
+  private Version written(VaultAnswer answer, VaultErrors errors) {
     if (answer.status() == 204) {
       throw unversioned(errors);
     }

@@ -1,10 +1,14 @@
 package dev.latchkey.vault.internal.keyset;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.awaitility.Awaitility.await;
 
+import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.StoredDocument;
+import dev.latchkey.key.document.internal.PolledKeysetStore;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus.NextStep;
 import dev.latchkey.key.rotation.RotationPolicy;
@@ -13,8 +17,13 @@ import dev.latchkey.test.KeysetStoreContract;
 import dev.latchkey.test.internal.RecordingProxy;
 import dev.latchkey.vault.internal.client.VaultConnection;
 import dev.latchkey.vault.internal.client.VaultTestConnection;
+import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -83,6 +92,68 @@ final class ChangeMarkIntegrationTests extends KeysetStoreContract {
       last = writer.save(new KeysetId("shop", keyset), "text", generation);
     }
     return last == null ? 0 : last.generation();
+  }
+
+  @Test
+  void writesTheMarkWhenTheMountRequiresCheckAndSet() {
+    server.post(mount + "/config", Map.of("cas_required", true));
+
+    store.save(ORDERS, "one", 0);
+    StoredDocument second = store.save(ORDERS, "two", 1);
+
+    assertThat(store.noticeableSince(ORDERS, 2, second.createdAt())).isPresent();
+  }
+
+  @Test
+  void writesTheMarkWhenItFindsAWriteWhoseResponseWasLost() {
+    store.save(ORDERS, "one", 0);
+    await().until(() -> proxy.tokenLookUps() > 0);
+    proxy.passOnly(1);
+    assertThatExceptionOfType(StoreUnavailableException.class)
+        .isThrownBy(() -> store.save(ORDERS, "two", 1));
+    proxy.passOnly(Integer.MAX_VALUE);
+
+    StoredDocument found = store.load(ORDERS).orElseThrow();
+
+    assertThat(found.content()).isEqualTo("two");
+    assertThat(store.noticeableSince(ORDERS, 2, found.createdAt())).isPresent();
+  }
+
+  @Test
+  void showsTheOwnerAPublicHalfThatWasChangedWithoutAMark() {
+    KeysetId half = new KeysetId("shop", "orders.public");
+    store.save(ORDERS, "keys", 0);
+    store.save(half, "genuine", 0);
+    PolledKeysetStore polled = polled(store);
+    polled.poll("shop");
+    assertThat(polled.load(half)).isPresent();
+
+    server.post(
+        mount + "/data/latchkey/shop/orders.public", Map.of("data", Map.of("document", "forged")));
+    polled.poll("shop");
+
+    assertThat(polled.load(half).orElseThrow().content()).isEqualTo("forged");
+  }
+
+  @Test
+  void pollsTheMarkAgainOnceReadsAreProven() {
+    VaultConnection connection = connection(server.rootToken());
+    PolledKeysetStore polled = polled(new VaultKeysetStore(connection, mount, "latchkey"));
+    polled.save(ORDERS, "keys", 0);
+    proxy.passOnly(0);
+    assertThat(connection.proofs().prove().proves()).isFalse();
+    polled.poll("shop");
+    proxy.passOnly(Integer.MAX_VALUE);
+    assertThat(connection.proofs().prove().proves()).isTrue();
+
+    polled.poll("shop");
+
+    assertThat(proxy.requests()).contains("GET /v1/" + mount + "/data/latchkey/shop/.changes");
+  }
+
+  private static PolledKeysetStore polled(KeysetStore store) {
+    return new PolledKeysetStore(
+        store, Clock.fixed(Instant.EPOCH, ZoneOffset.UTC), new Random(1), null);
   }
 
   @Test
