@@ -89,7 +89,28 @@ final class SharedUsage {
             .collect(Collectors.toSet());
     Map<Long, Long> totals =
         repository.addUsage(definition.id(), more, ended, definition.createIfAbsent()).orElse(null);
+    Map<Long, Long> lost = totals == null ? Map.of() : lost(totals, next);
+    if (!lost.isEmpty()) {
+      totals = repository.addUsage(definition.id(), lost, ended, false).orElse(null);
+    }
     known = new Known(totals != null ? next : known.shared(), totals);
+  }
+
+  /**
+   * A counter with less than this instance alone has added was removed or restored from backup. It
+   * lacks the difference to the last known total.
+   */
+  private Map<Long, Long> lost(Map<Long, Long> totals, Map<Long, Long> shared) {
+    Map<Long, Long> lost = new HashMap<>();
+    shared.forEach(
+        (id, own) -> {
+          long total = totals.getOrDefault(id, 0L);
+          if (total < own) {
+            long ofOthers = Math.max(0, known.total(id) - known.shared(id));
+            lost.put(id, own + ofOthers - total);
+          }
+        });
+    return lost;
   }
 
   private static Set<Long> inUse(KeysetMetadata keys) {

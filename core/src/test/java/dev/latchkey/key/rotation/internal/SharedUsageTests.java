@@ -75,6 +75,25 @@ class SharedUsageTests {
     assertThat(one.rotator.status().activeKeyTotal()).hasValue(8);
   }
 
+  @Test
+  void restoresTheUsesOfAllInstancesWhenTheCounterLostThem() throws GeneralSecurityException {
+    Instance one = new Instance(6400, Duration.ZERO);
+    Instance other = new Instance(6400, Duration.ZERO);
+    other.use(500);
+    other.rotator.shareLastUsage();
+    one.use(1000);
+    one.rotator.shareUsage();
+    counters.save(
+        ORDERS,
+        "{\"format\":1,\"protectedCounts\":{}}",
+        counters.load(ORDERS).orElseThrow().generation());
+
+    one.rotator.shareUsage();
+    one.rotator.shareLastUsage();
+
+    assertThat(total(one.activeKey())).isEqualTo(1500);
+  }
+
   /** A new keyset would not decrypt what the lost one encrypted. */
   @Test
   void createsNoKeysetInPlaceOfOneThatWasUsed() throws GeneralSecurityException {
