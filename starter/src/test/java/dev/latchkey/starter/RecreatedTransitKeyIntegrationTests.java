@@ -5,12 +5,14 @@ import static org.awaitility.Awaitility.await;
 
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import dev.latchkey.internal.ApplicationTime;
+import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.test.BaoServer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.WebApplicationType;
@@ -53,6 +55,22 @@ class RecreatedTransitKeyIntegrationTests {
         assertThat(status(restarted).metadata().active().id())
             .isEqualTo(status(running).metadata().active().id());
       }
+    }
+  }
+
+  @Test
+  void isCurrentOnceAnOperatorHasRewrapped() {
+    server.post(key, Map.of());
+    try (ConfigurableApplicationContext running = start(token("deny"))) {
+      recreateKey();
+
+      running
+          .getBean(RotationService.class)
+          .find("orders")
+          .orElseThrow()
+          .perform(KeyAction.REWRAP, null, false);
+
+      assertThat(status(running).wrapping().isCurrent()).isTrue();
     }
   }
 

@@ -126,6 +126,9 @@ final class KeysetSteps {
         rewrapper.look();
       }
       note = performOnNewest(action, key, force, by);
+      if (action == KeyAction.REWRAP) {
+        rewrapper.rewrappedByOperator();
+      }
     }
     publishIfPossible();
     if (action == KeyAction.COMPROMISE) {

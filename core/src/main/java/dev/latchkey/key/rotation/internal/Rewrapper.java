@@ -84,7 +84,17 @@ final class Rewrapper {
     }
   }
 
-  /** A key that was created again has the same version as before, which only the KMS can tell. */
+  /** What the last look found no longer applies to the document. */
+  void rewrappedByOperator() {
+    problem = null;
+    try {
+      boolean ignored = isCurrentAfterWrite();
+    } catch (LatchkeyException ex) {
+      looked = null; // the rewrap itself succeeded
+    }
+  }
+
+  /** A key that was created again has the same version as before, so the KMS is asked again. */
   private boolean isCurrentAfterWrite() {
     if (!isCurrent()) {
       look();
