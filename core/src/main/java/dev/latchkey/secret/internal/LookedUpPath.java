@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,6 +49,10 @@ final class LookedUpPath {
   private final String name;
 
   private final Set<String> generated = new HashSet<>();
+
+  /** The versions of fields that another writer changed after they were read. */
+  private final Map<String, Long> versions = new HashMap<>();
+
   private @Nullable Optional<SecretValue> known;
 
   /** What the next write is based on: newer than what is known, if another writer came first. */
@@ -158,7 +163,7 @@ final class LookedUpPath {
                     new LookupStatus(
                         property,
                         reference,
-                        value.version() == 0 ? null : value.version(),
+                        value.version() == 0 ? null : versions.getOrDefault(field, value.version()),
                         readAt,
                         field != null && generated.contains(field)));
   }
@@ -218,7 +223,16 @@ final class LookedUpPath {
   private void add(SecretValue later) {
     later.deletedAt().ifPresent(this::refuseToLose);
     Map<String, @Nullable Object> fields = new LinkedHashMap<>(later.values());
-    Objects.requireNonNull(known).ifPresent(first -> fields.putAll(first.values()));
+    Objects.requireNonNull(known)
+        .ifPresent(
+            earlier -> {
+              fields.putAll(earlier.values());
+              earlier.fields().stream()
+                  .filter(
+                      field ->
+                          !Objects.equals(earlier.values().get(field), later.values().get(field)))
+                  .forEach(field -> versions.putIfAbsent(field, earlier.version()));
+            });
     known = Optional.of(SecretValue.keyValue(path, fields, later.version()));
     newest = Optional.of(later);
   }

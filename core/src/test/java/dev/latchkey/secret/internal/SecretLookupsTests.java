@@ -351,6 +351,8 @@ class SecretLookupsTests {
 
     assertThat(lookups.get(username)).isEqualTo("first");
     assertThat(lookups.get(PASSWORD)).isEqualTo(password);
+    assertThat(lookups.status("username", username).orElseThrow().version()).isEqualTo(1);
+    assertThat(lookups.status("password", PASSWORD).orElseThrow().version()).isEqualTo(4);
     assertThat(source.read("secret/db", null).orElseThrow().values())
         .isEqualTo(Map.of("username", "second", "password", password, "pin", pin));
   }
