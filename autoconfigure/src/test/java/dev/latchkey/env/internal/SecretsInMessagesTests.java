@@ -167,6 +167,14 @@ class SecretsInMessagesTests {
   }
 
   @Test
+  void doesNotShowSecretInTheErrorOfAnotherField(CapturedOutput output) {
+    Throwable failure = start(ValidatedPair.class, "not a secret");
+
+    assertThat(output).contains("Failed to bind 'app.text'");
+    assertThat(everything(failure) + output).doesNotContain("canary");
+  }
+
+  @Test
   void doesNotShowSecretWhenPlaceholderCannotBeResolved(CapturedOutput output) {
     Throwable failure = start(Text.class, "${app.secret} ${not.there}");
 
@@ -240,6 +248,22 @@ class SecretsInMessagesTests {
           (properties, errors) -> errors.reject("Weak", properties + " is weak"));
     }
   }
+
+  @Configuration(proxyBeanMethods = false)
+  @EnableAutoConfiguration
+  @EnableConfigurationProperties(PairProperties.class)
+  static class ValidatedPair {
+
+    @Bean
+    static Validator configurationPropertiesValidator() {
+      return Validator.forInstanceOf(
+          PairProperties.class,
+          (properties, errors) -> errors.rejectValue("text", "Weak", properties + " is weak"));
+    }
+  }
+
+  @ConfigurationProperties("app")
+  record PairProperties(String text, String secret) {}
 
   @Configuration(proxyBeanMethods = false)
   @EnableAutoConfiguration

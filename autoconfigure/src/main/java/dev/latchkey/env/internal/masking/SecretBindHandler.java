@@ -62,13 +62,12 @@ public final class SecretBindHandler extends AbstractBindHandler {
   }
 
   private boolean showsSecret(ObjectError error) {
-    ConfigurationPropertyName name = name(error);
-    if (error instanceof FieldError field) {
-      return secrets.contain(name)
-          || secrets.containBelow(name)
-          || secrets.mayBeIn(name.getParent(), field.getRejectedValue());
-    }
-    return secrets.mayBeIn(name, error.getDefaultMessage());
+    ConfigurationPropertyName object = ConfigurationPropertyName.adapt(error.getObjectName(), '.');
+    return secrets.mayBeIn(object, error.getDefaultMessage())
+        || error instanceof FieldError field
+            && (secrets.contain(name(error))
+                || secrets.containBelow(name(error))
+                || secrets.mayBeIn(object, field.getRejectedValue()));
   }
 
   private static ConfigurationPropertyName name(ObjectError error) {

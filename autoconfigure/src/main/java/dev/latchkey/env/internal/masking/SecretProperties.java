@@ -70,13 +70,13 @@ public final class SecretProperties {
     return isSecret(name) || isSecretInAnySpelling(name.toString());
   }
 
-  /** Returns whether an element or a nested property of a property resolves to a secret. */
+  /** Returns whether a list, map or object is masked since it contains a secret. */
   boolean containBelow(ConfigurationPropertyName name) {
     String plain = plain(name.toString());
     return anyIsSecret(each -> each.startsWith(plain));
   }
 
-  /** Returns whether the text of something that was bound below a name may show a secret. */
+  /** Returns whether a value that was bound below a name is masked since it may show a secret. */
   boolean mayBeIn(ConfigurationPropertyName name, @Nullable Object bound) {
     return mayHold.test(ObjectUtils.nullSafeToString(bound)) && containBelow(name);
   }
