@@ -17,6 +17,7 @@ final class Fallbacks {
 
   private final ThreadLocal<@Nullable String> announced = new ThreadLocal<>();
   private final Set<String> nestedInTexts = ConcurrentHashMap.newKeySet();
+  private final Set<String> requiredInTexts = ConcurrentHashMap.newKeySet();
 
   /** Notes that Spring requested a whole text, and requests this part of it next. */
   void announce(String reference) {
@@ -35,7 +36,9 @@ final class Fallbacks {
       return;
     }
     for (Placeholder placeholder : Placeholders.in(text)) {
-      if (placeholder.fallback() != null && placeholder.text().contains("${")) {
+      if (placeholder.fallback() == null) {
+        requiredInTexts.add(properties.resolve(placeholder.name()));
+      } else if (placeholder.text().contains("${")) {
         nestedInTexts.add(properties.resolve(placeholder.name()));
         noteIn(placeholder.fallback(), properties);
       }
@@ -47,7 +50,7 @@ final class Fallbacks {
     List<ReferenceUse> same =
         uses.stream().filter(use -> use.reference().equals(reference)).toList();
     return same.isEmpty()
-        ? nestedInTexts.contains(reference)
+        ? nestedInTexts.contains(reference) && !requiredInTexts.contains(reference)
         : same.stream().allMatch(ReferenceUse::hasFallback);
   }
 }

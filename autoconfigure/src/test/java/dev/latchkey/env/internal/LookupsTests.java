@@ -267,6 +267,20 @@ class LookupsTests {
   }
 
   @Test
+  void failsWhenOnlyAnotherPropertyHasAFallbackForANestedReference() {
+    LookupApplication application =
+        application()
+            .with("app.other", "other")
+            .with("app.optional", "${vault@secret/no#a:${vault@secret/no#shared:${app.other}}}")
+            .with("app.required", "${vault@secret/no#b:${vault@secret/no#shared}}");
+
+    try (ConfigurableApplicationContext context = application.run()) {
+      assertThatExceptionOfType(SecretLookupException.class)
+          .isThrownBy(() -> context.getEnvironment().resolvePlaceholders("${app.required}"));
+    }
+  }
+
+  @Test
   void fallsBackInValueAnnotation() {
     try (ConfigurableApplicationContext context =
         new LookupApplication(secrets, WithFallback.class).with("app.other", "other").run()) {
