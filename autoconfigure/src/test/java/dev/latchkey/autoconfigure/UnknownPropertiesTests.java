@@ -12,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.test.context.assertj.AssertableApplicationContext;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -111,6 +112,31 @@ class UnknownPropertiesTests {
   void failsWithTheNearestVariable(String variable, String nearest) {
     withVariable(variable, "x")
         .run(context -> fails(context, "Did you mean %s?".formatted(nearest)));
+  }
+
+  @Test
+  void checksAVariableWithDotsAsAProperty() {
+    withVariable("latchkey.rotation.max-staleness", "1h")
+        .run(context -> assertThat(context).hasNotFailed());
+    withVariable("latchkey.rotation.max-stalenes", "1h")
+        .run(context -> fails(context, "Did you mean 'latchkey.rotation.max-staleness'?"));
+  }
+
+  @Test
+  void failsWhenAVariableHasUnderscoresForSomeDashesOnly() {
+    ApplicationContextRunner mixed = withVariable("LATCHKEY_ROTATION_MAX_CLOCKDIFFERENCE", "1h");
+
+    mixed
+        .withPropertyValues("latchkey.enabled=false")
+        .run(
+            context ->
+                assertThat(
+                        Binder.get(context.getEnvironment())
+                            .bind("latchkey.rotation.max-clock-difference", String.class)
+                            .isBound())
+                    .as("bound by Spring Boot")
+                    .isFalse());
+    mixed.run(context -> fails(context, "Did you mean LATCHKEY_ROTATION_MAXCLOCKDIFFERENCE?"));
   }
 
   @Test

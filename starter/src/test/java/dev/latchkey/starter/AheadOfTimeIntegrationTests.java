@@ -155,6 +155,14 @@ class AheadOfTimeIntegrationTests {
   }
 
   @Test
+  void refusesAnUnknownPropertyAtRunTime() throws Exception {
+    Run run = run("--latchkey.rotation.max-stalenes=1h");
+
+    assertThat(run.exitCode).isEqualTo(1);
+    assertThat(run.output).contains("Did you mean 'latchkey.rotation.max-staleness'?");
+  }
+
+  @Test
   void refusesATemplateWithOtherPrimitives() throws Exception {
     Run run = run("--latchkey.keysets.orders.template=ED25519");
 

@@ -52,7 +52,8 @@ final class MistypedVariables {
       }
     }
     if (!candidates.containsKey(letters(name))) {
-      NearestName.of(name, candidates.values())
+      withOtherUnderscores(name, words)
+          .or(() -> NearestName.of(name, candidates.values()))
           .map("Did you mean %s?"::formatted)
           .or(() -> namesBeside(name, candidates.values()))
           .ifPresent(
@@ -61,6 +62,15 @@ final class MistypedVariables {
                     "There is no property for the environment variable " + variable, action);
               });
     }
+  }
+
+  /** Spring Boot accepts an underscore for all dashes of a name or for none, but not for some. */
+  private Optional<String> withOtherUnderscores(String name, String[] words) {
+    return known.stream()
+        .filter(each -> each.getNumberOfElements() < words.length)
+        .map(each -> variableFor(each, words))
+        .filter(each -> letters(each).equals(letters(name)))
+        .findFirst();
   }
 
   /** What begins like a property of a keyset's rotation can be nothing else. */

@@ -13,7 +13,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.aot.AotDetector;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
@@ -51,9 +50,7 @@ public final class UnknownProperties implements BeanDefinitionRegistryPostProces
 
   @Override
   public void postProcessBeanDefinitionRegistry(BeanDefinitionRegistry registry) {
-    if (!AotDetector.useGeneratedArtifacts()) {
-      refuse();
-    }
+    refuse();
   }
 
   /**
@@ -80,17 +77,28 @@ public final class UnknownProperties implements BeanDefinitionRegistryPostProces
       }
       if (source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource variables) {
         Stream.of(variables.getPropertyNames()).forEach(mistyped::refuse);
-      } else if (source instanceof IterableConfigurationPropertySource names) {
-        names.stream()
-            .filter(ROOT::isAncestorOf)
-            .filter(name -> known.stream().noneMatch(each -> isFor(each, name)))
-            .forEach(name -> unknown.put(name.toString(), nearest(name, known)));
       }
+      namesIn(source)
+          .filter(ROOT::isAncestorOf)
+          .filter(name -> known.stream().noneMatch(each -> isFor(each, name)))
+          .forEach(name -> unknown.put(name.toString(), nearest(name, known)));
     }
     unknown.entrySet().removeIf(each -> isOfAnotherModule(each.getKey(), each.getValue(), known));
     if (!unknown.isEmpty()) {
       throw refused(unknown, groups);
     }
+  }
+
+  /** Of environment variables, only those that are spelled like properties. */
+  private static Stream<ConfigurationPropertyName> namesIn(ConfigurationPropertySource source) {
+    if (source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource variables) {
+      return Stream.of(variables.getPropertyNames())
+          .filter(name -> name.startsWith("latchkey."))
+          .map(name -> ConfigurationPropertyName.adapt(name, '.'));
+    }
+    return source instanceof IterableConfigurationPropertySource names
+        ? names.stream()
+        : Stream.empty();
   }
 
   private static void refuseValueOfGroup(
