@@ -49,6 +49,8 @@ final class EmbeddedStoreDefault {
 
             %s
 
+        In a container, mount its key too, or the keysets are lost with the container:
+            latchkey.store.file.key=/run/secrets/latchkey
         In tests, add:
 
             latchkey.store.type=memory\

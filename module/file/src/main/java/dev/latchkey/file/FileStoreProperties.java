@@ -1,6 +1,7 @@
 package dev.latchkey.file;
 
 import dev.latchkey.LatchkeyException;
+import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
@@ -24,8 +25,8 @@ record FileStoreProperties(
 
   static final String DEFAULT_DIRECTORY = ".latchkey";
 
-  /** The form of a 256-bit key, which must not appear in a message. */
-  private static final Pattern KEY = Pattern.compile("[A-Za-z0-9+/_-]{43}=?|[0-9a-fA-F]{64}");
+  /** A 256-bit key in Base64 may begin with a slash, and must not appear in a message. */
+  private static final Pattern KEY = Pattern.compile("[A-Za-z0-9+/]{43}=?");
 
   Path directoryPath() {
     try {
@@ -47,7 +48,7 @@ record FileStoreProperties(
     }
     try {
       Path path = Path.of(key);
-      if (path.isAbsolute() && !KEY.matcher(key).matches()) {
+      if (path.isAbsolute() && (!KEY.matcher(key).matches() || Files.exists(path))) {
         return path;
       }
     } catch (InvalidPathException ex) {

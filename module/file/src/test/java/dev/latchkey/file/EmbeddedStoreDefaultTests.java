@@ -53,6 +53,14 @@ class EmbeddedStoreDefaultTests {
   }
 
   @Test
+  void saysThatTheKeyMustOutliveTheContainer() {
+    assertThatThrownBy(() -> check(true))
+        .isInstanceOfSatisfying(
+            LatchkeyException.class,
+            ex -> assertThat(ex.action()).contains("latchkey.store.file.key="));
+  }
+
+  @Test
   void isTheDefaultInAContainerWhenItsDirectoryIsGiven() {
     environment
         .getPropertySources()

@@ -54,6 +54,13 @@ class FileStoreProviderTests {
   }
 
   @Test
+  void acceptsAPathAsLongAsAKey() {
+    String path = "/var/run/secrets/order-service/latchkey-key";
+
+    assertThat(new FileStoreProperties(".latchkey", path).keyPath()).isEqualTo(Path.of(path));
+  }
+
+  @Test
   void usesTheConfiguredDirectoryAndKeyWhenSet() {
     environment
         .withProperty("latchkey.store.type", "file")
