@@ -14,7 +14,9 @@ import org.springframework.boot.autoconfigure.ssl.JksSslBundleProperties;
 import org.springframework.boot.autoconfigure.ssl.PemSslBundleProperties;
 import org.springframework.boot.autoconfigure.ssl.PropertiesSslBundle;
 import org.springframework.boot.context.properties.bind.BindResult;
+import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -82,14 +84,18 @@ final class Settings {
   /** Created from its properties, because lookups need the bundle before any bean exists. */
   private static @Nullable SslBundle sslBundle(
       @Nullable String name, ConfigurableEnvironment environment) {
-    if (name == null) {
+    if (!StringUtils.hasText(name)) {
       return null;
     }
     Binder binder = Binder.get(environment);
     BindResult<PemSslBundleProperties> pem =
-        binder.bind("spring.ssl.bundle.pem." + name, PemSslBundleProperties.class);
+        binder.bind(
+            ConfigurationPropertyName.adapt("spring.ssl.bundle.pem." + name, '.'),
+            Bindable.of(PemSslBundleProperties.class));
     BindResult<JksSslBundleProperties> jks =
-        binder.bind("spring.ssl.bundle.jks." + name, JksSslBundleProperties.class);
+        binder.bind(
+            ConfigurationPropertyName.adapt("spring.ssl.bundle.jks." + name, '.'),
+            Bindable.of(JksSslBundleProperties.class));
     if (pem.isBound()) {
       return loaded(name, () -> PropertiesSslBundle.get(pem.get()));
     }

@@ -193,6 +193,28 @@ final class VaultStoreProviderIntegrationTests {
   }
 
   @Test
+  void findsAnSslBundleWhoseNameIsNotInKebabCase() {
+    environment
+        .withProperty("latchkey.vault.token", "token")
+        .withProperty("latchkey.vault.ssl.bundle", "vaultCa")
+        .withProperty(
+            "spring.ssl.bundle.pem.vaultCa.truststore.certificate", "file:/nowhere/vault.pem");
+
+    fails("Cannot load the SSL bundle 'vaultCa'", "Check");
+  }
+
+  @Test
+  void usesNoSslBundleWhenItsNameIsEmpty() {
+    environment
+        .withProperty("latchkey.vault.token", server.rootToken())
+        .withProperty("latchkey.vault.ssl.bundle", "");
+
+    try (Backend backend = Backend.create(environment)) {
+      assertThat(backend.keysets().load(ORDERS)).isEmpty();
+    }
+  }
+
+  @Test
   void failsWhenAPropertyIsMissingOrSetTwice() {
     fails("No token is configured", "latchkey.vault.token-file");
 
