@@ -44,7 +44,14 @@ public record PolicyLine(String path, List<String> capabilities) {
   /** The rule in Vault's policy language, on one line. */
   @Override
   public String toString() {
-    return "path \"%s\" { capabilities = [\"%s\"] }"
-        .formatted(literalPath(), String.join("\", \"", capabilities));
+    String rule =
+        "path \"%s\" { capabilities = [\"%s\"] }"
+            .formatted(
+                literalPath().replace("\\", "\\\\").replace("\"", "\\\""),
+                String.join("\", \"", capabilities));
+    // Vault cannot escape its wildcards
+    return path.endsWith("%2A") || ("/" + path + "/").contains("/%2B/")
+        ? "# Rename the secret, or this rule matches others too: " + rule
+        : rule;
   }
 }

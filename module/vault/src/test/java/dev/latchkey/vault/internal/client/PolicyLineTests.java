@@ -1,0 +1,28 @@
+package dev.latchkey.vault.internal.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class PolicyLineTests {
+
+  @Test
+  void escapesBackslashesAndQuotes() {
+    assertThat(PolicyLine.allowing("secret/data/CORP%5Csvc%22", "read").toString())
+        .startsWith("path \"secret/data/CORP\\\\svc\\\"\" {");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"secret/data/certs%2A", "secret/data/%2B/db", "secret/data/%2B"})
+  void isACommentWhenVaultWouldReadANameAsAWildcard(String path) {
+    assertThat(PolicyLine.allowing(path, "read").toString()).startsWith("# ");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"secret/data/*", "secret/data/%2A.example.org", "secret/data/c%2B%2B"})
+  void isARuleWhenItMatchesWhatIsMeant(String path) {
+    assertThat(PolicyLine.allowing(path, "read").toString()).startsWith("path ");
+  }
+}
