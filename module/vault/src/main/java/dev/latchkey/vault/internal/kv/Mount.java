@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
  * A mounted secrets engine.
  *
  * @param path path of the mount, without a trailing slash; it can have several segments
- * @param type type of the engine, such as {@code kv} or {@code transit}
+ * @param type type of the engine, such as {@code kv} or {@code transit}; {@code auth} for any auth
+ *     method
  * @param version version of a KV engine; 1 if Vault reports none
  */
 public record Mount(String path, String type, int version) {
@@ -75,9 +76,11 @@ public record Mount(String path, String type, int version) {
     if (answer.status() != 200 || !mount.endsWith("/")) {
       throw errors.of(answer);
     }
+    // by their types, auth methods such as aws and ldap look like secrets engines
+    boolean isAuthMethod = answer.body().at("/data/accessor").asString("").startsWith("auth_");
     return new Mount(
         PercentEncoding.encode(mount.substring(0, mount.length() - 1)),
-        answer.body().at("/data/type").asString(""),
+        isAuthMethod ? "auth" : answer.body().at("/data/type").asString(""),
         answer.body().at("/data/options/version").asInt(1));
   }
 

@@ -35,7 +35,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -46,15 +45,13 @@ public final class VaultSecretSource implements SecretSource {
 
   private static final Logger logger = LoggerFactory.getLogger(VaultSecretSource.class);
 
-  private static final TypeReference<LinkedHashMap<String, @Nullable Object>> FIELDS =
-      new TypeReference<>() {};
-
   /** What Vault mounts itself; it holds tokens, policies and entities, not secrets. */
   private static final Set<String> VAULTS_OWN = Set.of("auth", "cubbyhole", "identity", "sys");
 
   /** The types of those mounts: the path may begin with a namespace. */
   private static final Set<String> VAULTS_OWN_TYPES =
       Set.of(
+          "auth",
           "token",
           "system",
           "identity",
@@ -456,8 +453,18 @@ public final class VaultSecretSource implements SecretSource {
     return connection.errors(attempt, path, "Mount an engine there, or correct the path.", "read");
   }
 
+  /** Most fields are texts, for which startup need not load Jackson's data binding. */
   private static Map<String, @Nullable Object> fields(JsonNode data) {
-    return VaultAnswer.JSON.treeToValue(data, FIELDS);
+    Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+    for (Map.Entry<String, JsonNode> field : data.properties()) {
+      JsonNode value = field.getValue();
+      fields.put(
+          field.getKey(),
+          value.isString()
+              ? value.stringValue()
+              : VaultAnswer.JSON.treeToValue(value, Object.class));
+    }
+    return fields;
   }
 
   private static @Nullable Instant instant(JsonNode time) {

@@ -83,7 +83,14 @@ final class VaultSecretSourceIntegrationTests extends VersionedSecretSourceContr
     String namespace = server.newName("team");
     server.post("sys/namespaces/" + namespace, Map.of());
 
-    for (String path : List.of("auth/token/lookup-self", "sys/policies/acl/default")) {
+    server.post(namespace + "/sys/auth/approle", Map.of("type", "approle"));
+    server.post(namespace + "/auth/approle/role/app", Map.of("token_ttl", "1h"));
+
+    for (String path :
+        List.of(
+            "auth/token/lookup-self",
+            "auth/approle/role/app/role-id",
+            "sys/policies/acl/default")) {
       fails(() -> source.read(namespace + "/" + path, null), "it belongs to Vault at", "");
     }
   }
