@@ -83,10 +83,13 @@ public final class RotatingKeyPostProcessor
     }
   }
 
-  /** Most beans are Spring's own: looking through their members would take a tenth of startup. */
+  /**
+   * Most beans are Spring's own or Jackson's: looking through their members would take a tenth of
+   * startup.
+   */
   private static boolean mayHaveKeys(Class<?> type) {
     String name = type.getName();
-    return !name.startsWith("org.springframework.")
+    return !(name.startsWith("org.springframework.") || name.startsWith("tools.jackson."))
         || name.startsWith("org.springframework.samples.");
   }
 
@@ -163,7 +166,7 @@ public final class RotatingKeyPostProcessor
             }
           }
         },
-        method -> !method.isSynthetic());
+        ReflectionUtils.USER_DECLARED_METHODS);
     return List.copyOf(found);
   }
 

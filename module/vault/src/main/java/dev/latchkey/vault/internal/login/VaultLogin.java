@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.PropertyMapper;
 import org.springframework.util.StringUtils;
+import org.springframework.util.function.SingletonSupplier;
 import org.springframework.vault.authentication.AppRoleAuthentication;
 import org.springframework.vault.authentication.AppRoleAuthenticationOptions;
 import org.springframework.vault.authentication.AppRoleAuthenticationOptions.AppRoleAuthenticationOptionsBuilder;
@@ -42,12 +43,15 @@ import org.springframework.web.client.RestOperations;
 public final class VaultLogin implements Function<RestOperations, ClientAuthentication> {
 
   private final VaultLoginProperties properties;
+  private final Supplier<VaultLoginProperties.Methods> methods;
   private final @Nullable String sslBundle;
   private final Credentials credentials;
   private final RequiredInput required;
 
   public VaultLogin(StoreContext context, @Nullable String sslBundle) {
     this.properties = context.bind(PREFIX, VaultLoginProperties.class);
+    this.methods =
+        SingletonSupplier.of(() -> context.bind(PREFIX, VaultLoginProperties.Methods.class));
     this.sslBundle = sslBundle;
     this.credentials = new Credentials(new CredentialOrigins(context.environment()), properties);
     this.required = new RequiredInput(properties.authentication());
@@ -66,10 +70,10 @@ public final class VaultLogin implements Function<RestOperations, ClientAuthenti
       case NONE -> () -> VaultSettings.TOKEN_OF_AGENT;
       case USERPASS -> userpass(operations);
       case AWS_EC2, AWS_IAM, AZURE_MSI, GCP_GCE, GCP_IAM, PCF -> {
-        if (StringUtils.hasText(properties.gcpIam().credentials().encodedKey())) {
+        if (StringUtils.hasText(methods.get().gcpIam().credentials().encodedKey())) {
           credentials.check("gcp-iam.credentials.encoded-key", "gcp-iam.credentials.location");
         }
-        yield new VaultPlatformLogin(properties).apply(operations);
+        yield new VaultPlatformLogin(properties.authentication(), methods.get()).apply(operations);
       }
     };
   }
@@ -88,7 +92,7 @@ public final class VaultLogin implements Function<RestOperations, ClientAuthenti
 
   /** With {@code app-role.role}, Vault provides the IDs that are not configured. */
   private ClientAuthentication appRole(RestOperations operations) {
-    VaultLoginProperties.AppRole appRole = properties.appRole();
+    VaultLoginProperties.AppRole appRole = methods.get().appRole();
     Credential configured =
         credentials.find(
             "app-role.secret-id", appRole.secretId(), appRole.secretIdFile(), "secret id");
@@ -145,8 +149,8 @@ public final class VaultLogin implements Function<RestOperations, ClientAuthenti
           PREFIX + ".ssl.bundle", "the SSL bundle that contains the certificate and its key");
     }
     ClientCertificateAuthenticationOptionsBuilder options =
-        ClientCertificateAuthenticationOptions.builder().path(properties.cert().certPath());
-    PropertyMapper.get().from(properties.cert().role()).whenHasText().to(options::role);
+        ClientCertificateAuthenticationOptions.builder().path(methods.get().cert().certPath());
+    PropertyMapper.get().from(methods.get().cert().role()).whenHasText().to(options::role);
     return new ClientCertificateAuthentication(options.build(), operations);
   }
 
@@ -166,7 +170,7 @@ public final class VaultLogin implements Function<RestOperations, ClientAuthenti
   }
 
   private ClientAuthentication gitHub(RestOperations operations) {
-    VaultLoginProperties.Github gitHub = properties.github();
+    VaultLoginProperties.Github gitHub = methods.get().github();
     return new GitHubAuthentication(
         GitHubAuthenticationOptions.builder()
             .path(gitHub.githubPath())
@@ -178,7 +182,7 @@ public final class VaultLogin implements Function<RestOperations, ClientAuthenti
   }
 
   private ClientAuthentication jwt(RestOperations operations) {
-    VaultLoginProperties.Jwt jwt = properties.jwt();
+    VaultLoginProperties.Jwt jwt = methods.get().jwt();
     JwtAuthenticationOptionsBuilder options =
         JwtAuthenticationOptions.builder()
             .path(jwt.jwtPath())
@@ -188,7 +192,7 @@ public final class VaultLogin implements Function<RestOperations, ClientAuthenti
   }
 
   private ClientAuthentication kubernetes(RestOperations operations) {
-    VaultLoginProperties.Kubernetes kubernetes = properties.kubernetes();
+    VaultLoginProperties.Kubernetes kubernetes = methods.get().kubernetes();
     return new KubernetesAuthentication(
         KubernetesAuthenticationOptions.builder()
             .path(kubernetes.kubernetesPath())
@@ -204,7 +208,7 @@ public final class VaultLogin implements Function<RestOperations, ClientAuthenti
   }
 
   private ClientAuthentication userpass(RestOperations operations) {
-    VaultLoginProperties.Userpass userpass = properties.userpass();
+    VaultLoginProperties.Userpass userpass = methods.get().userpass();
     String password =
         required.value("userpass.password", userpass.password(), "the user's password");
     credentials.check("userpass.password", null);

@@ -16,39 +16,46 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     replace it.
  * @param requireExternalCredentials Whether to reject credentials in a configuration file or on the
  *     command line, instead of logging a warning.
- * @param appRole Login with an AppRole.
- * @param awsEc2 Login as an EC2 instance.
- * @param awsIam Login with an AWS identity.
- * @param azureMsi Login with an Azure managed identity.
- * @param cert Login with the TLS certificate of 'latchkey.vault.ssl.bundle'.
- * @param gcpGce Login as a Compute Engine instance.
- * @param gcpIam Login with a Google Cloud service account.
- * @param github Login with a GitHub token.
- * @param jwt Login with a JWT.
- * @param kubernetes Login with a Kubernetes service account.
- * @param pcf Login as a Cloud Foundry instance.
- * @param userpass Login with a username and password.
  */
 @ConfigurationProperties(VaultLoginProperties.PREFIX)
 record VaultLoginProperties(
     @DefaultValue("token") Authentication authentication,
     @Nullable String token,
     @Nullable String tokenFile,
-    @DefaultValue("false") boolean requireExternalCredentials,
-    @DefaultValue AppRole appRole,
-    @DefaultValue AwsEc2 awsEc2,
-    @DefaultValue AwsIam awsIam,
-    @DefaultValue AzureMsi azureMsi,
-    @DefaultValue Cert cert,
-    @DefaultValue GcpGce gcpGce,
-    @DefaultValue GcpIam gcpIam,
-    @DefaultValue Github github,
-    @DefaultValue Jwt jwt,
-    @DefaultValue Kubernetes kubernetes,
-    @DefaultValue Pcf pcf,
-    @DefaultValue Userpass userpass) {
+    @DefaultValue("false") boolean requireExternalCredentials) {
 
   static final String PREFIX = "latchkey.vault";
+
+  /**
+   * The properties of the methods other than a token, which are bound only if one is used.
+   *
+   * @param appRole Login with an AppRole.
+   * @param awsEc2 Login as an EC2 instance.
+   * @param awsIam Login with an AWS identity.
+   * @param azureMsi Login with an Azure managed identity.
+   * @param cert Login with the TLS certificate of 'latchkey.vault.ssl.bundle'.
+   * @param gcpGce Login as a Compute Engine instance.
+   * @param gcpIam Login with a Google Cloud service account.
+   * @param github Login with a GitHub token.
+   * @param jwt Login with a JWT.
+   * @param kubernetes Login with a Kubernetes service account.
+   * @param pcf Login as a Cloud Foundry instance.
+   * @param userpass Login with a username and password.
+   */
+  @ConfigurationProperties(PREFIX)
+  record Methods(
+      @DefaultValue AppRole appRole,
+      @DefaultValue AwsEc2 awsEc2,
+      @DefaultValue AwsIam awsIam,
+      @DefaultValue AzureMsi azureMsi,
+      @DefaultValue Cert cert,
+      @DefaultValue GcpGce gcpGce,
+      @DefaultValue GcpIam gcpIam,
+      @DefaultValue Github github,
+      @DefaultValue Jwt jwt,
+      @DefaultValue Kubernetes kubernetes,
+      @DefaultValue Pcf pcf,
+      @DefaultValue Userpass userpass) {}
 
   /** Authentication method. */
   enum Authentication {

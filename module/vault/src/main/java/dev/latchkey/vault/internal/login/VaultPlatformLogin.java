@@ -40,13 +40,13 @@ final class VaultPlatformLogin implements Function<RestOperations, ClientAuthent
 
   private static final Duration METADATA_TIMEOUT = Duration.ofSeconds(3);
 
-  private final VaultLoginProperties properties;
+  private final VaultLoginProperties.Methods properties;
   private final Authentication method;
   private final RequiredInput required;
 
-  VaultPlatformLogin(VaultLoginProperties properties) {
+  VaultPlatformLogin(Authentication method, VaultLoginProperties.Methods properties) {
     this.properties = properties;
-    this.method = properties.authentication();
+    this.method = method;
     this.required = new RequiredInput(method);
   }
 

@@ -26,17 +26,20 @@ final class VaultLoginPropertiesTests {
     }
     VaultLoginProperties properties =
         Binder.get(environment).bind("latchkey.vault", VaultLoginProperties.class).get();
+    VaultLoginProperties.Methods methods =
+        Binder.get(environment).bind("latchkey.vault", VaultLoginProperties.Methods.class).get();
 
-    assertThat(properties.userpass().password()).isEqualTo("canary");
+    assertThat(methods.userpass().password()).isEqualTo("canary");
     assertThat(
             Stream.of(
                 properties,
-                properties.appRole(),
-                properties.awsEc2(),
-                properties.gcpIam(),
-                properties.github(),
-                properties.jwt(),
-                properties.userpass()))
+                methods,
+                methods.appRole(),
+                methods.awsEc2(),
+                methods.gcpIam(),
+                methods.github(),
+                methods.jwt(),
+                methods.userpass()))
         .allSatisfy(each -> assertThat(each.toString()).doesNotContain("canary"));
   }
 }
