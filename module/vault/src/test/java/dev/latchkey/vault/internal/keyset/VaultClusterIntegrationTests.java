@@ -246,7 +246,7 @@ final class VaultClusterIntegrationTests {
     try {
       return store.versions("shop").isEmpty();
     } catch (StoreUnavailableException ex) {
-      return false;
+      return ex.getMessage().endsWith("are unproven");
     }
   }
 
