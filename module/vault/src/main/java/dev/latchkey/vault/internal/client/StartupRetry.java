@@ -1,7 +1,9 @@
 package dev.latchkey.vault.internal.client;
 
+import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -31,7 +33,7 @@ public final class StartupRetry {
   /** Applies where the application configures no retries. */
   private static final RetryPolicy QUOTA_ONLY =
       RetryPolicy.builder()
-          .predicate(failure -> failure instanceof Outage outage && outage.answer.status() == 429)
+          .predicate(StartupRetry::exceedsQuota)
           .maxRetries(Long.MAX_VALUE)
           .delay(Duration.ofMillis(200))
           .jitter(Duration.ofMillis(100))
@@ -66,6 +68,21 @@ public final class StartupRetry {
 
   private static boolean isTlsFailure(@Nullable Throwable failure) {
     return failure != null && (failure instanceof SSLException || isTlsFailure(failure.getCause()));
+  }
+
+  /** Adds the response to the failure of a login, so that it is retried as any other request. */
+  static StoreUnavailableException withAnswer(LatchkeyException failure, VaultAnswer answer) {
+    return new StoreUnavailableException(
+        String.valueOf(failure.getMessage()), failure.action(), new Outage(answer));
+  }
+
+  private static Optional<VaultAnswer> answerOf(Throwable failure) {
+    Throwable reason = failure instanceof StoreUnavailableException ? failure.getCause() : failure;
+    return reason instanceof Outage outage ? Optional.of(outage.answer) : Optional.empty();
+  }
+
+  private static boolean exceedsQuota(Throwable failure) {
+    return answerOf(failure).filter(answer -> answer.status() == 429).isPresent();
   }
 
   /** Retries nothing from now on: a running application keeps what it has during an outage. */
@@ -104,11 +121,11 @@ public final class StartupRetry {
   }
 
   private VaultAnswer retry(Supplier<VaultAnswer> request) {
-    Duration left = left();
+    Duration left = left(policy.getTimeout());
     if (left.isNegative()) {
       return request.get();
     }
-    RetryTemplate retries = new RetryTemplate(new WithinTotal(policy, left));
+    RetryTemplate retries = new RetryTemplate(new WithinTotal(left));
     retries.setRetryListener(new AttemptLog());
     try {
       return retries.invoke(() -> answer(request));
@@ -118,8 +135,7 @@ public final class StartupRetry {
   }
 
   /** Zero if there is no limit; negative if it is reached. */
-  private Duration left() {
-    Duration total = policy.getTimeout();
+  private Duration left(Duration total) {
     Long since = begun;
     if (total.isZero() || since == null) {
       return total;
@@ -148,20 +164,22 @@ public final class StartupRetry {
   }
 
   /** A policy for one request, which waits at least as long as Vault's {@code Retry-After} says. */
-  private static final class WithinTotal implements RetryPolicy {
+  private final class WithinTotal implements RetryPolicy {
 
-    private final RetryPolicy policy;
     private final Duration left;
     private Duration atLeast = Duration.ZERO;
 
-    WithinTotal(RetryPolicy policy, Duration left) {
-      this.policy = policy;
+    /** Whether the last request exceeded a quota, and does not count as an attempt. */
+    private boolean waitsForQuota;
+
+    WithinTotal(Duration left) {
       this.left = left;
     }
 
     @Override
     public boolean shouldRetry(Throwable failure) {
-      atLeast = failure instanceof Outage outage ? outage.answer.retryAfter() : Duration.ZERO;
+      atLeast = answerOf(failure).map(VaultAnswer::retryAfter).orElse(Duration.ZERO);
+      waitsForQuota = exceedsQuota(failure) && (!left.isZero() || !left(QUOTA_TOTAL).isNegative());
       return policy.shouldRetry(failure);
     }
 
@@ -175,8 +193,9 @@ public final class StartupRetry {
       BackOff backOff = policy.getBackOff();
       return () -> {
         BackOffExecution delays = backOff.start();
+        BackOffExecution quota = QUOTA_ONLY.getBackOff().start();
         return () -> {
-          long delay = delays.nextBackOff();
+          long delay = (waitsForQuota ? quota : delays).nextBackOff();
           return delay == BackOffExecution.STOP ? delay : Math.max(delay, atLeast.toMillis());
         };
       };
@@ -190,7 +209,7 @@ public final class StartupRetry {
       if (state.isSuccessful()) {
         return;
       }
-      if (state.getLastException() instanceof Outage outage && outage.answer.status() == 429) {
+      if (exceedsQuota(state.getLastException())) {
         if (!limited.getAndSet(true)) {
           logger.info("{} limits the rate of requests: startup takes longer", address);
         }

@@ -50,7 +50,11 @@ public final class VaultConnection implements AutoCloseable {
     this.scheduler = scheduler();
     this.proofs = new ReadProofs(this, settings.proofInterval(), settings.proofRetry(), nanoTime);
     this.startupRetry = new StartupRetry(settings.startupRetry(), address, nanoTime);
-    this.session = new VaultSession(authentication.apply(http.logins()), scheduler, http.logins());
+    this.session =
+        new VaultSession(
+            authentication.apply(http.logins()),
+            scheduler,
+            (method, path, body, token) -> http.exchange(method, path, body, null, token));
   }
 
   /** Prepares a connection. */
@@ -103,7 +107,11 @@ public final class VaultConnection implements AutoCloseable {
 
   /** A boolean that an unauthenticated endpoint reports; empty if it reports none. */
   Optional<Boolean> ask(String path, String field) {
-    JsonNode value = http.exchange(HttpMethod.GET, path, null, null, null).body().path(field);
+    JsonNode value =
+        startupRetry
+            .execute(() -> http.exchange(HttpMethod.GET, path, null, null, null))
+            .body()
+            .path(field);
     return value.isBoolean() ? Optional.of(value.booleanValue()) : Optional.empty();
   }
 
@@ -223,7 +231,7 @@ public final class VaultConnection implements AutoCloseable {
       }
       VaultAnswer answer = VaultAnswer.of(response);
       if (answer.isOutage()) {
-        return errors("log in", "auth/*", "", "update").of(answer);
+        return StartupRetry.withAnswer(errors("log in", "auth/*", "", "update").of(answer), answer);
       }
     }
     String reason = String.valueOf(failure.getMessage());

@@ -8,6 +8,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpClient.Redirect;
 import java.net.http.HttpClient.Version;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -16,27 +17,30 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.MediaType;
+import org.springframework.http.client.ClientHttpRequest;
+import org.springframework.http.client.ClientHttpRequestFactory;
 import org.springframework.http.client.ClientHttpResponse;
 import org.springframework.http.client.JdkClientHttpRequestFactory;
 import org.springframework.vault.client.RestTemplateBuilder;
 import org.springframework.vault.client.VaultEndpoint;
 import org.springframework.vault.client.VaultHttpHeaders;
 import org.springframework.vault.support.VaultToken;
-import org.springframework.web.client.NoOpResponseErrorHandler;
-import org.springframework.web.client.ResourceAccessException;
 import org.springframework.web.client.RestOperations;
-import org.springframework.web.client.RestTemplate;
 
 /**
  * Sends HTTP requests to one Vault server. Bodies are bytes, so that no HTTP library can log them,
  * and a redirect is followed only within the origin that the token is meant for.
  */
 final class VaultHttp {
+
+  private static final Logger logger = LoggerFactory.getLogger(VaultHttp.class);
 
   /** Vault Agent can require it, since a forged request of a browser cannot have it. */
   private static final String REQUEST = "X-Vault-Request";
@@ -46,7 +50,7 @@ final class VaultHttp {
 
   private final VaultAddress address;
   private final VaultEndpoint endpoint;
-  private final RestTemplate requests;
+  private final ClientHttpRequestFactory requests;
   private final RestOperations logins;
   private volatile boolean answered;
 
@@ -59,16 +63,17 @@ final class VaultHttp {
     factory.setReadTimeout(settings.readTimeout());
     factory.enableCompression(false);
     RestTemplateBuilder templates =
-        RestTemplateBuilder.builder()
-            .endpoint(endpoint)
-            .requestFactory(factory)
-            .defaultHeader(REQUEST, "true");
-    if (address.namespace() != null) {
-      templates.defaultHeader(VaultHttpHeaders.VAULT_NAMESPACE, address.namespace());
-    }
-    this.requests = templates.build();
-    this.requests.setErrorHandler(new NoOpResponseErrorHandler());
+        RestTemplateBuilder.builder().endpoint(endpoint).requestFactory(factory);
+    defaultHeaders().forEach(templates::defaultHeader);
+    this.requests = factory;
     this.logins = new SilentRestTemplate(templates.build());
+  }
+
+  private Map<String, String> defaultHeaders() {
+    String namespace = address.namespace();
+    return namespace == null
+        ? Map.of(REQUEST, "true")
+        : Map.of(REQUEST, "true", VaultHttpHeaders.VAULT_NAMESPACE, namespace);
   }
 
   private static HttpClient client(VaultSettings settings, VaultAddress address) {
@@ -184,29 +189,28 @@ final class VaultHttp {
       @Nullable String index,
       @Nullable VaultToken token) {
     try {
-      VaultAnswer answer =
-          requests.execute(
-              uri,
-              method,
-              request -> {
-                HttpHeaders headers = request.getHeaders();
-                if (token != null && token != VaultSettings.TOKEN_OF_AGENT) {
-                  headers.putAll(VaultHttpHeaders.from(token));
-                }
-                if (index != null) {
-                  headers.set(VaultAnswer.INDEX, index);
-                  headers.set("X-Vault-Inconsistent", "forward-active-node");
-                }
-                if (body != null) {
-                  headers.setContentType(MediaType.APPLICATION_JSON);
-                  headers.setContentLength(body.length);
-                  request.getBody().write(body);
-                }
-              },
-              this::answer);
-      answered = true;
-      return Objects.requireNonNull(answer);
-    } catch (ResourceAccessException ex) {
+      ClientHttpRequest request = requests.createRequest(uri, method);
+      HttpHeaders headers = request.getHeaders();
+      headers.setAll(defaultHeaders());
+      if (token != null && token != VaultSettings.TOKEN_OF_AGENT) {
+        headers.set(VaultHttpHeaders.VAULT_TOKEN, token.getToken());
+      }
+      if (index != null) {
+        headers.set(VaultAnswer.INDEX, index);
+        headers.set("X-Vault-Inconsistent", "forward-active-node");
+      }
+      if (body != null) {
+        headers.setContentType(MediaType.APPLICATION_JSON);
+        headers.setContentLength(body.length);
+        request.getBody().write(body);
+      }
+      try (ClientHttpResponse response = request.execute()) {
+        VaultAnswer answer = answer(response);
+        answered = true;
+        logger.debug("{} {} returned status {}", method, uri.getRawPath(), answer.status());
+        return answer;
+      }
+    } catch (IOException ex) {
       throw Unreachable.because(ex, address);
     }
   }

@@ -16,21 +16,16 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.http.HttpEntity;
 import org.springframework.http.HttpMethod;
+import org.springframework.http.HttpStatusCode;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.vault.VaultException;
 import org.springframework.vault.authentication.ClientAuthentication;
 import org.springframework.vault.authentication.LoginToken;
 import org.springframework.vault.authentication.SessionManager;
-import org.springframework.vault.client.VaultHttpHeaders;
 import org.springframework.vault.support.VaultToken;
-import org.springframework.web.client.RestClientException;
 import org.springframework.web.client.RestClientResponseException;
-import org.springframework.web.client.RestOperations;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.MissingNode;
 
 /**
  * The application's login. After two thirds of the token's TTL, Latchkey renews the token; if
@@ -58,7 +53,7 @@ final class VaultSession implements SessionManager {
 
   private final ClientAuthentication authentication;
   private final TaskScheduler scheduler;
-  private final RestOperations operations;
+  private final Requests requests;
   private final List<Consumer<Instant>> listeners = new CopyOnWriteArrayList<>();
   private final ReentrantLock lock = new ReentrantLock();
   private volatile @Nullable VaultToken token;
@@ -67,11 +62,19 @@ final class VaultSession implements SessionManager {
   private @Nullable VaultToken last;
   private @Nullable Rejection rejection;
 
-  VaultSession(
-      ClientAuthentication authentication, TaskScheduler scheduler, RestOperations operations) {
+  VaultSession(ClientAuthentication authentication, TaskScheduler scheduler, Requests requests) {
     this.authentication = authentication;
     this.scheduler = scheduler;
-    this.operations = operations;
+    this.requests = requests;
+  }
+
+  /** Sends a request with a given token. */
+  @FunctionalInterface
+  interface Requests {
+    /**
+     * @throws LatchkeyException if there is no response
+     */
+    VaultAnswer send(HttpMethod method, String path, byte @Nullable [] body, VaultToken token);
   }
 
   /**
@@ -139,7 +142,8 @@ final class VaultSession implements SessionManager {
       rejection = null;
       return next;
     } catch (VaultException ex) {
-      if (ex.getCause() instanceof RestClientResponseException response && isFinal(response)) {
+      if (ex.getCause() instanceof RestClientResponseException response
+          && isFinal(VaultAnswer.of(response))) {
         rejection = new Rejection(ex, at, delayAfter(previous));
       }
       throw ex;
@@ -209,10 +213,9 @@ final class VaultSession implements SessionManager {
     Instant at = now();
     JsonNode data;
     try {
-      data = exchange(HttpMethod.GET, "auth/token/lookup-self", provided, null).path("data");
-    } catch (RestClientException ex) {
-      if (isCurrent(provided)
-          && !(ex instanceof RestClientResponseException response && isFinal(response))) {
+      data = exchange(HttpMethod.GET, "auth/token/lookup-self", provided, null).body().path("data");
+    } catch (LatchkeyException ex) {
+      if (isCurrent(provided)) {
         schedule(() -> lookUp(provided, delay.multipliedBy(2)), delay);
       }
       return;
@@ -225,8 +228,8 @@ final class VaultSession implements SessionManager {
   }
 
   /** Whether Vault would respond the same again. What a proxy denies says nothing about a token. */
-  private static boolean isFinal(RestClientResponseException response) {
-    return response.getStatusCode().is4xxClientError() && !VaultAnswer.of(response).isOutage();
+  private static boolean isFinal(VaultAnswer answer) {
+    return HttpStatusCode.valueOf(answer.status()).is4xxClientError() && !answer.isOutage();
   }
 
   /** Schedules the renewal of a token, unless it never expires. */
@@ -256,21 +259,16 @@ final class VaultSession implements SessionManager {
   /** Null if renewal is denied, for example for a token without the default policy. */
   private @Nullable Term renew(Term term) {
     Instant at = now();
-    JsonNode auth;
-    try {
-      auth =
-          exchange(
-                  HttpMethod.POST,
-                  "auth/token/renew-self",
-                  term.token,
-                  Map.of("increment", term.ttl.toSeconds()))
-              .path("auth");
-    } catch (RestClientResponseException ex) {
-      if (isFinal(ex)) {
-        return null;
-      }
-      throw ex;
+    VaultAnswer answer =
+        exchange(
+            HttpMethod.POST,
+            "auth/token/renew-self",
+            term.token,
+            Map.of("increment", term.ttl.toSeconds()));
+    if (!answer.isSuccess()) {
+      return null;
     }
+    JsonNode auth = answer.body().path("auth");
     return new Term(
         term.token,
         seconds(auth.path("lease_duration")),
@@ -332,16 +330,26 @@ final class VaultSession implements SessionManager {
     schedule(() -> extend(term), left.dividedBy(4));
   }
 
-  /** Returns the body of the response as a tree: binding it would load many classes at startup. */
-  private JsonNode exchange(
+  /**
+   * Returns a success or a final refusal.
+   *
+   * @throws LatchkeyException if another attempt may succeed
+   */
+  private VaultAnswer exchange(
       HttpMethod method, String path, VaultToken with, @Nullable Object body) {
-    HttpEntity<?> request = new HttpEntity<>(body, VaultHttpHeaders.from(with));
-    byte[] response = operations.exchange(path, method, request, byte[].class).getBody();
-    try {
-      return response == null ? MissingNode.getInstance() : VaultAnswer.JSON.readTree(response);
-    } catch (JacksonException ex) {
-      throw new RestClientException("The response is not JSON"); // the cause may show a token
+    VaultAnswer answer =
+        requests.send(
+            method, path, body == null ? null : VaultAnswer.JSON.writeValueAsBytes(body), with);
+    boolean isOfVault = answer.status() == 204 || answer.body().isObject();
+    if ((answer.isSuccess() && isOfVault) || isFinal(answer)) {
+      return answer;
     }
+    throw failure(answer);
+  }
+
+  private static LatchkeyException failure(VaultAnswer answer) {
+    return new LatchkeyException(
+        "status %s, %s".formatted(answer.status(), answer.words()), "Check the log of the server.");
   }
 
   private void schedule(Runnable task, Duration delay) {
@@ -379,9 +387,12 @@ final class VaultSession implements SessionManager {
   private void revoke(VaultToken token) {
     if (token instanceof LoginToken login && login.isServiceToken()) {
       try {
-        exchange(HttpMethod.POST, "auth/token/revoke-self", token, null);
-      } catch (RestClientException ex) {
-        logger.warn("Could not revoke the Vault token: {}", ex.getClass().getSimpleName());
+        VaultAnswer answer = exchange(HttpMethod.POST, "auth/token/revoke-self", token, null);
+        if (!answer.isSuccess()) {
+          throw failure(answer);
+        }
+      } catch (LatchkeyException ex) {
+        logger.warn("Could not revoke the Vault token: {}", ex.getMessage());
       }
     }
   }

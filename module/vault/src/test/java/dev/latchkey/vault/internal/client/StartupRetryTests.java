@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.core.retry.RetryPolicy;
@@ -27,5 +28,26 @@ class StartupRetryTests {
             () -> 0);
 
     assertThat(retry.execute(answers::next).status()).isEqualTo(status);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 200", "31, 429"})
+  void repeatsARequestOverAQuotaForThirtySecondsWhateverTheAttempts(long seconds, int status) {
+    Iterator<Integer> statuses = List.of(429, 429, 200).iterator();
+    AtomicLong nanos = new AtomicLong();
+    StartupRetry retry =
+        new StartupRetry(
+            RetryPolicy.builder().maxRetries(1).delay(Duration.ZERO).build(),
+            VaultAddress.parse("https://vault.example.org", false, null),
+            nanos::get);
+
+    VaultAnswer answer =
+        retry.execute(
+            () -> {
+              nanos.addAndGet(Duration.ofSeconds(seconds).toNanos());
+              return VaultAnswer.of(statuses.next(), null, new byte[0]);
+            });
+
+    assertThat(answer.status()).isEqualTo(status);
   }
 }

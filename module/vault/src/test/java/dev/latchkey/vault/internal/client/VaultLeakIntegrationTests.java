@@ -124,7 +124,7 @@ final class VaultLeakIntegrationTests {
           .hasSizeGreaterThan(5);
       assertNowhere(exceptions.toString(), token, server.rootToken(), ciphertext);
       assertNowhere(recorder.text(), token, server.rootToken(), ciphertext);
-      assertThat(recorder.text()).contains("HTTP GET", "Response 200", BRIDGED);
+      assertThat(recorder.text()).contains("GET /v1/secret/", "returned status 200", BRIDGED);
     }
   }
 

@@ -91,6 +91,39 @@ final class VaultRetryIntegrationTests {
     }
   }
 
+  @Test
+  void repeatsALoginThatExceedsAQuota() {
+    try (FakeVault vault =
+            new FakeVault().answers("auth/approle/login", 429, "{\"errors\":[\"rate limit\"]}");
+        VaultConnection connection =
+            connection(vault.uri(), null, new VaultTestConnection.AppRole("role", "secret"))) {
+      CompletableFuture<VaultAnswer> read =
+          CompletableFuture.supplyAsync(() -> connection.get("secret/data/a"));
+      await().until(() -> read.isDone() || vault.requests().size() > 1);
+
+      vault.answers("auth/approle/login", 200, "{\"auth\":{\"client_token\":\"token\"}}");
+
+      assertThat(read.join().status()).isEqualTo(404);
+    }
+  }
+
+  @Test
+  void repeatsTheRequestsOfAReadProof() {
+    try (FakeVault vault =
+            new FakeVault()
+                .answers("cubbyhole/latchkey", 204, "")
+                .answers("sys/leader", 503, "{\"errors\":[\"no leader\"]}");
+        VaultConnection connection = connection(vault.uri(), RETRIES, token("token"))) {
+      CompletableFuture<ReadProof> proof =
+          CompletableFuture.supplyAsync(connection.proofs()::current);
+      await().until(() -> proof.isDone() || vault.requests().size() > 3);
+
+      vault.answers("sys/leader", 200, "{\"ha_enabled\":false}");
+
+      assertThat(proof.join().proves()).isTrue();
+    }
+  }
+
   private static CompletableFuture<Object> read(VaultSecretSource source, String path) {
     return CompletableFuture.supplyAsync(
         () -> String.valueOf(source.read(path, null).orElseThrow().get("x")));

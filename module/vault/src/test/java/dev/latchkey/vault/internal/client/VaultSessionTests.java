@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.latchkey.LatchkeyException;
-import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,18 +29,12 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.HttpStatus;
-import org.springframework.http.MediaType;
-import org.springframework.http.client.ClientHttpRequest;
-import org.springframework.http.client.ClientHttpResponse;
-import org.springframework.mock.http.client.MockClientHttpRequest;
-import org.springframework.mock.http.client.MockClientHttpResponse;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.Trigger;
 import org.springframework.vault.authentication.LoginToken;
 import org.springframework.vault.authentication.VaultLoginException;
 import org.springframework.vault.support.VaultToken;
 import org.springframework.web.client.HttpClientErrorException;
-import org.springframework.web.client.RestTemplate;
 
 /** The life of a login on a virtual clock, without a server. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -63,8 +56,7 @@ final class VaultSessionTests {
   private int loginCount;
   private boolean rejectsLogins;
   private @Nullable Runnable duringLogin;
-  private final VaultSession session =
-      new VaultSession(this::login, scheduler, new RestTemplate(this::request));
+  private final VaultSession session = new VaultSession(this::login, scheduler, this::request);
 
   VaultSessionTests() {
     session.onLogin(previousExpiries::add);
@@ -418,7 +410,7 @@ final class VaultSessionTests {
       session.close();
 
       assertThat(output)
-          .contains("Could not revoke the Vault token: InternalServerError")
+          .contains("Could not revoke the Vault token: status 500")
           .doesNotContain("canary-token");
     }
   }
@@ -472,19 +464,12 @@ final class VaultSessionTests {
 
   private record Response(HttpStatus status, String body) {}
 
-  private ClientHttpRequest request(URI uri, HttpMethod method) {
-    return new MockClientHttpRequest(method, uri) {
-      @Override
-      protected ClientHttpResponse executeInternal() {
-        String request = method + " " + uri.getPath().substring(1);
-        requests.add(request + " " + getHeaders().getFirst("X-Vault-Token"));
-        Response response = responses.getOrDefault(request, new Response(HttpStatus.OK, "{}"));
-        MockClientHttpResponse answer =
-            new MockClientHttpResponse(response.body().getBytes(), response.status());
-        answer.getHeaders().setContentType(MediaType.APPLICATION_JSON);
-        return answer;
-      }
-    };
+  private VaultAnswer request(
+      HttpMethod method, String path, byte @Nullable [] body, VaultToken token) {
+    String request = method + " " + path;
+    requests.add(request + " " + token.getToken());
+    Response response = responses.getOrDefault(request, new Response(HttpStatus.OK, "{}"));
+    return VaultAnswer.of(response.status().value(), null, response.body().getBytes(UTF_8));
   }
 
   /** Runs tasks when the test advances the clock. */
