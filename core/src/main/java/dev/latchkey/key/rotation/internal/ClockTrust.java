@@ -1,9 +1,11 @@
 package dev.latchkey.key.rotation.internal;
 
 import dev.latchkey.internal.DurationText;
+import dev.latchkey.internal.Durations;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -55,29 +57,40 @@ final class ClockTrust {
   synchronized void observe(Instant storeTime) {
     Instant time = clock.instant();
     long nanos = nanoTime.getAsLong();
-    notice(Duration.between(lastTime, time).minusNanos(nanos - lastNanos));
+    notice(Duration.between(lastTime, time).minusNanos(nanos - lastNanos), Duration.ZERO);
     lastTime = time;
     lastNanos = nanos;
     difference = Duration.between(time, storeTime);
   }
 
   /**
-   * Compares the only clock with the newest time that an earlier process stored. A clock before
-   * that was set back, or is not set yet, as after the start of a machine that does not keep the
-   * time. A clock long after that may be ahead.
+   * Compares the only clock with the times that earlier processes stored. A clock before the newest
+   * one was set back, or is not set yet, as after the start of a machine that does not keep the
+   * time. A clock long after it may be ahead. So may a clock whose jump an earlier process has
+   * already stored, since it promotes keys regardless: the pause that began then continues.
    *
-   * @param period how often the application stores a time while it runs, or null
+   * @param stored the times in ascending order; at least one
+   * @param longestGap how long a running application stores no time at most, or null
    */
-  synchronized void observeEarlier(Instant stored, @Nullable Duration period) {
-    Duration since = Duration.between(stored, clock.instant());
-    if (since.isNegative() || (period != null && since.compareTo(period) > 0)) {
-      notice(since);
+  synchronized void observeEarlier(List<Instant> stored, @Nullable Duration longestGap) {
+    Instant now = clock.instant();
+    for (int i = 1; longestGap != null && i < stored.size(); i++) {
+      Instant later = stored.get(i);
+      Duration gap = Duration.between(stored.get(i - 1), later);
+      // an application that runs daily takes each step up to a day late
+      if (gap.compareTo(longestGap.plusDays(1)) > 0 && Durations.isWithin(QUIET, later, now)) {
+        notice(gap, Duration.between(later, now));
+      }
+    }
+    Duration since = Duration.between(stored.get(stored.size() - 1), now);
+    if (since.isNegative() || (longestGap != null && since.compareTo(longestGap) > 0)) {
+      notice(since, Duration.ZERO);
     }
   }
 
-  private void notice(Duration drift) {
+  private void notice(Duration drift, Duration ago) {
     if (onlyClock && exceeds(drift)) {
-      jumpedAt = nanoTime.getAsLong();
+      jumpedAt = nanoTime.getAsLong() - ago.toNanos();
       jump = drift;
     }
   }

@@ -17,7 +17,7 @@ import dev.latchkey.key.rotation.RotationRefusedException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiPredicate;
@@ -317,10 +317,7 @@ final class FollowedKeyset {
     }
     trust.observe(reading.readAt());
     if (before == null) {
-      next.metadata().keys().stream()
-          .flatMap(key -> key.times().values().stream())
-          .max(Comparator.naturalOrder())
-          .ifPresent(newest -> trust.observeEarlier(newest, definition.policy().period()));
+      trust.observeEarlier(times(next.metadata()), definition.policy().period());
     }
     if (next != before) {
       registry.publish(name(), next);
@@ -334,6 +331,10 @@ final class FollowedKeyset {
           before == null ? null : before.metadata(), next.metadata(), next.generation());
       followWrapping(reading.wrappedBy());
     }
+  }
+
+  private static List<Instant> times(KeysetMetadata metadata) {
+    return metadata.keys().stream().flatMap(key -> key.times().values().stream()).sorted().toList();
   }
 
   private void followWrapping(@Nullable KekVersion next) {

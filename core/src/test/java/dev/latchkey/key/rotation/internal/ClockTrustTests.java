@@ -146,6 +146,37 @@ class ClockTrustTests {
   }
 
   @Test
+  void continuesThePauseWhenRestartedAfterTheJumpWasStored() {
+    Rotator before = rotator(storeClock, this::elapsed, null);
+    advance(DAY);
+    before.perform(KeyAction.ROTATE, null, false);
+    storeClock.advance(FIFTY_YEARS);
+    before.refresh();
+    assertThat(active(before).since()).isAfter(START.plus(FIFTY_YEARS));
+    advance(Duration.ofHours(23));
+
+    Rotator rotator = rotator(storeClock, this::elapsed, null);
+    rotator.refresh();
+    assertThat(states(rotator)).doesNotContain(DESTROY_SCHEDULED);
+    assertThat(rotator.status().problem()).contains("the clock went forward by 18250d");
+
+    advance(Duration.ofHours(1));
+    rotator.refresh();
+    assertThat(states(rotator)).contains(DESTROY_SCHEDULED);
+    assertThat(rotator(storeClock, this::elapsed, null).status().problem()).isNull();
+  }
+
+  @Test
+  void doesNotPauseWhenRestartedAfterARotationThatWasHoursLate() {
+    Rotator before = rotator(storeClock, this::elapsed, null);
+    advance(MONTH.plusHours(16));
+    before.refresh();
+    assertThat(states(before)).contains(KeyState.RETIRED);
+
+    assertThat(rotator(storeClock, this::elapsed, null).status().problem()).isNull();
+  }
+
+  @Test
   void endsNoKeyForADayAfterTheClockOfADatabaseInThisProcessJumped() {
     repository =
         new KeysetRepository(
