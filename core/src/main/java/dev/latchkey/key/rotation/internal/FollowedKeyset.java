@@ -317,7 +317,7 @@ final class FollowedKeyset {
     }
     trust.observe(reading.readAt());
     if (before == null) {
-      trust.observeEarlier(times(next.metadata()), definition.policy().period());
+      trust.observeEarlier(times(next.metadata()), definition.longestGap(next.metadata()));
     }
     if (next != before) {
       registry.publish(name(), next);

@@ -2,6 +2,7 @@ package dev.latchkey.key.rotation.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.KeyMetadata;
+import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetAccess;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetMetadata;
@@ -127,6 +128,24 @@ public record KeysetDefinition(
    */
   Duration readByAllWithin() {
     return PolledKeysetStore.readInterval(maxStaleness).multipliedBy(2).plus(reach.drain());
+  }
+
+  /**
+   * The longest time between two changes of a keyset that does not suggest a wrong clock. Without a
+   * period, only the end of a key is a change to expect. References may delay that for a long time.
+   *
+   * @return null if no time is too long, since nothing is waiting for one
+   */
+  @Nullable Duration longestGap(KeysetMetadata stored) {
+    Duration decryptFor = policy.decryptFor();
+    if (policy.period() != null || decryptFor == null) {
+      return policy.period();
+    }
+    return stored.keys().stream()
+            .map(KeyMetadata::state)
+            .anyMatch(state -> state == KeyState.RETIRED || state == KeyState.DESTROY_SCHEDULED)
+        ? decryptFor.plus(policy.destructionWait()).plusDays(365)
+        : null;
   }
 
   KeysetEditor firstGeneration() {

@@ -43,6 +43,7 @@ class ClockTrustTests {
   private KeysetRepository repository =
       new KeysetRepository(new MemoryKeysetStore(storeClock), new MemoryKeyEncryptionKeys());
   private long nanos;
+  private @Nullable Duration period = MONTH;
 
   @Test
   void endsNoKeyWhileTheClocksDiffer() {
@@ -143,6 +144,43 @@ class ClockTrustTests {
     advance(DAY);
     rotator.refresh();
     assertThat(states(rotator)).contains(DESTROY_SCHEDULED);
+  }
+
+  @Test
+  void endsNoKeyForADayWhenTheClockOfAKeysetWithoutAPeriodIsYearsAhead() {
+    period = null;
+    rotator(storeClock, this::elapsed, null).perform(KeyAction.ROTATE, null, true);
+    storeClock.advance(FIFTY_YEARS);
+
+    Rotator rotator = rotator(storeClock, this::elapsed, null);
+    rotator.refresh();
+    assertThat(states(rotator)).doesNotContain(DESTROY_SCHEDULED);
+    assertThat(rotator.status().problem()).contains("the clock went forward by 18250d");
+
+    advance(DAY);
+    rotator.refresh();
+    assertThat(states(rotator)).contains(DESTROY_SCHEDULED);
+  }
+
+  @Test
+  void endsKeysOfAKeysetWithoutAPeriodWhenRestartedAfterMonths() {
+    period = null;
+    rotator(storeClock, this::elapsed, null).perform(KeyAction.ROTATE, null, true);
+    advance(MONTH.multipliedBy(6));
+
+    Rotator rotator = rotator(storeClock, this::elapsed, null);
+    rotator.refresh();
+
+    assertThat(states(rotator)).contains(DESTROY_SCHEDULED);
+  }
+
+  @Test
+  void showsNoProblemWhenAnOldKeysetWithoutAPeriodHasNoKeyToEnd() {
+    period = null;
+    rotator(storeClock, this::elapsed, null);
+    advance(FIFTY_YEARS);
+
+    assertThat(rotator(storeClock, this::elapsed, null).status().problem()).isNull();
   }
 
   @Test
@@ -281,7 +319,7 @@ class ClockTrustTests {
             new KeysetDefinition(
                 new KeysetId("shop", "orders"),
                 template,
-                RotationPolicy.of("rotation.", MONTH, DAY, DAY, false)
+                RotationPolicy.of("rotation.", period, DAY, DAY, false)
                     .withEnd("rotation.", DAY, Duration.ofDays(7)),
                 true,
                 maxStaleness),
