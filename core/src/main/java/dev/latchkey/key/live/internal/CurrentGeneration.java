@@ -31,6 +31,12 @@ final class CurrentGeneration {
     return generation;
   }
 
+  /** The generation in use, after a key that it lacks was fetched, if that happened in time. */
+  Generation getWith(long keyId) {
+    Generation generation = get();
+    return generation.lacks(keyId) && unknownKey.getAsBoolean() ? get() : generation;
+  }
+
   void set(Generation next) {
     current = next;
   }
@@ -45,7 +51,11 @@ final class CurrentGeneration {
     if (get() != failed || (failed.lacks(keyId) && unknownKey.getAsBoolean())) {
       return true;
     }
-    failedKey.accept(keyId);
+    failed(keyId);
     return false;
+  }
+
+  void failed(long keyId) {
+    failedKey.accept(keyId);
   }
 }

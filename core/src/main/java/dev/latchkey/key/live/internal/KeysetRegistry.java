@@ -93,6 +93,11 @@ public final class KeysetRegistry {
     return entry(name).live.usage();
   }
 
+  /** Whether it is counted when a key decrypts or verifies: only if its output carries its id. */
+  public boolean countsUsesOf(String name, long keyId) {
+    return entry(name).live.generation().identifies(keyId);
+  }
+
   /** Counts a token that was verified with a public key of the snapshot, not with a primitive. */
   public void countVerified(String name, long keyId) {
     entry(name).live.generation().countProcessed(keyId);

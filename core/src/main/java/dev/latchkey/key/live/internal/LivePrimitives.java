@@ -23,6 +23,7 @@ import dev.latchkey.key.internal.KeyIds;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.channels.ReadableByteChannel;
 import java.nio.channels.SeekableByteChannel;
 import java.nio.channels.WritableByteChannel;
@@ -164,7 +165,6 @@ final class LivePrimitives {
     };
   }
 
-  /** A chunked verification ends long after it was created, so it is not counted. */
   private static ChunkedMac chunkedMac(Slot<ChunkedMac> slot) {
     return new ChunkedMac() {
       @Override
@@ -174,7 +174,32 @@ final class LivePrimitives {
 
       @Override
       public ChunkedMacVerification createVerification(byte[] tag) throws GeneralSecurityException {
-        return slot.get().createVerification(tag);
+        return verification(slot, tag);
+      }
+    };
+  }
+
+  /** Its data cannot be read twice, so an unknown key is fetched before it begins. */
+  private static ChunkedMacVerification verification(Slot<ChunkedMac> slot, byte[] tag)
+      throws GeneralSecurityException {
+    long keyId = KeyIds.ofPrefix(tag);
+    Generation generation = slot.generationWith(keyId);
+    ChunkedMacVerification verification = slot.in(generation).createVerification(tag);
+    return new ChunkedMacVerification() {
+      @Override
+      public void update(ByteBuffer data) throws GeneralSecurityException {
+        verification.update(data);
+      }
+
+      @Override
+      public void verifyMac() throws GeneralSecurityException {
+        try {
+          verification.verifyMac();
+        } catch (GeneralSecurityException ex) {
+          slot.failed(keyId);
+          throw ex;
+        }
+        generation.countProcessed(keyId);
       }
     };
   }

@@ -61,6 +61,16 @@ final class Slot<P> {
     return current.get();
   }
 
+  /** The generation for a call that cannot be tried again. */
+  Generation generationWith(long keyId) {
+    return current.getWith(keyId);
+  }
+
+  /** Reports that such a call failed. */
+  void failed(long keyId) {
+    current.failed(keyId);
+  }
+
   @SuppressWarnings("unchecked")
   P in(Generation generation) {
     return (P) generation.primitive(index);

@@ -109,6 +109,11 @@ final class FollowedKeyset {
     return held().snapshot().metadata();
   }
 
+  /** Whether it is counted when a key decrypts or verifies. */
+  boolean countsUsesOf(long key) {
+    return registry.countsUsesOf(name(), key);
+  }
+
   DocumentSize size() {
     long configured = repository.maxDocumentSize();
     Refused last = refused;

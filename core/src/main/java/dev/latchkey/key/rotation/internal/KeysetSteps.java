@@ -219,6 +219,9 @@ final class KeysetSteps {
   }
 
   private String uses(long key) {
+    if (!keyset.countsUsesOf(key)) {
+      return "its uses on this instance are not counted either, since its output carries no key ID";
+    }
     KeyUsage used = used(key);
     return used.lastProcessed() == null
         ? "this instance has not decrypted or verified with it since startup"

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import com.google.crypto.tink.Aead;
+import com.google.crypto.tink.KeyStatus;
 import com.google.crypto.tink.KeysetHandle;
 import com.google.crypto.tink.Mac;
 import com.google.crypto.tink.RegistryConfiguration;
@@ -87,16 +88,40 @@ class LiveKeysetTests {
     late.set(keyset);
     keyset.swap(rotated, KeyIds.NONE);
     List<RoundTrip> made = RoundTrip.start(family, keyset);
-    RoundTrip last = made.get(made.size() - 1); // of MACs, the one that is not in chunks
-    keyset.swap(before, KeyIds.NONE);
 
-    last.open();
-    assertThat(asked).hasValue(1);
-    assertThat(keyset.usage().usage().get(active).processedCount()).isEqualTo(1);
+    for (int i = 1; i <= made.size(); i++) {
+      keyset.swap(before, KeyIds.NONE);
 
-    last.open();
-    assertThat(asked).hasValue(1);
-    assertThat(keyset.usage().usage().get(active).processedCount()).isEqualTo(2);
+      made.get(i - 1).open();
+      assertThat(asked).hasValue(i);
+      assertThat(keyset.usage().usage().get(active).processedCount()).isEqualTo(2 * i - 1);
+
+      made.get(i - 1).open();
+      assertThat(asked).hasValue(i);
+      assertThat(keyset.usage().usage().get(active).processedCount()).isEqualTo(2 * i);
+    }
+  }
+
+  @Test
+  void reportsTheKeyWhenAChunkedVerificationFails() throws Exception {
+    List<Long> failed = new ArrayList<>();
+    PrimitiveFamily family = PrimitiveFamily.MAC;
+    LiveKeyset keyset = new LiveKeyset(family, family.interfaces(), () -> false, failed::add);
+    KeysetHandle first = generate(family.example());
+    keyset.swap(first, KeyIds.NONE);
+    ChunkedMac mac = keyset.primitive(ChunkedMac.class);
+    byte[] tag = RoundTrip.compute(mac);
+    KeysetHandle.Builder disabled =
+        KeysetHandle.newBuilder(withNewPrimary(first, family.example()));
+    disabled.getAt(0).setStatus(KeyStatus.DISABLED);
+    keyset.swap(disabled.build(), KeyIds.NONE);
+
+    assertThatExceptionOfType(GeneralSecurityException.class)
+        .isThrownBy(() -> RoundTrip.verify(mac, tag));
+
+    long id = KeyIds.ofPrefix(tag);
+    assertThat(failed).containsExactly(id);
+    assertThat(keyset.usage().usage().get(id).processedCount()).isZero();
   }
 
   @ParameterizedTest

@@ -34,6 +34,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.jupiter.api.Test;
 
 class KeyActionTests {
@@ -179,6 +181,20 @@ class KeyActionTests {
           }
         });
     assertThat(orders.rotator.perform(KeyAction.DISABLE, old, false)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"AES256_GCM_RAW", "AES256_GCM_HKDF_4KB", "HMAC_SHA256_PRF", "JWT_HS256_RAW"})
+  void saysThatUsesAreNotCountedWhenOutputCarriesNoKeyId(String template) {
+    Instance orders = new Instance(KeysetTemplate.of(template), false);
+    orders.rotator.open();
+    orders.rotator.perform(KeyAction.ROTATE, null, true);
+
+    assertThat(orders.perform(KeyAction.DISABLE, orders.id(0)).orElseThrow())
+        .endsWith(
+            "; its uses on this instance are not counted either, since its output carries no key"
+                + " ID");
   }
 
   @Test
