@@ -162,8 +162,7 @@ record KeysetProperties(
    *     for a key to be disabled or destroyed automatically. On an embedded store, the maximum jump
    *     of its clock.
    * @param recentUse How long after this instance decrypted or verified with a key an operator
-   *     needs 'force' to disable it or to schedule its destruction, unless references to it are
-   *     counted.
+   *     needs 'force' to disable it or to schedule its destruction. Re-encryption is not a use.
    * @param backupInterval Time between two backups of the store. Leave it unset if a restored
    *     backup need not contain every active key.
    * @param whenStale What an instance does when its last proven read is older than 'max-staleness'.

@@ -53,7 +53,7 @@ public interface Reencryptor {
   boolean needsReencryption(byte[] ciphertext);
 
   /**
-   * Re-encrypts a ciphertext with the primary key.
+   * Re-encrypts a ciphertext with the primary key. This does not count as a use of the old key.
    *
    * @param associatedData that of the ciphertext and of the result; the context for hybrid
    *     encryption

@@ -25,7 +25,8 @@ public interface KeyReferences {
 
   /**
    * Whether this counts everything that the application stores with a keyset. Only then is a count
-   * of 0 evidence that a key is no longer needed although it was used a moment ago.
+   * of 0 evidence that a key is no longer needed. A recent use of the key still prevents its end
+   * without force.
    */
   default boolean covers(KeysetId keyset) {
     return false;

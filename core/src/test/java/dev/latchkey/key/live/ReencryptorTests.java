@@ -9,6 +9,8 @@ import com.google.crypto.tink.DeterministicAead;
 import com.google.crypto.tink.HybridDecrypt;
 import com.google.crypto.tink.HybridEncrypt;
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.key.KeyUsage;
+import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.test.internal.RotatingKeyset;
@@ -44,6 +46,34 @@ class ReencryptorTests {
         .hasValue(keyset.primaryKeyId())
         .isEqualTo(OptionalLong.of(reencryptor.primaryKeyId()));
     assertThat(keyset.aead().decrypt(renewed, ASSOCIATED_DATA)).isEqualTo(PLAINTEXT);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "AES256_GCM",
+        "CHACHA20_POLY1305",
+        "AES256_SIV",
+        "DHKEM_X25519_HKDF_SHA256_HKDF_SHA256_AES_256_GCM"
+      })
+  void countsTheEncryptionButNotTheDecryption(String template) throws Exception {
+    RotatingKeyset keyset = new RotatingKeyset(template);
+    KeysetRegistry registry = keyset.registry();
+    byte[] ciphertext =
+        switch (KeysetTemplate.of(template).family()) {
+          case AEAD -> keyset.aead().encrypt(PLAINTEXT, ASSOCIATED_DATA);
+          case HYBRID ->
+              registry.primitive("orders", HybridEncrypt.class).encrypt(PLAINTEXT, ASSOCIATED_DATA);
+          default ->
+              registry
+                  .primitive("orders", DeterministicAead.class)
+                  .encryptDeterministically(PLAINTEXT, ASSOCIATED_DATA);
+        };
+
+    keyset.reencryptor().reencrypt(ciphertext, ASSOCIATED_DATA);
+
+    assertThat(registry.usage("orders").usage())
+        .containsEntry(keyset.primaryKeyId(), new KeyUsage(2, 0, null));
   }
 
   @Test

@@ -229,9 +229,10 @@ class EncryptedAggregateTests {
   @Test
   @Transactional(propagation = Propagation.NOT_SUPPORTED)
   void keepsKeysInUseUntilAllTablesAreReencrypted() {
+    Rotator rotator = keysets.find("customers").orElseThrow();
+    rotator.perform(KeyAction.ROTATE, null, true); // to a key that no other test decrypted with
     Customer customer = customers.save(customer());
     suppliers.save(new Supplier(UUID.randomUUID(), null, "secret"));
-    Rotator rotator = keysets.find("customers").orElseThrow();
     long old = rotator.status().metadata().active().id();
     rotator.perform(KeyAction.ROTATE, null, true);
 

@@ -32,6 +32,7 @@ public final class EncryptedColumn<T> {
   private static final int SHORTEST_CIPHERTEXT = 5 + 12 + 16;
 
   private final Aead aead;
+  private final Aead reencrypting;
   private final Reencryptor keys;
   private final FieldCodec<T> codec;
   private final Plaintext plaintext;
@@ -40,12 +41,14 @@ public final class EncryptedColumn<T> {
 
   EncryptedColumn(
       Aead aead,
+      Aead reencrypting,
       Reencryptor keys,
       FieldCodec<T> codec,
       Plaintext plaintext,
       String name,
       byte[] associatedData) {
     this.aead = aead;
+    this.reencrypting = reencrypting;
     this.keys = keys;
     this.codec = codec;
     this.plaintext = plaintext;
@@ -67,7 +70,7 @@ public final class EncryptedColumn<T> {
   }
 
   private EncryptedColumn<T> withAssociatedData(byte[] data) {
-    return new EncryptedColumn<>(aead, keys, codec, plaintext, name, data);
+    return new EncryptedColumn<>(aead, reencrypting, keys, codec, plaintext, name, data);
   }
 
   /**
@@ -75,7 +78,16 @@ public final class EncryptedColumn<T> {
    * Plaintext#ACCEPT}, what does not decrypt is read as it is, unless it is a ciphertext.
    */
   public EncryptedColumn<T> with(Plaintext accepted) {
-    return new EncryptedColumn<>(aead, keys, codec, accepted, name, associatedData);
+    return new EncryptedColumn<>(aead, reencrypting, keys, codec, accepted, name, associatedData);
+  }
+
+  /**
+   * The same column for a job that rewrites its rows, such as {@link BlindIndex#reindex}. What it
+   * decrypts does not count as a use that prevents disabling a key.
+   */
+  public EncryptedColumn<T> forReencryption() {
+    return new EncryptedColumn<>(
+        reencrypting, reencrypting, keys, codec, plaintext, name, associatedData);
   }
 
   /** Encrypts a value for a column of bytes. There is no ciphertext of null: store null itself. */
@@ -181,7 +193,8 @@ public final class EncryptedColumn<T> {
    * @param stored the column, with associated data if its rows are {@linkplain #boundTo bound}
    */
   public <I> Reencryption<I> reencryptBytes(JdbcColumn<I> stored) {
-    return Reencryption.of(new StoredValues(keys, bytes -> bytes, this::reencryptBytes), stored);
+    return Reencryption.of(
+        new StoredValues(keys, bytes -> bytes, forReencryption()::reencryptBytes), stored);
   }
 
   private byte[] reencryptBytes(byte[] stored, byte[] data) {
@@ -192,7 +205,7 @@ public final class EncryptedColumn<T> {
   /** The same for a column of text. */
   public <I> Reencryption<I> reencryptText(JdbcColumn<I> stored) {
     return Reencryption.of(
-        new StoredValues(keys, EncryptedColumn::ciphertext, this::reencryptText),
+        new StoredValues(keys, EncryptedColumn::ciphertext, forReencryption()::reencryptText),
         stored.asText(text -> text.getBytes(UTF_8), bytes -> new String(bytes, UTF_8)));
   }
 

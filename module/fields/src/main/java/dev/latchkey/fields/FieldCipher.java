@@ -23,10 +23,12 @@ import org.springframework.core.ParameterizedTypeReference;
 public final class FieldCipher {
 
   private final Aead aead;
+  private final Aead reencrypting;
   private final Reencryptor keys;
 
-  FieldCipher(Aead aead, Reencryptor keys) {
+  FieldCipher(Aead aead, Aead reencrypting, Reencryptor keys) {
     this.aead = aead;
+    this.reencrypting = reencrypting;
     this.keys = keys;
   }
 
@@ -46,6 +48,7 @@ public final class FieldCipher {
       String table, String column, ParameterizedTypeReference<T> type) {
     return new EncryptedColumn<>(
         aead,
+        reencrypting,
         keys,
         FieldCodec.of(type.getType()),
         Plaintext.REFUSE,

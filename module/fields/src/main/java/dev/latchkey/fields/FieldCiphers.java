@@ -28,6 +28,6 @@ public final class FieldCiphers {
     Aead aead = keysets.primitive(keyset, Aead.class);
     Reencryptor keys = keysets.reencryptor(keyset);
     long ignored = keys.primaryKeyId();
-    return new FieldCipher(aead, keys);
+    return new FieldCipher(aead, keysets.primitiveToReencrypt(keyset, Aead.class), keys);
   }
 }

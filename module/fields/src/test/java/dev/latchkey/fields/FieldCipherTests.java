@@ -231,6 +231,9 @@ class FieldCipherTests {
             JdbcColumn.of(database, "customer", "id", Long.class, "iban")
                 .withAssociatedData(id -> iban.boundTo(id).associatedData()));
     assertThat(ibans.run().reencrypted()).isEqualTo(3);
+    assertThat(keys.registry().usage(RotatingKeyset.ID.name()).usage().values())
+        .as("re-encryption is not a use of the old key")
+        .allMatch(usage -> usage.processedCount() == 0);
 
     assertThat(
             jdbc.sql("select id, iban from customer order by id")

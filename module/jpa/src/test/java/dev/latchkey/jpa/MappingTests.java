@@ -3,6 +3,7 @@ package dev.latchkey.jpa;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.BlindIndexes;
@@ -269,20 +270,23 @@ class MappingTests {
 
   @Test
   void readsCachedEntitiesWhenTheirKeyHasEnded() {
-    application.run(
-        context -> {
-          SessionFactory factory =
-              context.getBean(EntityManagerFactory.class).unwrap(SessionFactory.class);
-          factory.inTransaction(session -> session.persist(doctor(1)));
-          factory.inTransaction(session -> session.find(Doctor.class, 1L));
-          assertThat(factory.getCache().containsEntity(Doctor.class, 1L)).isTrue();
+    application
+        .withPropertyValues("latchkey.rotation.recent-use=0s")
+        .run(
+            context -> {
+              SessionFactory factory =
+                  context.getBean(EntityManagerFactory.class).unwrap(SessionFactory.class);
+              factory.inTransaction(session -> session.persist(doctor(1)));
+              factory.inTransaction(session -> session.find(Doctor.class, 1L));
+              assertThat(factory.getCache().containsEntity(Doctor.class, 1L)).isTrue();
 
-          Rotator rotator = context.getBean(RotationService.class).find("customers").orElseThrow();
-          endKey(rotator, context);
+              Rotator rotator =
+                  context.getBean(RotationService.class).find("customers").orElseThrow();
+              endKey(rotator, context);
 
-          factory.inTransaction(
-              session -> assertThat(session.find(Doctor.class, 1L).salary).isEqualTo(1234));
-        });
+              factory.inTransaction(
+                  session -> assertThat(session.find(Doctor.class, 1L).salary).isEqualTo(1234));
+            });
   }
 
   @Test
@@ -318,6 +322,26 @@ class MappingTests {
                                 .getResultList())
                         .hasSize(1);
                   });
+            });
+  }
+
+  @Test
+  void endsAKeyWhenOnlyReindexingDecryptedWithIt() {
+    Entities.with(Invoice.class)
+        .withPropertyValues("latchkey.keysets.index.template=HMAC_SHA256_PRF")
+        .run(
+            context -> {
+              SessionFactory factory =
+                  context.getBean(EntityManagerFactory.class).unwrap(SessionFactory.class);
+              Invoice invoice = new Invoice();
+              invoice.id = 1L;
+              invoice.iban = "DE01";
+              as("tenant", factory, session -> session.persist(invoice));
+              RotationService keysets = context.getBean(RotationService.class);
+              endKey(keysets.find("index").orElseThrow(), context);
+
+              Rotator customers = keysets.find("customers").orElseThrow();
+              assertThatNoException().isThrownBy(() -> endKey(customers, context));
             });
   }
 

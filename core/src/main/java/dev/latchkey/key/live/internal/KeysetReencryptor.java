@@ -30,16 +30,16 @@ final class KeysetReencryptor implements Reencryptor {
   private static Reencryption reencryption(String keyset, LiveKeyset live) {
     return switch (live.family()) {
       case AEAD -> {
-        Aead aead = live.primitive(Aead.class);
+        Aead aead = live.primitiveToReencrypt(Aead.class);
         yield (ciphertext, data) -> aead.encrypt(aead.decrypt(ciphertext, data), data);
       }
       case DETERMINISTIC_AEAD -> {
-        DeterministicAead aead = live.primitive(DeterministicAead.class);
+        DeterministicAead aead = live.primitiveToReencrypt(DeterministicAead.class);
         yield (ciphertext, data) ->
             aead.encryptDeterministically(aead.decryptDeterministically(ciphertext, data), data);
       }
       case HYBRID -> {
-        HybridDecrypt decrypt = live.primitive(HybridDecrypt.class);
+        HybridDecrypt decrypt = live.primitiveToReencrypt(HybridDecrypt.class);
         HybridEncrypt encrypt = live.primitive(HybridEncrypt.class);
         yield (ciphertext, data) -> encrypt.encrypt(decrypt.decrypt(ciphertext, data), data);
       }

@@ -64,6 +64,11 @@ public final class KeysetRegistry {
     return entry(name).live.primitive(type);
   }
 
+  /** The same primitive for re-encryption: its decryptions do not count as uses of a key. */
+  public <P> P primitiveToReencrypt(String name, Class<P> type) {
+    return entry(name).live.primitiveToReencrypt(type);
+  }
+
   /**
    * Re-encrypts the ciphertexts of a keyset.
    *

@@ -36,7 +36,9 @@ final class LiveAead implements Aead {
     if (key != null && key.aesGcm() != null) {
       try {
         byte[] plaintext = key.aesGcm().decrypt(ciphertext, associatedData);
-        key.counter().countProcessed();
+        if (slot.countsProcessed()) {
+          key.counter().countProcessed();
+        }
         return plaintext;
       } catch (GeneralSecurityException ex) {
         // it may be of a key without an id that begins like this

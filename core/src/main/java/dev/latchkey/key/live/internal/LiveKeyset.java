@@ -44,7 +44,7 @@ final class LiveKeyset {
     this.interfaces = interfaces;
     this.current = new CurrentGeneration(unknownKey, failedKey);
     for (Class<?> type : interfaces) {
-      primitives.put(type, LivePrimitives.of(type, new Slot<>(current, primitives.size())));
+      primitives.put(type, LivePrimitives.of(type, new Slot<>(current, primitives.size(), true)));
     }
   }
 
@@ -61,6 +61,15 @@ final class LiveKeyset {
           "It provides %s: use that, or a keyset of another template.".formatted(names()));
     }
     return type.cast(primitive);
+  }
+
+  /**
+   * The same primitive for re-encryption. Its decryptions are not counted: they do not show that a
+   * key is still needed. Its encryptions count toward the usage limit.
+   */
+  <P> P primitiveToReencrypt(Class<P> type) {
+    P ignored = primitive(type); // fails if there is none
+    return type.cast(LivePrimitives.of(type, new Slot<>(current, interfaces.indexOf(type), false)));
   }
 
   /**

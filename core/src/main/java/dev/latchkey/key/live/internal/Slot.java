@@ -11,10 +11,15 @@ final class Slot<P> {
 
   private final CurrentGeneration current;
   private final int index;
+  private final boolean countsProcessed;
 
-  Slot(CurrentGeneration current, int index) {
+  /**
+   * @param countsProcessed whether to count decryptions and verifications
+   */
+  Slot(CurrentGeneration current, int index, boolean countsProcessed) {
     this.current = current;
     this.index = index;
+    this.countsProcessed = countsProcessed;
   }
 
   /** The primitive in use, for calls that are not counted. */
@@ -53,8 +58,14 @@ final class Slot<P> {
       used = generation();
       result = call.on(in(used), first, second);
     }
-    used.countProcessed(keyId);
+    if (countsProcessed) {
+      used.countProcessed(keyId);
+    }
     return result;
+  }
+
+  boolean countsProcessed() {
+    return countsProcessed;
   }
 
   Generation generation() {

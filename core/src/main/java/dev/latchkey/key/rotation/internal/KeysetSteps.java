@@ -196,14 +196,14 @@ final class KeysetSteps {
   }
 
   /**
-   * What this instance decrypted or verified with a key, if it did so recently. Where references
-   * are counted and there are none, it may have been the re-encryption of the data.
+   * What this instance decrypted or verified with a key, if it did so recently. No count of
+   * references finds what is stored elsewhere, such as a cookie.
    */
   private Optional<String> recentUse(long key) {
     Instant now = keyset.now();
     usage.counters().recordLastUses(now);
     Instant last = used(key).lastProcessed();
-    return references.areCounted() || last == null || !last.isAfter(now.minus(recentUse))
+    return last == null || !last.isAfter(now.minus(recentUse))
         ? Optional.empty()
         : Optional.of(uses(key));
   }
@@ -211,11 +211,17 @@ final class KeysetSteps {
   /** What an operator should know who ended the use of a key: others may still need it. */
   private Optional<String> risk(KeyAction action, @Nullable Long key) {
     boolean endsUse = action == KeyAction.DISABLE || action == KeyAction.SCHEDULE_DESTROY;
-    return key == null || !endsUse || references.areCounted()
-        ? Optional.empty()
-        : Optional.of(
-            "Keyset %s: references to key %s are not counted, and other instances may use it; %s"
-                .formatted(keyset.definition().id().name(), key, uses(key)));
+    boolean counted = references.areCounted();
+    if (key == null || !endsUse || (counted && used(key).lastProcessed() == null)) {
+      return Optional.empty();
+    }
+    String found =
+        counted
+            ? "no references to key %s were found, but".formatted(key)
+            : "references to key %s are not counted, and".formatted(key);
+    return Optional.of(
+        "Keyset %s: %s other instances may use it; %s"
+            .formatted(keyset.definition().id().name(), found, uses(key)));
   }
 
   private String uses(long key) {

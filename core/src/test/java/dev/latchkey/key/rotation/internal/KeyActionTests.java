@@ -34,9 +34,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.api.Test;
 
 class KeyActionTests {
 
@@ -168,19 +168,45 @@ class KeyActionTests {
     assertThat(orders.rotator.perform(KeyAction.DISABLE, old, false)).isPresent();
     orders.perform(KeyAction.ENABLE, old);
 
-    orders.rotator.addReferences(
-        new KeyReferences() {
-          @Override
-          public long count(KeysetId keyset, long keyId) {
-            return 0;
-          }
+    orders.rotator.addReferences(new NoReferences());
+    assertThat(orders.rotator.perform(KeyAction.DISABLE, old, false).orElseThrow())
+        .startsWith("Keyset orders: no references to key %d were found, but".formatted(old))
+        .contains("decrypted or verified 1 times");
+  }
 
-          @Override
-          public boolean covers(KeysetId keyset) {
-            return keyset.name().equals("orders");
-          }
-        });
-    assertThat(orders.rotator.perform(KeyAction.DISABLE, old, false)).isEmpty();
+  @Test
+  void refusesToEndARecentlyUsedKeyWhenThereAreNoReferences() throws GeneralSecurityException {
+    Instance orders = rotated("AES256_GCM", false);
+    orders.rotator.addReferences(new NoReferences());
+    orders.registry.primitive("orders", Aead.class).decrypt(orders.protectedByFirst, NONE);
+
+    for (KeyAction action : List.of(KeyAction.DISABLE, KeyAction.SCHEDULE_DESTROY)) {
+      assertThatExceptionOfType(RotationRefusedException.class)
+          .isThrownBy(() -> orders.perform(action, orders.id(0)))
+          .withMessageContaining("decrypted or verified 1 times");
+    }
+  }
+
+  @Test
+  void endsAKeyWithoutRiskWhenOnlyReencryptionUsedIt() throws GeneralSecurityException {
+    Instance orders = rotated("AES256_GCM", false);
+    orders.rotator.addReferences(new NoReferences());
+    orders.registry.reencryptor("orders").reencrypt(orders.protectedByFirst, NONE);
+
+    assertThat(orders.perform(KeyAction.DISABLE, orders.id(0))).isEmpty();
+  }
+
+  private record NoReferences() implements KeyReferences {
+
+    @Override
+    public long count(KeysetId keyset, long keyId) {
+      return 0;
+    }
+
+    @Override
+    public boolean covers(KeysetId keyset) {
+      return keyset.name().equals("orders");
+    }
   }
 
   @ParameterizedTest

@@ -79,7 +79,7 @@ record MappedColumn(
 
   /** The column in the current row, whose last column identifies it. */
   private EncryptedColumn<Object> in(ResultSet result) throws SQLException {
-    EncryptedColumn<Object> column = attribute.column();
+    EncryptedColumn<Object> column = attribute.column().forReencryption();
     return row == null ? column : column.boundTo(requireNonNull(row.read(result)));
   }
 
