@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * How often the keys of one keyset protected something, on this instance and on all instances.
  *
  * <p>The counter of all instances is ahead of the uses on this one, so that a crash loses none: the
- * sum may be too high, never too low.
+ * sum may be too high. No use waits for the store, so a crash does lose uses that went beyond what
+ * was counted ahead and are not shared yet.
  */
 final class SharedUsage {
 
