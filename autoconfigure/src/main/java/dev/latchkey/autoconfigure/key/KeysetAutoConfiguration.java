@@ -17,6 +17,8 @@ import dev.latchkey.store.LatchkeyStoreProperties;
 import dev.latchkey.store.StoreContext;
 import java.util.List;
 import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -39,6 +41,8 @@ import org.springframework.core.env.ConfigurableEnvironment;
 @EnableConfigurationProperties({KeysetProperties.class, LatchkeyStoreProperties.class})
 @Import(SharedConfiguration.class)
 public final class KeysetAutoConfiguration {
+
+  private static final Logger logger = LoggerFactory.getLogger(KeysetAutoConfiguration.class);
 
   @Bean
   RotationService latchkeyRotationService(
@@ -68,7 +72,7 @@ public final class KeysetAutoConfiguration {
     KeysetOpener opener = new KeysetOpener(opened, properties, store, time, events);
     Map<String, ImportFrom> sources = definitions.imports();
     if (sources.isEmpty()) {
-      return opener.open(definitions.all());
+      return logged(opener.open(definitions.all()));
     }
     try (KeysetImports imports =
         new KeysetImports(
@@ -78,8 +82,17 @@ public final class KeysetAutoConfiguration {
             new StoreContext(environment, time.clock(), null))) {
       RotationService rotation = opener.open(definitions.all().stream().map(imports::add).toList());
       imports.report(name -> rotation.find(name).orElseThrow().status().metadata());
-      return rotation;
+      return logged(rotation);
     }
+  }
+
+  /** A generation lower than at an earlier startup reveals that an old document was restored. */
+  private static RotationService logged(RotationService opened) {
+    KeysetRegistry registry = opened.registry();
+    for (String name : registry.names()) {
+      logger.info("Keyset {}: opened generation {}", name, registry.snapshot(name).generation());
+    }
+    return opened;
   }
 
   @Bean

@@ -166,6 +166,16 @@ class StartupSummaryTests {
   }
 
   @Test
+  void leavesTheGenerationOfEachKeysetInTheLogWhenTurnedOff(CapturedOutput output) {
+    start("--latchkey.summary=false").close();
+
+    assertThat(output)
+        .containsOnlyOnce("Keyset orders: opened generation 1")
+        .containsOnlyOnce("Keyset receipts: opened generation 1")
+        .doesNotContain("warm-up");
+  }
+
+  @Test
   void isNotRepeatedForAChildContext(CapturedOutput output) {
     ConfigurableApplicationContext child =
         new SpringApplicationBuilder(Application.class)
