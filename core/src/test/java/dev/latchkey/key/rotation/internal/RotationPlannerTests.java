@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
+import dev.latchkey.key.KeysetAccess;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.KeysetTemplate;
@@ -133,6 +134,26 @@ class RotationPlannerTests {
             plan(emergency(Duration.ofMinutes(12)), readByAll, spare -> Optional.empty())
                 .isDue(readByAll))
         .isTrue();
+  }
+
+  @Test
+  void alsoWaitsForTheDrainWhenAChangeMarkIsMissing() {
+    Duration maxStaleness = Duration.ofHours(12);
+    Duration drain = Duration.ofMinutes(10);
+    KeysetDefinition definition =
+        new KeysetDefinition(
+            new KeysetId("shop", "orders"),
+            KeysetTemplate.of("AES256_GCM"),
+            emergency(Duration.ofMinutes(12)),
+            true,
+            maxStaleness,
+            KeysetAccess.OWN,
+            new PropagationRule(maxStaleness, drain, Duration.ofMinutes(5), Duration.ZERO));
+    KeysetMetadata keys = keys(compromised("AES256_GCM", START), key(2, KeyState.PENDING, START));
+
+    NextStep step = plan(definition, keys, START, 0, spare -> Optional.empty());
+
+    assertThat(step.at()).isEqualTo(START.plus(Duration.ofMinutes(2 * 30 + 10)));
   }
 
   private static RotationPolicy emergency(Duration propagation) {
@@ -286,6 +307,15 @@ class RotationPlannerTests {
             policy,
             true,
             null);
+    return plan(definition, keys, storeNow, operations, noticeableSince);
+  }
+
+  private static NextStep plan(
+      KeysetDefinition definition,
+      KeysetMetadata keys,
+      Instant storeNow,
+      long operations,
+      Function<KeyMetadata, Optional<Instant>> noticeableSince) {
     ClockTrust trust =
         new ClockTrust(Clock.fixed(storeNow, ZoneOffset.UTC), () -> 0, Duration.ofHours(1), false);
     return new RotationPlanner(
