@@ -121,6 +121,24 @@ class RefreshScheduleTests {
     schedule.stop();
   }
 
+  @Test
+  void pollsTheOwnerBeforeRefreshingItsKeysets() {
+    List<String> requests = new CopyOnWriteArrayList<>();
+    KeysetRegistry registry = new KeysetRegistry(Map.of("orders", PrimitiveFamily.AEAD));
+    Rotator orders = rotator("orders", registry, watched(() -> requests.add("load")));
+    requests.clear();
+    RotationService rotation =
+        new RotationService(
+            registry, List.of(orders), () -> null, owner -> requests.add("poll " + owner));
+    RefreshSchedule schedule = schedule(rotation, Duration.ofMillis(10), Duration.ofHours(1));
+
+    schedule.start();
+    await().until(() -> requests.contains("load"));
+    schedule.stop();
+
+    assertThat(requests).startsWith("poll shop");
+  }
+
   private static void awaitRelease(CountDownLatch release) {
     try {
       release.await();
