@@ -64,6 +64,12 @@ final class Leases {
                     && now.isBefore(each.until));
   }
 
+  /** Whether a lease is the one in use, or a replaced one that is going to be revoked. */
+  boolean has(Lease lease) {
+    return Stream.concat(term().stream(), retired.stream().map(Retired::term))
+        .anyMatch(each -> each.lease().id().equals(lease.id()));
+  }
+
   /**
    * Starts using another lease, or none. The one before is kept for the overlap, or to its end.
    *

@@ -249,6 +249,13 @@ final class SecretFollower implements Followed {
   }
 
   private void use(SecretValue next, Instant at) {
+    if (next.lease().filter(leases::has).isPresent()) {
+      // to replace a lease with itself would revoke the credentials in use
+      throw new LatchkeyException(
+          "%s returned an earlier lease of %s instead of a new one"
+              .formatted(source.get().description(), definition.reference().path()),
+          "Turn off the cache of the proxy in front of it.");
+    }
     SecretValue before = held;
     if (before != null && next.lease().isEmpty() && before.kind() == next.kind()) {
       if (!next.proved() && isOlder(next, before)) {

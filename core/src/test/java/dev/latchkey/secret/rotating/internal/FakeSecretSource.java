@@ -41,6 +41,7 @@ final class FakeSecretSource implements SecretSource {
   @Nullable LatchkeyException readFailure;
   @Nullable LatchkeyException renewFailure;
   @Nullable LatchkeyException revokeFailure;
+  @Nullable SecretValue cached;
   boolean logsInToRead;
   Runnable reading = () -> {};
   Runnable checking = () -> {};
@@ -113,6 +114,9 @@ final class FakeSecretSource implements SecretSource {
     }
     if (kind != Kind.LEASE) {
       return Optional.of(value);
+    }
+    if (cached != null) {
+      return Optional.of(cached);
     }
     String id = "lease" + ++leased;
     leases.put(id, clock.instant().plus(standard));

@@ -578,6 +578,37 @@ class SecretFollowerTests {
   }
 
   @Test
+  void keepsTheLeaseInUseWhenACacheReturnsItAgain() {
+    source.leasing(Duration.ofSeconds(60), Duration.ofSeconds(90));
+    SecretFollower follower = follower(Duration.ofSeconds(1), null);
+    follower.open();
+    source.cached = follower.live().current();
+
+    run(follower, Duration.ofSeconds(80));
+
+    assertThat(source.isAlive(follower.live().current())).isTrue();
+    assertThat(follower.status().problem()).contains("returned an earlier lease of kv/payments");
+
+    source.cached = null;
+    run(follower, Duration.ofSeconds(9));
+
+    assertThat(follower.live().get("username")).isEqualTo("user2");
+  }
+
+  @Test
+  void keepsTheLeaseInUseWhenACacheReturnsAReplacedOne() {
+    source.leasing(Duration.ofSeconds(60), Duration.ofSeconds(600));
+    SecretFollower follower = opened();
+    SecretValue first = follower.live().current();
+    follower.rotate();
+    source.cached = first;
+
+    assertThatExceptionOfType(LatchkeyException.class).isThrownBy(follower::rotate);
+
+    assertThat(follower.live().get("username")).isEqualTo("user2");
+  }
+
+  @Test
   void revokesEveryLeaseWhenItIsClosed() {
     source.leasing(Duration.ofSeconds(60), Duration.ofSeconds(600));
     SecretFollower follower = opened();

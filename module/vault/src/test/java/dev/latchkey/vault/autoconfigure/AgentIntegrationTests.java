@@ -6,11 +6,15 @@ import static org.awaitility.Awaitility.await;
 import com.google.crypto.tink.Aead;
 import dev.latchkey.annotation.RotatingKey;
 import dev.latchkey.secret.RotatingSecret;
+import dev.latchkey.secret.rotating.internal.RotatingSecrets;
 import dev.latchkey.test.BaoServer;
+import dev.latchkey.test.internal.database.DatabaseSecrets;
+import dev.latchkey.test.internal.database.PostgresServer;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,6 +71,43 @@ class AgentIntegrationTests {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"agent", "proxy"})
+  void replacesALeaseAlthoughTheAgentCachesIt(String command, @TempDir Path directory)
+      throws Exception {
+    PostgresServer database = PostgresServer.shared();
+    DatabaseSecrets engine = DatabaseSecrets.mount(server, database);
+    String role = engine.role(Duration.ofHours(1), Duration.ofHours(1));
+    String token =
+        server.token(
+            server.policy(
+                "path \"%s\" { capabilities = [\"read\"] }\n".formatted(role)
+                    + "path \"sys/leases/*\" { capabilities = [\"update\"] }"));
+    int port = BaoServer.freePort();
+    Process agent = start(command, port, token, directory);
+    try {
+      await().atMost(30, TimeUnit.SECONDS).until(() -> accepts(port));
+
+      try (ConfigurableApplicationContext context =
+          behind(port, Leasing.class)
+              .run(
+                  "--latchkey.secrets.db.reference=vault@" + role,
+                  "--latchkey.secrets.db.overlap=100ms")) {
+        RotatingSecret secret = context.getBean(Leasing.class).db;
+        String first = secret.get("username");
+
+        context.getBean(RotatingSecrets.class).rotate("db");
+
+        await().until(() -> !database.hasUser(first));
+        database.connect(secret.get("username"), secret.get("password")).close();
+      }
+      assertThat(engine.leases(role)).isEmpty();
+    } finally {
+      agent.getOutputStream().close();
+      agent.waitFor();
+    }
+  }
+
   private Process start(String command, int port, String token, Path directory) throws IOException {
     Path tokenFile = Files.writeString(directory.resolve("token"), token);
     Path configuration =
@@ -88,6 +129,7 @@ class AgentIntegrationTests {
               tls_disable            = true
               require_request_header = true
             }
+            cache {}
             api_proxy {
               use_auto_auth_token = true
             }
@@ -106,19 +148,32 @@ class AgentIntegrationTests {
     }
   }
 
-  private ConfigurableApplicationContext run(int port) {
-    return new SpringApplicationBuilder(Application.class)
+  private static SpringApplicationBuilder behind(int port, Class<?> application) {
+    return new SpringApplicationBuilder(application)
         .web(WebApplicationType.NONE)
+        .properties(
+            "spring.application.name=shop",
+            "latchkey.vault.uri=http://127.0.0.1:" + port,
+            "latchkey.vault.authentication=none");
+  }
+
+  private ConfigurableApplicationContext run(int port) {
+    return behind(port, Application.class)
         .run(
-            "--spring.application.name=shop",
-            "--latchkey.vault.uri=http://127.0.0.1:" + port,
-            "--latchkey.vault.authentication=none",
             "--latchkey.store.vault.mount=" + mount,
             "--latchkey.store.vault.transit-mount=" + transit,
             "--latchkey.refresh.interval=100ms",
             "--latchkey.keysets.orders.template=AES256_GCM",
             "--latchkey.secrets.db.reference=vault@" + mount + "/db",
             "--app.password=${vault@" + mount + "/db#password}");
+  }
+
+  @Configuration
+  @EnableAutoConfiguration
+  static class Leasing {
+
+    @RotatingKey("db")
+    RotatingSecret db;
   }
 
   @Configuration

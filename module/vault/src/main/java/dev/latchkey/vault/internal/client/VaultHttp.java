@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLParameters;
@@ -44,6 +45,12 @@ final class VaultHttp {
 
   /** Vault Agent can require it, since a forged request of a browser cannot have it. */
   private static final String REQUEST = "X-Vault-Request";
+
+  /**
+   * Differs for each request. The cache of Vault Agent answers a request that it has seen before
+   * with the same lease. Unlike a query parameter, a header does not reach policies and engines.
+   */
+  private static final String NONCE = "X-Latchkey-Nonce";
 
   private static final Set<Integer> REDIRECTS = Set.of(301, 302, 307, 308);
   private static final int MAX_REDIRECTS = 3;
@@ -192,6 +199,7 @@ final class VaultHttp {
       ClientHttpRequest request = requests.createRequest(uri, method);
       HttpHeaders headers = request.getHeaders();
       headers.setAll(defaultHeaders());
+      headers.set(NONCE, Long.toHexString(ThreadLocalRandom.current().nextLong()));
       if (token != null && token != VaultSettings.TOKEN_OF_AGENT) {
         headers.set(VaultHttpHeaders.VAULT_TOKEN, token.getToken());
       }
