@@ -132,6 +132,8 @@ class OtherSourcesTests {
       value = {
         "own@team/db?generate=32#password | Latchkey only reads from the test's own source |"
             + " Remove ?generate",
+        "own@team/db?generate=32#new | Latchkey only reads from the test's own source |"
+            + " Remove ?generate",
         "own@text#password | is not a JSON object, so it has no field 'password' | ${own@text#}",
         "aws@prod/db#password | needs a module that is not on the class path |"
             + " Add the dependency dev.latchkey:latchkey-aws-secrets-manager.",

@@ -193,6 +193,9 @@ final class LookedUpPath {
       }
       long expectedVersion = current.map(SecretValue::version).orElse(0L);
       if (current.isPresent() && expectedVersion == 0) {
+        if (!reference.prefix().equals(SecretReference.VAULT)) {
+          requireWritable(reference); // only Vault has another engine that would help
+        }
         throw new LatchkeyException(
             "Cannot generate '%s': %s keeps no versions at %s"
                 .formatted(reference, source.description(), path),
