@@ -38,7 +38,10 @@ record ClientSecret(
     if (prefix != null && !value.values().containsKey(field)) {
       throw new LatchkeyException(
           "%s: the secret has no field '%s' (found %s)"
-              .formatted(describe(), field, String.join(", ", value.fields())),
+              .formatted(
+                  describe(),
+                  field,
+                  value.fields().isEmpty() ? "no fields" : String.join(", ", value.fields())),
           "Set %s.%s to the name of the field, or add '%s' to the secret."
               .formatted(prefix, setting, field));
     }

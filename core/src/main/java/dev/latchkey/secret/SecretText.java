@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.type.TypeReference;
@@ -16,6 +17,8 @@ import tools.jackson.databind.json.JsonMapper;
 final class SecretText {
 
   private static final int MAX_ZEROS = 1000;
+
+  private static final Pattern EMPTY_OBJECT = Pattern.compile("\\s*\\{\\s*}\\s*");
 
   private static final JsonMapper JSON =
       JsonMapper.builder().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).build();
@@ -49,6 +52,10 @@ final class SecretText {
     } catch (JacksonException ex) {
       return Map.of(); // its message would show the text
     }
+  }
+
+  static boolean isEmptyObject(String text) {
+    return EMPTY_OBJECT.matcher(text).matches();
   }
 
   static void collect(String path, @Nullable Object value, Map<String, String> texts) {

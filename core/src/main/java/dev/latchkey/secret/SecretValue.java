@@ -152,7 +152,8 @@ public final class SecretValue {
       }
       throw new LatchkeyException(
           "%s has no field '%s' (found %s)"
-              .formatted(path, field, values.isEmpty() ? "no fields" : String.join(", ", fields())),
+              .formatted(
+                  path, field, fields().isEmpty() ? "no fields" : String.join(", ", fields())),
           NearestName.of(field, fields())
               .map("Did you mean '%s'?"::formatted)
               .orElse("Use one of its fields."));
@@ -170,9 +171,11 @@ public final class SecretValue {
     return names;
   }
 
-  /** Whether it is one text that is not divided into fields. */
+  /** Whether it is one text that is not a JSON object. */
   public boolean isText() {
-    return values.size() == 1 && values.containsKey("");
+    return values.size() == 1
+        && values.containsKey("")
+        && !(values.get("") instanceof String text && SecretText.isEmptyObject(text));
   }
 
   /**

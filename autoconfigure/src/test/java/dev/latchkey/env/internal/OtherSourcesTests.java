@@ -77,6 +77,18 @@ class OtherSourcesTests {
     assertThat(vault.reads()).isEmpty();
   }
 
+  @Test
+  void usesTheFallbackAndImportsNothingWhenAJsonObjectIsEmpty() {
+    try (ConfigurableApplicationContext context =
+        registered()
+            .with("app.password", "${own@empty#password:fallback}")
+            .with("app.text", "${own@empty#}")
+            .run("--spring.config.import=latchkey:own@empty?prefix=imported.")) {
+      assertThat(context.getEnvironment().getProperty("app.password")).isEqualTo("fallback");
+      assertThat(context.getEnvironment().getProperty("app.text")).isEqualTo("{ }\n");
+    }
+  }
+
   /** The property could be in the import that is being read. */
   @Test
   @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -144,6 +156,7 @@ class OtherSourcesTests {
         "dir@db_password | ends unexpectedly at position 16 | Name the field, as in"
             + " dir@db_password#password, or write dir@db_password# for the whole text.",
         "dir:db#password | does not start with 'dir@' | Write a reference as dir@path#field",
+        "own@empty#password | has no field 'password' (found no fields) | Set the property",
         "own@team/db# | is not one text, but has fields (password) | ${own@team/db#password}"
       })
   void saysWhyAReferenceIsRefused(String reference, String reason, String action) {
@@ -229,6 +242,7 @@ class OtherSourcesTests {
                 SecretValue.keyValue(
                     path, Map.of("password", version == null ? SECRET : version), 0));
         case "text" -> Optional.of(SecretValue.ofText(path, "all of it", null));
+        case "empty" -> Optional.of(SecretValue.ofText(path, "{ }\n", null));
         default -> Optional.empty();
       };
     }

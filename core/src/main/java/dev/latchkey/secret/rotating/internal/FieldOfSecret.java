@@ -23,7 +23,12 @@ record FieldOfSecret(RotatingSecret secret, @Nullable String field) implements R
       return "";
     }
     Set<String> fields = current.fields();
-    if (fields.size() != 1) {
+    if (fields.isEmpty()) {
+      throw new LatchkeyException(
+          "A RotatingValue is one field, but secret '%s' has no fields".formatted(secret.name()),
+          "Add a field to the secret.");
+    }
+    if (fields.size() > 1) {
       throw new LatchkeyException(
           "A RotatingValue is one field, but secret '%s' has %s and none is configured"
               .formatted(secret.name(), fields.size()),
