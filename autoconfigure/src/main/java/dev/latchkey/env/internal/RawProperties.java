@@ -40,13 +40,17 @@ public final class RawProperties implements Iterable<PropertySource<?>> {
   /**
    * Text that resembles a reference but has another prefix. Spring would read {@code vault:a/b#c}
    * as a name with the fallback {@code a/b#c}, and leave {@code valt@a/b#c} unresolved. Nothing
-   * else begins with {@code vault:/}, so that it needs no field; {@code dir:/tmp} has a fallback.
+   * else begins with {@code vault:/}, or with {@code vault:a/b} in lower case, so that they need no
+   * field; {@code dir:/tmp} and {@code VAULT:data/vault} have a fallback.
    */
   private static final Pattern MISTYPED =
       Pattern.compile(
-          "(?s)((?:(?i)(?:vault|latchkey):|\\w+@)[\\w.%-]+(?:/[\\w.%-]+)+(?:\\?\\w*=\\w*)?#[\\w.%-]+"
-              + "|(?i)(?:vault|latchkey):/[\\w./#?=-]*"
-              + "|(?i)(?:dir|aws)[:@][\\w./%-]*(?:\\?\\w*=[\\w-]*)?#[\\w.%-]+)(?::.*)?");
+          "(?s)(\\w+@[\\w.%-]+(?:/[\\w.%-]+)+(?:\\?\\w*=\\w*)?#[\\w.%-]+"
+              + "|(?i:vault|latchkey):[^:#?/]*/[^:#?]*(?:#|\\?\\w*=)[^:]*"
+              + "|(?i:vault|latchkey):/[\\w./%-]*"
+              + "|(?:optional:)?(?:vault|latchkey):"
+              + "(?:\\w[\\w.%-]*/|(?:vault|dir|aws)@)[\\w./%-]*(?:\\?[^:]*)?"
+              + "|(?i:dir|aws)[:@][\\w./%-]*(?:\\?\\w*=[\\w-]*)?#[\\w.%-]+)(?::.*)?");
 
   /** What Latchkey logs in to Vault with, which another source may provide. */
   private static final Pattern LOGIN =
@@ -237,7 +241,7 @@ public final class RawProperties implements Iterable<PropertySource<?>> {
         || raw(placeholder.name()) != null) {
       return;
     }
-    refuse(mistyped.group(1), place);
+    refuse(resolve(mistyped.group(1)), place);
   }
 
   private static void refuse(String reference, Place place) {

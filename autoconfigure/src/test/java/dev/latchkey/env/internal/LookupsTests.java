@@ -427,7 +427,16 @@ class LookupsTests {
         "vault:secret/db?version=3#password",
         "latchkey:secret/db#password",
         "vault:/secret/db#password",
-        "vault://secret/db#password"
+        "vault://secret/db#password",
+        "vault://secret/my%20app#password",
+        "vault:secret/my app#password",
+        "vault:secret/db",
+        "vault:secret/db#",
+        "latchkey:secret/db",
+        "latchkey:secret/db?prefix=spring.datasource.",
+        "latchkey:secret/db?version=3&prefix=app.",
+        "latchkey:dir@orders-db",
+        "optional:latchkey:secret/db"
       })
   void refusesMistypedReference(String mistyped) {
     for (String use : List.of("${%s}", "${%s:fallback}", "${none:${%s}}")) {
@@ -457,10 +466,31 @@ class LookupsTests {
   }
 
   @Test
-  void usesAFallbackThatIsNoReference() {
+  void refusesMistypedReferenceWithAPlaceholderInItsPath() {
+    assertThatExceptionOfType(SecretLookupException.class)
+        .isThrownBy(
+            () ->
+                application()
+                    .with("app.stage", "prod")
+                    .with("app.password", "${vault:secret/${app.stage}/db#password}")
+                    .run())
+        .withMessageContaining("'vault:secret/prod/db#password' does not start with 'vault@'");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "dir, /tmp/orders",
+    "dir, data/orders",
+    "vault, false",
+    "vault, ./data/vault",
+    "vault, http://localhost:8200/ui#top",
+    "vault, admin@example.org",
+    "VAULT, data/vault"
+  })
+  void usesAFallbackThatIsNoReference(String name, String fallback) {
     try (ConfigurableApplicationContext context =
-        application().with("app.directory", "${dir:/tmp/orders}").run()) {
-      assertThat(context.getEnvironment().getProperty("app.directory")).isEqualTo("/tmp/orders");
+        application().with("app.value", "${%s:%s}".formatted(name, fallback)).run()) {
+      assertThat(context.getEnvironment().getProperty("app.value")).isEqualTo(fallback);
     }
   }
 
