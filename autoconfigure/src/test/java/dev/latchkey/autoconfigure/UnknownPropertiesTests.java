@@ -35,6 +35,10 @@ class UnknownPropertiesTests {
     "latchkey.rotation.maxstalenes,             latchkey.rotation.max-staleness",
     "latchkey.store.typ,                        latchkey.store.type",
     "latchkey.keysets.orders.import.kms.typ,    latchkey.keysets.orders.import.kms.type",
+    "latchkey.max-staleness,                    latchkey.rotation.max-staleness",
+    "latchkey.max-stalenes,                     latchkey.rotation.max-staleness",
+    "latchkey.orders.template,                  latchkey.keysets.orders.template",
+    "latchkey.keysets.orders.period,            latchkey.keysets.orders.rotation.period",
   })
   void failsWithTheNearestName(String property, String nearest) {
     runner
@@ -246,10 +250,38 @@ class UnknownPropertiesTests {
     runner.withPropertyValues(property).run(context -> assertThat(context).hasNotFailed());
   }
 
-  @Test
-  void warnsOnlyWhenAModuleIsMissing(CapturedOutput output) {
+  @ParameterizedTest
+  @CsvSource({
+    "latchkey.elsewhere.thing,     the module that it belongs to",
+    "latchkey.security.jwt.keyset, the module dev.latchkey:latchkey-security"
+  })
+  void failsWhenTheGroupIsUnknown(String property, String module) {
     runner
-        .withPropertyValues("latchkey.elsewhere.thing=x")
+        .withPropertyValues(property + "=x")
+        .run(context -> fails(context, "Remove %s, or add %s.".formatted(property, module)));
+  }
+
+  @Test
+  void failsWhenASystemPropertyLacksItsGroup() {
+    runner
+        .withSystemProperties("latchkey.max-staleness=1h")
+        .run(context -> fails(context, "Did you mean 'latchkey.rotation.max-staleness'?"));
+  }
+
+  @Test
+  void warnsOnlyWhenAModuleIsMissingOrHasNoMetadata(CapturedOutput output) {
+    runner
+        .withPropertyValues(
+            "latchkey.aws.region=x", "latchkey.own.secret=db", "latchkey.own.password-field=x")
+        .run(context -> assertThat(context).hasNotFailed());
+
+    assertThat(output).contains("latchkey.aws.region is ignored");
+  }
+
+  @Test
+  void warnsOnlyWhenASystemPropertyIsNearNone(CapturedOutput output) {
+    runner
+        .withSystemProperties("latchkey.elsewhere.thing=x")
         .run(context -> assertThat(context).hasNotFailed());
 
     assertThat(output)

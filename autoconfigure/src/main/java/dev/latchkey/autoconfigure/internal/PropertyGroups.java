@@ -71,9 +71,9 @@ final class PropertyGroups {
         .findFirst();
   }
 
-  /** Returns the names that there are instead of the last element of an unknown one. */
-  Optional<String> namesBeside(ConfigurationPropertyName name) {
-    int last = name.getNumberOfElements() - 1;
+  /** Returns the names that there are directly below a group. */
+  Optional<String> namesBelow(ConfigurationPropertyName name) {
+    int last = name.getNumberOfElements();
     String names =
         known.stream()
             .filter(each -> each.getNumberOfElements() > last && starts(each, name, last))

@@ -1,14 +1,12 @@
 package dev.latchkey.autoconfigure.internal;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.internal.NearestName;
 import dev.latchkey.property.internal.EffectiveProperty;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -23,6 +21,8 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyS
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
+import org.springframework.core.env.PropertySource;
+import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /**
@@ -34,6 +34,14 @@ public final class UnknownProperties implements BeanDefinitionRegistryPostProces
   private static final Logger logger = LoggerFactory.getLogger(UnknownProperties.class);
 
   private static final ConfigurationPropertyName ROOT = ConfigurationPropertyName.of("latchkey");
+
+  /**
+   * Groups that a shared configuration may have without their module. A store, a reference or a
+   * client that needs the module fails startup itself, and names it.
+   */
+  private static final Set<String> OF_MODULES =
+      Set.of(
+          "aws", "datasource", "datasources", "directory", "kafka", "rabbitmq", "redis", "vault");
 
   private final Environment environment;
   private final ClassLoader classLoader;
@@ -68,7 +76,7 @@ public final class UnknownProperties implements BeanDefinitionRegistryPostProces
     }
     PropertyGroups groups = new PropertyGroups(known);
     MistypedVariables mistyped = new MistypedVariables(known);
-    Map<String, Optional<String>> unknown = new LinkedHashMap<>();
+    Set<ConfigurationPropertyName> unknown = new LinkedHashSet<>();
     for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
       if (source instanceof IterableConfigurationPropertySource names) {
         names.stream()
@@ -81,11 +89,11 @@ public final class UnknownProperties implements BeanDefinitionRegistryPostProces
       namesIn(source)
           .filter(ROOT::isAncestorOf)
           .filter(name -> known.stream().noneMatch(each -> isFor(each, name)))
-          .forEach(name -> unknown.put(name.toString(), nearest(name, known)));
+          .filter(name -> !isTolerated(name, source, known))
+          .forEach(unknown::add);
     }
-    unknown.entrySet().removeIf(each -> isOfAnotherModule(each.getKey(), each.getValue(), known));
     if (!unknown.isEmpty()) {
-      throw refused(unknown, groups);
+      throw refused(unknown, groups, new NearestProperty(known));
     }
   }
 
@@ -117,73 +125,71 @@ public final class UnknownProperties implements BeanDefinitionRegistryPostProces
     }
   }
 
-  /** A module that is not on the class path may have it. */
-  private static boolean isOfAnotherModule(
-      String name, Optional<String> nearest, List<ConfigurationPropertyName> known) {
-    String group = ConfigurationPropertyName.of(name).getElement(1, Form.UNIFORM);
-    boolean isAnother =
-        nearest.isEmpty()
-            && known.stream().noneMatch(each -> each.getElement(1, Form.UNIFORM).equals(group));
-    if (isAnother) {
+  /** Only warns of a property in an unknown group that may be set for a good reason. */
+  private boolean isTolerated(
+      ConfigurationPropertyName name,
+      ConfigurationPropertySource source,
+      List<ConfigurationPropertyName> known) {
+    NearestProperty nearest = new NearestProperty(known);
+    String group = name.getElement(1, Form.UNIFORM);
+    boolean isTolerated =
+        known.stream().noneMatch(each -> each.getElement(1, Form.UNIFORM).equals(group))
+            && nearest.mistyped(name).isEmpty()
+            && (OF_MODULES.contains(group)
+                || isOfClient(name)
+                || (isOfJvm(source)
+                    && nearest.shortened(name).isEmpty()
+                    && nearest.nestedGroup(name).isEmpty()));
+    if (isTolerated) {
       logger.warn("{} is ignored: no module of Latchkey on the class path has it", name);
     }
-    return isAnother;
+    return isTolerated;
   }
 
-  private LatchkeyException refused(Map<String, Optional<String>> unknown, PropertyGroups groups) {
-    List<String> lines =
-        unknown.keySet().stream()
-            .map(name -> EffectiveProperty.withOrigin(name, name, environment))
-            .toList();
+  /** A client of the application's own has no metadata. A secret that no client uses is refused. */
+  private boolean isOfClient(ConfigurationPropertyName name) {
+    return EffectiveProperty.find(name.chop(2).append("secret"), environment).isPresent();
+  }
+
+  /** Build tools and tests set system properties for purposes of their own. */
+  private static boolean isOfJvm(ConfigurationPropertySource source) {
+    return source.getUnderlyingSource() instanceof PropertySource<?> properties
+        && properties.getName().equals(StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME);
+  }
+
+  private LatchkeyException refused(
+      Set<ConfigurationPropertyName> unknown, PropertyGroups groups, NearestProperty nearest) {
+    List<String> lines = new ArrayList<>();
     List<String> actions = new ArrayList<>();
-    unknown.forEach(
-        (name, nearest) ->
-            actions.add(
-                nearest
-                    .map(
-                        each ->
-                            unknown.size() == 1
-                                ? "Did you mean '%s'?".formatted(each)
-                                : "%s: did you mean '%s'?".formatted(name, each))
-                    .or(
-                        () ->
-                            groups
-                                .valueAbove(ConfigurationPropertyName.of(name))
-                                .map("Set %s itself: it takes a value."::formatted))
-                    .or(
-                        () ->
-                            groups
-                                .namesBeside(ConfigurationPropertyName.of(name))
-                                .map(
-                                    names ->
-                                        "Below %s, there are: %s."
-                                            .formatted(
-                                                name.substring(0, name.lastIndexOf('.')), names)))
-                    .orElse("Remove %s, or add the module that it belongs to.".formatted(name))));
+    for (ConfigurationPropertyName name : unknown) {
+      lines.add(EffectiveProperty.withOrigin(name.toString(), name.toString(), environment));
+      String question = unknown.size() == 1 ? "Did you mean" : name + ": did you mean";
+      actions.add(
+          nearest
+              .mistyped(name)
+              .or(() -> nearest.shortened(name))
+              .map(each -> "%s '%s'?".formatted(question, each))
+              .or(() -> groups.valueAbove(name).map("Set %s itself: it takes a value."::formatted))
+              .or(() -> below(name.getParent(), groups))
+              .or(() -> nearest.nestedGroup(name).flatMap(group -> below(group, groups)))
+              .orElseGet(() -> "Remove %s, or add %s.".formatted(name, moduleOf(name))));
+    }
     return new LatchkeyException(
         (lines.size() == 1 ? "There is no property %s" : "There are no properties %s")
             .formatted(String.join(", ", lines)),
         String.join(" ", actions));
   }
 
-  /** The nearest known name, with the names of keysets and secrets as they are given. */
-  private static Optional<String> nearest(
-      ConfigurationPropertyName name, List<ConfigurationPropertyName> known) {
-    TreeSet<String> candidates = new TreeSet<>();
-    for (ConfigurationPropertyName each : known) {
-      if (each.getNumberOfElements() == name.getNumberOfElements()) {
-        candidates.add(
-            String.join(
-                ".",
-                IntStream.range(0, each.getNumberOfElements())
-                    .mapToObj(
-                        i ->
-                            (PropertyGroups.isAny(each, i) ? name : each)
-                                .getElement(i, Form.ORIGINAL))
-                    .toList()));
-      }
-    }
-    return NearestName.of(name.toString(), candidates);
+  private static Optional<String> below(ConfigurationPropertyName group, PropertyGroups groups) {
+    return groups
+        .namesBelow(group)
+        .map(names -> "Below %s, there are: %s.".formatted(group, names));
+  }
+
+  private static String moduleOf(ConfigurationPropertyName name) {
+    return name.getElement(1, Form.UNIFORM).equals("security")
+        ? "the module dev.latchkey:latchkey-security"
+        : "the module that it belongs to";
   }
 
   private static boolean isFor(ConfigurationPropertyName known, ConfigurationPropertyName name) {
