@@ -277,10 +277,12 @@ public final class PropertyLookups implements ImportedFields {
     if (refreshing && !lookups.isInSource()) {
       readAll();
     }
-    resolved.add(reference);
     try {
-      return lookups.get(reference);
+      String text = lookups.get(reference);
+      resolved.add(reference); // not before: a denied path must not reach the policy
+      return text;
     } catch (AbsentSecretException absent) {
+      resolved.add(reference); // a fallback needs the permission to read, too
       if (complete || !refreshing || lookups.isInSource()) {
         throw absent;
       }

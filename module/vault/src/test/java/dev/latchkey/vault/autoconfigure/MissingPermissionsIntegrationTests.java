@@ -3,10 +3,13 @@ package dev.latchkey.vault.autoconfigure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 
+import dev.latchkey.autoconfigure.internal.ConfiguredPolicies;
+import dev.latchkey.env.internal.text.SecretLookupException;
 import dev.latchkey.test.BaoServer;
 import dev.latchkey.test.internal.database.DatabaseSecrets;
 import dev.latchkey.test.internal.database.PostgresServer;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -18,8 +21,10 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.support.GenericApplicationContext;
 
 /** A new application meets its missing policy once. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -61,6 +66,45 @@ class MissingPermissionsIntegrationTests {
         .anyMatch(rule -> rule.contains("/data/latchkey/shop/orders\""))
         .anyMatch(rule -> rule.contains(transit + "/encrypt/"));
     start(granted + "\n" + String.join("\n", marked), role).close();
+  }
+
+  @Test
+  void leavesAPathOutOfThePolicyWhenABeanOnlyAskedForItAndWasDenied() {
+    server.post(kv + "/data/db", Map.of("data", Map.of("password", "x")));
+    String policy = "path \"%s/data/%s\" { capabilities = [\"read\"] }";
+    String granted = policy.formatted(kv, "db") + "\n" + policy.formatted(kv, "absent");
+    List<String> actions = new ArrayList<>();
+    ApplicationContextInitializer<GenericApplicationContext> asking =
+        context ->
+            context.registerBean(
+                "asking",
+                Object.class,
+                () -> {
+                  for (String path : List.of("db#password", "absent#x:none", "other#x")) {
+                    try {
+                      context
+                          .getEnvironment()
+                          .resolvePlaceholders("${vault@%s/%s}".formatted(kv, path));
+                    } catch (SecretLookupException denied) {
+                      actions.add(denied.failures().get(0).cause().action());
+                    }
+                  }
+                  return new Object();
+                });
+
+    try (ConfigurableApplicationContext context =
+        new SpringApplicationBuilder(Application.class)
+            .web(WebApplicationType.NONE)
+            .initializers(asking)
+            .run(
+                "--spring.application.name=shop",
+                "--latchkey.vault.uri=" + server.uri(),
+                "--latchkey.vault.token=" + server.token(server.policy(granted)))) {
+      assertThat(actions).singleElement().asString().contains(policy.formatted(kv, "other"));
+      assertThat(ConfiguredPolicies.of("application", context.getEnvironment()))
+          .contains(kv + "/data/db", kv + "/data/absent")
+          .doesNotContain("/other");
+    }
   }
 
   private ConfigurableApplicationContext start(String policy, String role) {
