@@ -34,7 +34,8 @@ import org.springframework.core.annotation.AliasFor;
  * secret that is configured as {@code latchkey.secrets.payments.reference=vault@secret/payments};
  * for one of type {@link dev.latchkey.secret.RotatingValue}, one field of it.
  *
- * <p>On a setter, it names the key of the setter's parameter. Static members are not supported.
+ * <p>On a setter, it names the key of the setter's parameter. Any other method with an annotated
+ * parameter needs {@code @Autowired} or {@code @Bean}. Static members are not supported.
  *
  * <p>Record components are not supported, because Spring would inject the record's field. Use
  * {@code @Qualifier("orders")} on them instead.

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -269,6 +270,8 @@ class RotatingKeyAutoConfigurationTests {
           StaticField        | static field      | Remove 'static'
           StaticSetter       | static method     | Remove 'static'
           StaticParameter    | static method     | Remove 'static'
+          TwoKeys            | does not call     | Add @Autowired
+          OtherName          | does not call     | Add @Autowired
           Getter             | is not a setter   | Annotate the parameter or the field
           PlaceholderOnField | a placeholder     | Write the name of the keyset or secret itself
           PlaceholderInConstructor | a placeholder | Write the name of the keyset or secret itself
@@ -288,6 +291,13 @@ class RotatingKeyAutoConfigurationTests {
                     .extracting(ex -> ((LatchkeyException) ex).action())
                     .asString()
                     .contains(action));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      classes = {AutowiredMethod.class, Copied.class, FactoryMethod.class, JUnitMethods.class})
+  void callsNoMethodThatReceivesItsKeyInAnotherWay(Class<?> type) {
+    runner.withBean(type).run(context -> assertThat(context).hasNotFailed());
   }
 
   @Test
@@ -326,6 +336,46 @@ class RotatingKeyAutoConfigurationTests {
     FluentSetter setAead(@RotatingKey("orders") Aead aead) {
       this.aead = aead;
       return this;
+    }
+  }
+
+  static class TwoKeys {
+    void setKeys(@RotatingKey("orders") Aead aead, @RotatingKey("order-data") Mac mac) {}
+  }
+
+  static class OtherName {
+    void aead(@RotatingKey("orders") Aead aead) {}
+  }
+
+  static class AutowiredMethod extends OtherName {
+    @Autowired
+    @Override
+    void aead(@RotatingKey("orders") Aead aead) {}
+  }
+
+  static class Copied {
+    Copied(@RotatingKey("orders") Aead aead) {}
+
+    Copied copy(@RotatingKey("orders") Aead aead) {
+      return new Copied(aead);
+    }
+  }
+
+  static class FactoryMethod {
+    @Bean
+    static String text(@RotatingKey("orders") Aead aead) {
+      return "text";
+    }
+  }
+
+  static class JUnitMethods {
+    @BeforeEach
+    void setUp(@RotatingKey("orders") Aead aead) {
+      throw new AssertionError("Only JUnit calls it");
+    }
+
+    static List<Aead> arguments(@RotatingKey("orders") Aead aead) {
+      return List.of(aead);
     }
   }
 

@@ -37,6 +37,7 @@ import org.springframework.core.MethodParameter;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
@@ -157,13 +158,8 @@ public final class RotatingKeyPostProcessor
               && (method.isAnnotationPresent(Bean.class) || isInjected(method))) {
             refuseUnnamed(method);
           }
-          if (checkParameters(method) && isSetter(method)) {
-            if (Modifier.isStatic(method.getModifiers())) {
-              throw onStatic(method);
-            }
-            if (!isInjected(method)) {
-              found.add(new MethodParameter(method, 0));
-            }
+          if (checkParameters(method) && needsInjection(method, type)) {
+            found.add(new MethodParameter(method, 0));
           }
         },
         ReflectionUtils.USER_DECLARED_METHODS);
@@ -277,10 +273,51 @@ public final class RotatingKeyPostProcessor
         : "the constructor of " + type;
   }
 
-  private static boolean isSetter(Method method) {
-    return method.getParameterCount() == 1
-        && method.getName().startsWith("set")
-        && !method.isAnnotationPresent(Bean.class);
+  /**
+   * Whether a method with an annotated parameter is a setter that Spring does not call.
+   *
+   * @throws LatchkeyException if it is another method that would never receive its key
+   */
+  private static boolean needsInjection(Method method, Class<?> type) {
+    if (MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY).isPresent(Bean.class)
+        || isOfJUnit(method)) {
+      return false;
+    }
+    boolean isSetter = method.getParameterCount() == 1 && method.getName().startsWith("set");
+    if (!isSetter && (isCopy(method) || isTest(type))) {
+      return false;
+    }
+    if (Modifier.isStatic(method.getModifiers())) {
+      throw onStatic(method);
+    }
+    if (isInjected(ClassUtils.getMostSpecificMethod(method, type))) {
+      return false;
+    }
+    if (!isSetter) {
+      throw new LatchkeyException(
+          "@RotatingKey is on a parameter of the method %s, which Spring does not call"
+              .formatted(describe(method)),
+          "Add @Autowired to the method. If your own code calls it, remove @RotatingKey.");
+    }
+    return true;
+  }
+
+  /** Kotlin and Lombok repeat the annotations of a constructor in methods that copy an object. */
+  private static boolean isCopy(Method method) {
+    return method.getReturnType() == method.getDeclaringClass()
+        && Stream.of(method.getDeclaringClass().getDeclaredConstructors())
+            .anyMatch(RotatingKeyPostProcessor::checkParameters);
+  }
+
+  /** JUnit also resolves the parameters of factory methods, which have no annotation. */
+  private static boolean isTest(Class<?> type) {
+    return Stream.of(ReflectionUtils.getAllDeclaredMethods(type))
+        .anyMatch(RotatingKeyPostProcessor::isOfJUnit);
+  }
+
+  private static boolean isOfJUnit(Method method) {
+    return MergedAnnotations.from(method).stream()
+        .anyMatch(each -> each.getType().getName().startsWith("org.junit."));
   }
 
   private static boolean isInjected(AnnotatedElement element) {
