@@ -4,6 +4,8 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.env.internal.imports.SecretConfigDataResource;
 import dev.latchkey.env.internal.imports.SecretImport;
+import dev.latchkey.env.internal.text.SecretLookupException;
+import dev.latchkey.env.internal.text.SecretLookupException.Place;
 import dev.latchkey.secret.AbsentSecretException;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretValue;
@@ -59,16 +61,17 @@ final class Imports {
    *
    * @return whether fields are overridden
    */
-  boolean takeOverridden(SecretImport imported, RawProperties properties) {
-    Map<String, String> overrides = properties.overrides(imported.path());
+  boolean takeOverridden(SecretConfigDataResource resource, RawProperties properties) {
+    Map<String, String> overrides = properties.overrides(resource.imported().path());
     if (overrides.isEmpty()) {
       return false;
     }
-    put(imported, overrides, text -> new Text(text, false));
+    put(resource, overrides, text -> new Text(text, false));
     return true;
   }
 
-  void take(SecretImport imported, SecretValue data) {
+  void take(SecretConfigDataResource resource, SecretValue data) {
+    SecretImport imported = resource.imported();
     data.values()
         .forEach(
             (field, value) -> {
@@ -77,7 +80,7 @@ final class Imports {
                     "Import {}: ignored field '{}': {}", imported, field, unreadable.getMessage());
               }
             });
-    put(imported, data.texts(), text -> new Text(text, true));
+    put(resource, data.texts(), text -> new Text(text, true));
   }
 
   /**
@@ -99,27 +102,37 @@ final class Imports {
     return true;
   }
 
+  /**
+   * @throws SecretLookupException if a field is a property that the import must not set
+   */
   private void put(
-      SecretImport imported, Map<String, String> fields, Function<String, Text> toText) {
+      SecretConfigDataResource resource,
+      Map<String, String> fields,
+      Function<String, Text> toText) {
+    SecretImport imported = resource.imported();
     Map<String, Text> properties = new LinkedHashMap<>();
-    fields.forEach(
-        (field, text) -> {
-          String name = imported.prefix() + field;
-          ConfigurationPropertyName property = ConfigurationPropertyName.adapt(name, '.');
-          if (SecretReference.isReference(name) || isIn(NEVER_IMPORTED, property)) {
-            logger.warn(
-                "Import {}: ignored property '{}', which an import cannot set", imported, name);
-          } else if (isIn(NEEDS_PREFIX, property) && !isIn(NEEDS_PREFIX, imported.prefix())) {
-            logger.warn(
-                "Import {}: ignored property '{}', which decides how the application runs. To"
-                    + " import it, give the import a prefix such as 'management.'",
-                imported,
-                name);
-          } else {
-            properties.put(name, toText.apply(text));
-          }
-        });
+    fields.forEach((field, text) -> properties.put(imported.prefix() + field, toText.apply(text)));
+    List<String> refused =
+        properties.keySet().stream().filter(name -> !maySet(imported, name)).toList();
+    if (!refused.isEmpty()) {
+      throw new SecretLookupException(
+          resource.toString(),
+          new Place(SecretImport.PROPERTY, resource.origin()),
+          new LatchkeyException(
+              "The import must not decide how the application runs, but sets '%s'"
+                  .formatted(String.join("', '", refused)),
+              "Remove the field from the secret, or give the import a prefix such as"
+                  + " ?prefix=app. To import logging.*, management.* or spring.main.*, store them"
+                  + " in a secret of their own, and use that group as the prefix."));
+    }
     known.put(imported, properties);
+  }
+
+  private static boolean maySet(SecretImport imported, String name) {
+    ConfigurationPropertyName property = ConfigurationPropertyName.adapt(name, '.');
+    return !SecretReference.isReference(name)
+        && !isIn(NEVER_IMPORTED, property)
+        && (!isIn(NEEDS_PREFIX, property) || isIn(NEEDS_PREFIX, imported.prefix()));
   }
 
   private static boolean isIn(List<ConfigurationPropertyName> names, String prefix) {

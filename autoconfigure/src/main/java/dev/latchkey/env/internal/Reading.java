@@ -34,9 +34,7 @@ final class Reading {
   /** Reads imports, together with the references that are known before the imports are read. */
   void readImports(List<SecretConfigDataResource> unknown) {
     List<SecretConfigDataResource> needed =
-        unknown.stream()
-            .filter(each -> !imports.takeOverridden(each.imported(), properties))
-            .toList();
+        unknown.stream().filter(each -> !imports.takeOverridden(each, properties)).toList();
     Set<SecretReference> together = new LinkedHashSet<>();
     needed.forEach(each -> together.add(each.imported().path()));
     needed(new ArrayList<>()).keySet().forEach(each -> together.add(each.generating(null)));
@@ -44,7 +42,7 @@ final class Reading {
     for (SecretConfigDataResource each : needed) {
       LatchkeyException failure = unread.get(each.imported().path());
       if (failure == null) {
-        imports.take(each.imported(), lookups.getAll(each.imported().path()));
+        imports.take(each, lookups.getAll(each.imported().path()));
       } else if (!imports.takeNothing(each, failure, properties.areOfTestSlice())) {
         failures.add(failure(each, failure));
       }
@@ -66,8 +64,7 @@ final class Reading {
     for (SecretConfigDataResource each : unknown) {
       LatchkeyException reason =
           new LatchkeyDisabledException(each.imported().path() + "#password");
-      if (!imports.takeOverridden(each.imported(), properties)
-          && !imports.takeNothing(each, reason, false)) {
+      if (!imports.takeOverridden(each, properties) && !imports.takeNothing(each, reason, false)) {
         failures.add(failure(each, reason));
       }
     }

@@ -209,32 +209,6 @@ class ImportsTests {
     }
   }
 
-  @Test
-  void canNeitherImportNorActivateProfiles() throws Exception {
-    Path other = file("other.properties", "app.other=imported");
-    secrets
-        .with("secret/evil", "spring.config.import", "file:" + other)
-        .with("secret/evil", "spring.profiles.active", "prod")
-        .with("secret/evil", "spring.profiles.include[0]", "prod")
-        .with("secret/evil", "spring.config.activate.on-profile", "none")
-        .with("secret/evil", "SPRING.PROFILES.ACTIVE", "prod")
-        .with("secret/evil", "vault@secret/db#password", "changed")
-        .with("secret/evil", "app.good", "good");
-    file(
-        "application.properties",
-        "spring.config.import=latchkey:secret/evil",
-        "app.password=${vault@secret/db#password}");
-
-    run(
-        environment -> {
-          assertThat(environment.getProperty("app.good")).isEqualTo("good");
-          assertThat(environment.getProperty("app.other")).isNull();
-          assertThat(environment.getProperty("spring.profiles.active")).isNull();
-          assertThat(environment.getActiveProfiles()).isEmpty();
-          assertThat(environment.getProperty("app.password")).isEqualTo("pw");
-        });
-  }
-
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -243,21 +217,36 @@ class ImportsTests {
         "latch-key.refresh.interval",
         "logging.file.name",
         "management.endpoints.web.exposure.include",
-        "spring.main.lazy-initialization"
+        "spring.main.lazy-initialization",
+        "spring.config.import",
+        "spring.config.activate.on-profile",
+        "spring.profiles.active",
+        "spring.profiles.include[0]",
+        "SPRING.PROFILES.ACTIVE",
+        "vault@secret/db#password"
       })
-  void cannotDecideHowTheApplicationRunsWithoutItsPrefix(String name, CapturedOutput output)
+  void failsWhenItWouldDecideHowTheApplicationRuns(String name, CapturedOutput output)
       throws Exception {
     secrets.with("secret/evil", name, "changed").with("secret/evil", "app.good", "good");
-    file("application.properties", "spring.config.import=latchkey:secret/evil");
+    file("application.properties", "spring.config.import=optional:latchkey:secret/evil");
 
-    run(
-        environment -> {
-          assertThat(environment.getProperty("app.good")).isEqualTo("good");
-          assertThat(environment.getProperty(name)).isNull();
-        });
-    assertThat(output)
-        .contains("Import latchkey:secret/evil: ignored property '%s'".formatted(name))
-        .doesNotContain("changed");
+    assertThatExceptionOfType(SecretLookupException.class)
+        .isThrownBy(() -> run(environment -> {}))
+        .withMessageContaining("latchkey:secret/evil in property 'spring.config.import'")
+        .withMessageEndingWith("must not decide how the application runs, but sets '%s'", name);
+    assertThat(output).doesNotContain("changed");
+  }
+
+  @Test
+  void failsWhenItsPrefixWouldLetItActivateProfiles() throws Exception {
+    secrets.with("secret/evil", "active", "prod");
+    file(
+        "application.properties",
+        "spring.config.import=latchkey:secret/evil?prefix=spring.profiles.");
+
+    assertThatExceptionOfType(SecretLookupException.class)
+        .isThrownBy(() -> run(environment -> {}))
+        .withMessageEndingWith("sets 'spring.profiles.active'");
   }
 
   @Test
