@@ -1,6 +1,7 @@
 package dev.latchkey.vault.internal.keyset;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.ValueTooLargeException;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.DocumentVersions;
 import dev.latchkey.key.document.Erased;
@@ -26,6 +27,12 @@ import org.jspecify.annotations.Nullable;
 public final class VaultKeysetStore implements KeysetStore {
 
   private static final String FIELD = "document";
+
+  /**
+   * Fits into the longest response that the client reads. The configured size is lower, but does
+   * not limit emergencies, and a server may accept much more.
+   */
+  private static final int MAX_LENGTH = 7 * 1024 * 1024;
 
   /**
    * How to replace what is next to a keyset. A public half must not be deleted: consumers ignore a
@@ -117,6 +124,12 @@ public final class VaultKeysetStore implements KeysetStore {
 
   @Override
   public StoredDocument save(KeysetId keyset, String content, long expectedGeneration) {
+    if (content.length() > MAX_LENGTH) {
+      throw new ValueTooLargeException(
+          "The document of %s is too large to be read again from %s"
+              .formatted(location(keyset), connection),
+          "Destroy keys that nothing needs anymore.");
+    }
     return changes.save(keyset, content, () -> write(keyset, content, expectedGeneration));
   }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
+import dev.latchkey.ValueTooLargeException;
 import dev.latchkey.WriteConflictException;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeysetId;
@@ -66,6 +67,17 @@ final class VaultKeysetStoreIntegrationTests extends KeysetStoreContract {
   @Override
   protected boolean showsVersions() {
     return true;
+  }
+
+  @Test
+  void writesNoDocumentThatItCannotReadAgain() {
+    int largest = 7 * 1024 * 1024;
+    store.save(ORDERS, "a".repeat(largest), 0);
+
+    assertThatThrownBy(() -> store.save(ORDERS, "b".repeat(9 * 1024 * 1024), 1))
+        .isInstanceOf(ValueTooLargeException.class);
+
+    assertThat(store.load(ORDERS).orElseThrow().content().length()).isEqualTo(largest);
   }
 
   @Test
