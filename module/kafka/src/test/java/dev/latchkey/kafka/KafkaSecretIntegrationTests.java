@@ -36,6 +36,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.kafka.autoconfigure.KafkaConnectionDetails;
@@ -47,6 +48,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.kafka.core.KafkaAdmin;
 import org.springframework.kafka.core.KafkaTemplate;
 import org.springframework.kafka.core.ProducerFactory;
 
@@ -58,6 +60,8 @@ final class KafkaSecretIntegrationTests {
 
   /** Time for a rejection, a read of the store, and a listener that rejoins its group. */
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+  private static final String TOPIC = "${spring.kafka.template.default-topic}";
 
   @TempDir private static Path directory;
 
@@ -117,20 +121,45 @@ final class KafkaSecretIntegrationTests {
   @Test
   void logsInWithTheNextPasswordWhenAMountedSecretChanges(@TempDir Path root) throws Exception {
     MountedVolume volume = new MountedVolume(root.resolve("broker"));
-    server.putUser("user1", "first");
-    volume.write(Map.of("username", "user1", "password", "first"));
+    server.putUser("mounted0", "password0");
+    server.putUser("mounted1", "password1");
+    volume.write(Map.of("username", "mounted0", "password", "password0"));
     try (ConfigurableApplicationContext application =
         application(
-            Sender.class,
+            Application.class,
             "latchkey.directory.root=" + root,
-            "latchkey.secrets.broker.reference=dir@broker")) {
-      send(application);
-      server.putUser("user1", "second");
-      volume.write(Map.of("username", "user1", "password", "second"));
+            "latchkey.secrets.broker.reference=dir@broker",
+            "spring.kafka.template.default-topic=mounted",
+            "spring.kafka.consumer.group-id=mounted")) {
+      Load load = new Load(application);
+      String inUse = "mounted0";
 
-      application.getBean(ProducerFactory.class).reset();
+      for (int i = 1; i <= MountedVolume.REPLACEMENTS; i++) {
+        // one ahead, since the broker learns of a user a moment after the controller
+        server.putUser("mounted" + (i + 1), "password" + (i + 1));
+        String user = "mounted" + i;
+        // not each time: after a login has found no change, the next read waits for a second
+        if (i % 20 == 0 || i == MountedVolume.REPLACEMENTS) {
+          volume.rotate(secret(application), user, "password" + i);
+          server.deleteUser(inUse);
+          inUse = user;
+          logIn(application.getBean(KafkaAdmin.class).getConfigurationProperties());
+        } else {
+          volume.write(Map.of("username", user, "password", "password" + i));
+        }
+      }
 
-      send(application);
+      load.awaitLogin();
+      load.stop();
+      System.out.printf(
+          "MEASURED volume replaced %d times: %s records, 0 failures%n",
+          MountedVolume.REPLACEMENTS, load.sent);
+    }
+  }
+
+  private static void logIn(Map<String, Object> configuration) throws Exception {
+    try (Admin admin = Admin.create(configuration)) {
+      assertThat(admin.describeCluster().nodes().get(30, TimeUnit.SECONDS)).hasSize(1);
     }
   }
 
@@ -160,9 +189,7 @@ final class KafkaSecretIntegrationTests {
       configuration.put("bootstrap.servers", server.address());
       configuration.put("security.protocol", "SASL_PLAINTEXT");
       configuration.put("sasl.mechanism", "SCRAM-SHA-512");
-      try (Admin admin = Admin.create(configuration)) {
-        assertThat(admin.describeCluster().nodes().get(30, TimeUnit.SECONDS)).hasSize(1);
-      }
+      logIn(configuration);
     }
   }
 
@@ -228,6 +255,7 @@ final class KafkaSecretIntegrationTests {
             "spring.kafka.security.protocol=SASL_PLAINTEXT",
             "spring.kafka.properties.sasl.mechanism=SCRAM-SHA-512",
             "spring.kafka.properties.metadata.recovery.strategy=none",
+            "spring.kafka.template.default-topic=orders",
             "spring.kafka.consumer.group-id=test",
             "spring.kafka.consumer.auto-offset-reset=earliest")
         .properties(properties)
@@ -279,7 +307,7 @@ final class KafkaSecretIntegrationTests {
     private void send() {
       try {
         template
-            .send("orders", String.valueOf(sent.incrementAndGet()))
+            .sendDefault(String.valueOf(sent.incrementAndGet()))
             .whenComplete(
                 (result, failure) -> {
                   if (failure != null) {
@@ -331,7 +359,7 @@ final class KafkaSecretIntegrationTests {
 
     private final Set<String> numbers = ConcurrentHashMap.newKeySet();
 
-    @KafkaListener(topics = "orders")
+    @KafkaListener(topics = TOPIC)
     void receive(String number) {
       numbers.add(number);
     }
@@ -354,8 +382,8 @@ final class KafkaSecretIntegrationTests {
   static class Application {
 
     @Bean
-    NewTopic orders() {
-      return new NewTopic("orders", 3, (short) 1);
+    NewTopic topic(@Value(TOPIC) String name) {
+      return new NewTopic(name, 3, (short) 1);
     }
 
     @Bean

@@ -14,6 +14,7 @@ import dev.latchkey.test.internal.MountedVolume;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -67,6 +68,8 @@ final class RabbitSecretIntegrationTests {
 
   /** What the log must not hold. */
   private static final String PASSWORD = "canary-password";
+
+  private static final Duration POLL = Duration.ofMillis(5);
 
   private static final BaoServer vault = BaoServer.shared();
 
@@ -290,25 +293,42 @@ final class RabbitSecretIntegrationTests {
   }
 
   @Test
-  void logsInWithTheNextPasswordWhenAMountedSecretChanges(@TempDir Path root) {
+  void logsInWithTheNextPasswordWhenAMountedSecretChanges(@TempDir Path root) throws Exception {
     MountedVolume volume = new MountedVolume(root.resolve("broker"));
     volume.write(Map.of("username", "user1", "password", PASSWORD + 1));
     try (ConfigurableApplicationContext application =
         application(
             List.of(
-                "latchkey.directory.root=" + root, "latchkey.secrets.broker.reference=dir@broker"),
-            Application.class)) {
-      RabbitTemplate template = application.getBean(RabbitTemplate.class);
-      template.convertAndSend(OTHER_QUEUE, "before");
-      awaitUsers("user1");
-      server.makeUser("user1", PASSWORD + "next");
-      volume.write(Map.of("username", "user1", "password", PASSWORD + "next"));
+                "latchkey.directory.root=" + root,
+                "latchkey.secrets.broker.reference=dir@broker",
+                "spring.rabbitmq.listener.type=direct"),
+            Application.class,
+            Shop.class)) {
+      RotatingSecret secret = application.getBean(RotatingSecrets.class).get("broker");
+      Orders orders = application.getBean(Orders.class);
+      AtomicInteger logins = new AtomicInteger();
+      application
+          .getBean(ConnectionFactory.class)
+          .addConnectionListener(connection -> logins.incrementAndGet());
+      Publisher publisher = new Publisher(application.getBean(RabbitTemplate.class), orders);
+      publisher.start();
 
-      awaitUsers(); // the connection with the previous password is retired
-      template.convertAndSend(OTHER_QUEUE, "after");
+      // two users take turns, so that each login needs the newest password
+      for (int i = 1; i <= MountedVolume.REPLACEMENTS; i++) {
+        String user = "user" + (i % 2 + 1);
+        int loginsBefore = logins.get();
+        server.makeUser(user, PASSWORD + "next" + i);
+        volume.rotate(secret, user, PASSWORD + "next" + i);
+        await().pollInterval(POLL).until(() -> logins.get() > loginsBefore);
+        int before = orders.handled.size();
+        await().pollInterval(POLL).until(() -> orders.handled.size() > before + 100);
+      }
 
-      assertThat(receive(template)).isEqualTo("before");
-      assertThat(receive(template)).isEqualTo("after");
+      awaitUsers(secret.get("username")); // the connections with earlier passwords are retired
+      assertHandled(orders, publisher);
+      System.out.printf(
+          "MEASURED volume replaced %d times: %d messages, 0 failures%n",
+          MountedVolume.REPLACEMENTS, orders.handled.size());
     }
   }
 
@@ -458,7 +478,7 @@ final class RabbitSecretIntegrationTests {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
-    private final List<String> sent = new CopyOnWriteArrayList<>();
+    private final List<String> sent = Collections.synchronizedList(new ArrayList<>());
     private final List<Exception> failures = new CopyOnWriteArrayList<>();
     private final AtomicBoolean running = new AtomicBoolean(true);
     private final AtomicInteger numbers = new AtomicInteger();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.secret.RotatingSecret;
 import dev.latchkey.secret.rotating.internal.RotatingSecrets;
 import dev.latchkey.store.Backend;
 import dev.latchkey.test.BaoServer;
@@ -60,6 +61,8 @@ import redis.embedded.RedisServer;
 final class RedisSecretIntegrationTests {
 
   private static final String ADMIN = "admin-password";
+
+  private static final Duration POLL = Duration.ofMillis(5);
 
   private static final BaoServer vault = BaoServer.shared();
 
@@ -222,7 +225,7 @@ final class RedisSecretIntegrationTests {
   }
 
   @Test
-  void logsInWithTheNextPasswordWhenAMountedSecretChanges(@TempDir Path root) {
+  void logsInWithTheNextPasswordWhenAMountedSecretChanges(@TempDir Path root) throws Exception {
     MountedVolume volume = new MountedVolume(root.resolve("cache"));
     makeUser("user1", "first");
     volume.write(Map.of("username", "user1", "password", "first"));
@@ -234,12 +237,31 @@ final class RedisSecretIntegrationTests {
             "latchkey.secrets.cache.reference=dir@cache")) {
       StringRedisTemplate redis = application.getBean(StringRedisTemplate.class);
       assertThat(whoAmI(redis)).isEqualTo("user1");
-      acl("SETUSER", "user1", "resetpass", ">second");
-      volume.write(Map.of("username", "user1", "password", "second"));
+      RotatingSecret secret = application.getBean(RotatingSecrets.class).get("cache");
+      Load load = new Load(redis);
+      load.start();
 
-      admin(commands -> commands.clientKill(KillArgs.Builder.user("user1")));
+      for (int i = 2; i <= MountedVolume.REPLACEMENTS + 1; i++) {
+        String user = "user" + i;
+        makeUser(user, "password" + i);
+        volume.rotate(secret, user, "password" + i);
+        await().pollInterval(POLL).until(() -> whoAmI(redis).equals(user));
+        acl("DELUSER", "user" + (i - 1));
+        load.awaitCommands();
+      }
 
-      assertThat(whoAmI(redis)).isEqualTo("user1");
+      assertThat(load.stop()).isEmpty();
+      System.out.printf(
+          "MEASURED volume replaced %d times: %s commands, 0 failures%n",
+          MountedVolume.REPLACEMENTS, load.commands);
+
+      String user = secret.get("username");
+      acl("SETUSER", user, "resetpass", ">changed");
+      volume.write(Map.of("username", user, "password", "changed"));
+
+      admin(commands -> commands.clientKill(KillArgs.Builder.user(user)));
+
+      assertThat(whoAmI(redis)).isEqualTo(user);
     }
   }
 
@@ -419,7 +441,7 @@ final class RedisSecretIntegrationTests {
 
     void awaitCommands() {
       int before = commands.get();
-      await().until(() -> commands.get() > before + 100);
+      await().pollInterval(POLL).until(() -> commands.get() > before + 100);
     }
 
     List<Exception> stop() throws InterruptedException {

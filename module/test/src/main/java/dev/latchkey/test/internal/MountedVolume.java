@@ -1,15 +1,23 @@
 package dev.latchkey.test.internal;
 
+import dev.latchkey.secret.RotatingSecret;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Writes a volume as the kubelet does: all files of a version together, by replacing one link. */
 public final class MountedVolume {
+
+  /** How often the test of a client replaces its volume. */
+  public static final int REPLACEMENTS = Integer.getInteger("latchkey.volume.replacements", 5);
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private final Path directory;
   private @Nullable Path current;
@@ -39,6 +47,19 @@ public final class MountedVolume {
       current = next;
     } catch (IOException ex) {
       throw new UncheckedIOException(ex);
+    }
+  }
+
+  /** Replaces username and password, and waits until a secret that follows the volume has both. */
+  public void rotate(RotatingSecret secret, String username, String password) {
+    Map<String, String> files = Map.of("username", username, "password", password);
+    write(files);
+    Instant end = Instant.now().plus(TIMEOUT);
+    while (!secret.current().texts().equals(files)) {
+      if (Instant.now().isAfter(end)) {
+        throw new AssertionError("%s does not have version %s".formatted(secret, version));
+      }
+      boolean ignored = secret.refresh(TIMEOUT);
     }
   }
 
