@@ -1,33 +1,18 @@
 package dev.latchkey.autoconfigure.key;
 
-import dev.latchkey.autoconfigure.internal.EventRelay;
-import dev.latchkey.autoconfigure.internal.RefreshProperties;
 import dev.latchkey.autoconfigure.internal.SharedConfiguration;
 import dev.latchkey.autoconfigure.internal.StoreUse;
-import dev.latchkey.autoconfigure.key.internal.ServedJwkSets;
-import dev.latchkey.autoconfigure.key.internal.imports.ImportFrom;
-import dev.latchkey.autoconfigure.key.internal.imports.KeysetImports;
-import dev.latchkey.follow.internal.Followers;
-import dev.latchkey.internal.ApplicationTime;
 import dev.latchkey.key.live.internal.KeysetRegistry;
-import dev.latchkey.key.rotation.KeyReferences;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.store.Backend;
-import dev.latchkey.store.LatchkeyStoreProperties;
-import dev.latchkey.store.StoreContext;
 import java.util.List;
 import java.util.Map;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
-import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
-import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
  * Auto-configuration of keysets: opens them during startup, and follows them while the application
@@ -38,92 +23,22 @@ import org.springframework.core.env.ConfigurableEnvironment;
 // secrets first, by name only: keysets know nothing of secrets
 @AutoConfiguration(afterName = "dev.latchkey.autoconfigure.secret.RotatingSecretAutoConfiguration")
 @ConditionalOnBooleanProperty(name = "latchkey.enabled", matchIfMissing = true)
-@EnableConfigurationProperties({KeysetProperties.class, LatchkeyStoreProperties.class})
-@Import(SharedConfiguration.class)
+@Import({SharedConfiguration.class, KeysetsConfiguration.class})
 public final class KeysetAutoConfiguration {
 
-  private static final Logger logger = LoggerFactory.getLogger(KeysetAutoConfiguration.class);
-
+  /** Without keysets, the store is open only if secrets use it. */
   @Bean
+  @ConditionalOnMissingBean(name = "latchkeyRotationService")
   RotationService latchkeyRotationService(
-      KeysetProperties properties,
-      LatchkeyStoreProperties store,
-      RefreshProperties refresh,
-      ObjectProvider<Backend> backend,
-      ObjectProvider<StoreUse> storeUse,
-      ConfigurableEnvironment environment,
-      ListableBeanFactory beans,
-      ApplicationTime time,
-      EventRelay events) {
-    if (properties.keysets().isEmpty()) {
-      return new RotationService(
-          new KeysetRegistry(Map.of()),
-          List.of(),
-          () ->
-              storeUse.stream().anyMatch(StoreUse::usesStore) ? backend.getObject().type() : null);
-    }
-    String applicationName = environment.getProperty("spring.application.name");
-    // refuse what no store accepts before one is opened, and perhaps created
-    new KeysetDefinitions(properties, refresh.interval(), applicationName, false).all();
-    Backend opened = backend.getObject();
-    opened.useBeans(beans);
-    KeysetDefinitions definitions =
-        new KeysetDefinitions(properties, refresh.interval(), applicationName, opened.shared());
-    KeysetOpener opener = new KeysetOpener(opened, properties, store, time, events);
-    Map<String, ImportFrom> sources = definitions.imports();
-    if (sources.isEmpty()) {
-      return logged(opener.open(definitions.all()));
-    }
-    try (KeysetImports imports =
-        new KeysetImports(
-            sources,
-            opened.keyEncryptionKeys(),
-            beans,
-            new StoreContext(environment, time.clock(), null))) {
-      RotationService rotation = opener.open(definitions.all().stream().map(imports::add).toList());
-      imports.report(name -> rotation.find(name).orElseThrow().status().metadata());
-      return logged(rotation);
-    }
-  }
-
-  /** A generation lower than at an earlier startup reveals that an old document was restored. */
-  private static RotationService logged(RotationService opened) {
-    KeysetRegistry registry = opened.registry();
-    for (String name : registry.names()) {
-      logger.info("Keyset {}: opened generation {}", name, registry.snapshot(name).generation());
-    }
-    return opened;
-  }
-
-  @Bean
-  ServedJwkSets latchkeyServedJwkSets(KeysetProperties properties) {
-    return properties.servedJwkSets();
+      ObjectProvider<Backend> backend, ObjectProvider<StoreUse> storeUse) {
+    return new RotationService(
+        new KeysetRegistry(Map.of()),
+        List.of(),
+        () -> storeUse.stream().anyMatch(StoreUse::usesStore) ? backend.getObject().type() : null);
   }
 
   @Bean
   KeysetRegistry latchkeyKeysetRegistry(RotationService latchkeyRotationService) {
     return latchkeyRotationService.registry();
-  }
-
-  /** Every bean that counts references to keys is asked before a key is destroyed. */
-  @Bean
-  SmartInitializingSingleton latchkeyKeyReferences(
-      RotationService latchkeyRotationService, ObjectProvider<KeyReferences> references) {
-    return () ->
-        references.stream()
-            .forEach(
-                counter ->
-                    latchkeyRotationService
-                        .registry()
-                        .names()
-                        .forEach(name -> latchkeyRotationService.addReferences(name, counter)));
-  }
-
-  @Bean
-  RefreshSchedule latchkeyRefreshSchedule(
-      RotationService latchkeyRotationService,
-      Followers latchkeyFollowers,
-      RefreshProperties refresh) {
-    return new RefreshSchedule(latchkeyRotationService, latchkeyFollowers, refresh.interval());
   }
 }

@@ -73,6 +73,15 @@ class KeysetAutoConfigurationTests {
   }
 
   @Test
+  void bindsAndSchedulesNothingWhenThereIsNoKeyset() {
+    runner.run(
+        context ->
+            assertThat(context)
+                .doesNotHaveBean(KeysetProperties.class)
+                .doesNotHaveBean(RefreshSchedule.class));
+  }
+
+  @Test
   void isAbsentWhenDisabled() {
     runner
         .withPropertyValues("latchkey.enabled=false", "latchkey.keysets.orders.template=AES256_GCM")

@@ -1,0 +1,117 @@
+package dev.latchkey.autoconfigure.key;
+
+import dev.latchkey.autoconfigure.internal.EventRelay;
+import dev.latchkey.autoconfigure.internal.RefreshProperties;
+import dev.latchkey.autoconfigure.key.internal.ServedJwkSets;
+import dev.latchkey.autoconfigure.key.internal.imports.ImportFrom;
+import dev.latchkey.autoconfigure.key.internal.imports.KeysetImports;
+import dev.latchkey.follow.internal.Followers;
+import dev.latchkey.internal.ApplicationTime;
+import dev.latchkey.key.live.internal.KeysetRegistry;
+import dev.latchkey.key.rotation.KeyReferences;
+import dev.latchkey.key.rotation.internal.RotationService;
+import dev.latchkey.property.internal.EffectiveProperty;
+import dev.latchkey.store.Backend;
+import dev.latchkey.store.LatchkeyStoreProperties;
+import dev.latchkey.store.StoreContext;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+
+/** Opens and follows the configured keysets. An application without any loads none of this. */
+@Configuration(proxyBeanMethods = false)
+@Conditional(KeysetsConfiguration.OnKeysets.class)
+@EnableConfigurationProperties({KeysetProperties.class, LatchkeyStoreProperties.class})
+final class KeysetsConfiguration {
+
+  private static final Logger logger = LoggerFactory.getLogger(KeysetsConfiguration.class);
+
+  @Bean
+  RotationService latchkeyRotationService(
+      KeysetProperties properties,
+      LatchkeyStoreProperties store,
+      RefreshProperties refresh,
+      ObjectProvider<Backend> backend,
+      ConfigurableEnvironment environment,
+      ListableBeanFactory beans,
+      ApplicationTime time,
+      EventRelay events) {
+    String applicationName = environment.getProperty("spring.application.name");
+    // refuse what no store accepts before one is opened, and perhaps created
+    new KeysetDefinitions(properties, refresh.interval(), applicationName, false).all();
+    Backend opened = backend.getObject();
+    opened.useBeans(beans);
+    KeysetDefinitions definitions =
+        new KeysetDefinitions(properties, refresh.interval(), applicationName, opened.shared());
+    KeysetOpener opener = new KeysetOpener(opened, properties, store, time, events);
+    Map<String, ImportFrom> sources = definitions.imports();
+    if (sources.isEmpty()) {
+      return logged(opener.open(definitions.all()));
+    }
+    try (KeysetImports imports =
+        new KeysetImports(
+            sources,
+            opened.keyEncryptionKeys(),
+            beans,
+            new StoreContext(environment, time.clock(), null))) {
+      RotationService rotation = opener.open(definitions.all().stream().map(imports::add).toList());
+      imports.report(name -> rotation.find(name).orElseThrow().status().metadata());
+      return logged(rotation);
+    }
+  }
+
+  /** A generation lower than at an earlier startup reveals that an old document was restored. */
+  private static RotationService logged(RotationService opened) {
+    KeysetRegistry registry = opened.registry();
+    for (String name : registry.names()) {
+      logger.info("Keyset {}: opened generation {}", name, registry.snapshot(name).generation());
+    }
+    return opened;
+  }
+
+  @Bean
+  ServedJwkSets latchkeyServedJwkSets(KeysetProperties properties) {
+    return properties.servedJwkSets();
+  }
+
+  /** Every bean that counts references to keys is asked before a key is destroyed. */
+  @Bean
+  SmartInitializingSingleton latchkeyKeyReferences(
+      RotationService latchkeyRotationService, ObjectProvider<KeyReferences> references) {
+    return () ->
+        references.stream()
+            .forEach(
+                counter ->
+                    latchkeyRotationService
+                        .registry()
+                        .names()
+                        .forEach(name -> latchkeyRotationService.addReferences(name, counter)));
+  }
+
+  @Bean
+  RefreshSchedule latchkeyRefreshSchedule(
+      RotationService latchkeyRotationService,
+      Followers latchkeyFollowers,
+      RefreshProperties refresh) {
+    return new RefreshSchedule(latchkeyRotationService, latchkeyFollowers, refresh.interval());
+  }
+
+  static final class OnKeysets implements Condition {
+
+    @Override
+    public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+      return EffectiveProperty.existsBelow("latchkey.keysets", context.getEnvironment());
+    }
+  }
+}
