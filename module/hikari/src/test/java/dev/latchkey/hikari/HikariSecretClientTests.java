@@ -106,6 +106,18 @@ class HikariSecretClientTests {
   }
 
   @Test
+  void isAbsentWhenNoPropertyIsAboutADataSource() {
+    runner.run(context -> assertThat(context).doesNotHaveBean(HikariSecretClient.class));
+  }
+
+  @Test
+  void isPresentWithoutPropertiesWhenProcessedAheadOfTime() {
+    runner
+        .withSystemProperties("spring.aot.processing=true")
+        .run(context -> assertThat(context).hasSingleBean(HikariSecretClient.class));
+  }
+
+  @Test
   void usesTheNewestCredentialsForEachConnection() {
     runner
         .withPropertyValues("latchkey.datasource.secret=orders-db")
