@@ -14,6 +14,7 @@ import dev.latchkey.store.StorePolicies;
 import dev.latchkey.vault.LoginFactory;
 import dev.latchkey.vault.internal.client.PolicyLine;
 import dev.latchkey.vault.internal.client.VaultConnection;
+import dev.latchkey.vault.internal.client.VaultSettings;
 import dev.latchkey.vault.internal.keyset.TransitKeyEncryptionKeys;
 import dev.latchkey.vault.internal.keyset.VaultKeysetStore;
 import dev.latchkey.vault.internal.kv.Mount;
@@ -23,10 +24,7 @@ import dev.latchkey.vault.internal.policy.SecretRules;
 import dev.latchkey.vault.internal.secret.VaultSecretSource;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.springframework.vault.authentication.ClientAuthentication;
-import org.springframework.web.client.RestOperations;
 
 /**
  * The application's one connection to Vault and its one login, for everything that uses them. Its
@@ -84,11 +82,7 @@ final class VaultAccess implements Connection, StorePolicies {
   private VaultConnection connection(String requiredBy) {
     VaultConnection open = connection;
     if (open == null) {
-      LatchkeyVaultProperties properties =
-          context.bind(LatchkeyVaultProperties.PREFIX, LatchkeyVaultProperties.class);
-      open =
-          VaultConnection.to(
-              Settings.of(properties, requiredBy, context.environment()), login(properties));
+      open = connect(requiredBy);
       open.startupNeeds(
           () ->
               policies(ConfiguredPolicies.accessIn(context.environment(), storesKeysets))
@@ -98,12 +92,15 @@ final class VaultAccess implements Connection, StorePolicies {
     return open;
   }
 
-  /** The application's own login, if it registered one. */
-  private Function<RestOperations, ClientAuthentication> login(LatchkeyVaultProperties properties) {
+  /** Uses the application's own login, if it registered one. */
+  private VaultConnection connect(String requiredBy) {
+    LatchkeyVaultProperties properties =
+        context.bind(LatchkeyVaultProperties.PREFIX, LatchkeyVaultProperties.class);
+    VaultSettings settings = Settings.of(properties, requiredBy, context.environment());
     LoginFactory registered = context.registered(LoginFactory.class);
     return registered != null
-        ? registered::create
-        : new VaultLogin(context, properties.ssl().bundle());
+        ? VaultConnection.to(settings, registered::create)
+        : new VaultLogin(context, properties.ssl().bundle()).connect(settings);
   }
 
   private Policies policies(Access access) {

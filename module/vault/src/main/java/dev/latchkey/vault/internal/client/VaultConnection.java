@@ -41,18 +41,18 @@ public final class VaultConnection implements AutoCloseable {
       new MissingPermissions(paths -> post("sys/capabilities-self", Map.of("paths", paths)));
 
   private VaultConnection(
-      VaultAddress address,
       VaultSettings settings,
-      Function<RestOperations, ClientAuthentication> authentication,
+      Function<VaultHttp, ClientAuthentication> authentication,
       LongSupplier nanoTime) {
-    this.address = address;
+    this.address =
+        VaultAddress.parse(settings.uri(), settings.allowPlainHttp(), settings.namespace());
     this.http = new VaultHttp(address, settings);
     this.scheduler = scheduler();
     this.proofs = new ReadProofs(this, settings.proofInterval(), settings.proofRetry(), nanoTime);
     this.startupRetry = new StartupRetry(settings.startupRetry(), address, nanoTime);
     this.session =
         new VaultSession(
-            authentication.apply(http.logins()),
+            authentication.apply(http),
             scheduler,
             (method, path, body, token) -> http.exchange(method, path, body, null, token));
   }
@@ -72,9 +72,13 @@ public final class VaultConnection implements AutoCloseable {
       VaultSettings settings,
       Function<RestOperations, ClientAuthentication> authentication,
       LongSupplier nanoTime) {
-    VaultAddress address =
-        VaultAddress.parse(settings.uri(), settings.allowPlainHttp(), settings.namespace());
-    return new VaultConnection(address, settings, authentication, nanoTime);
+    return new VaultConnection(settings, http -> authentication.apply(http.logins()), nanoTime);
+  }
+
+  /** Prepares a connection whose token is provided from outside, without a request to log in. */
+  public static VaultConnection withToken(
+      VaultSettings settings, Supplier<ClientAuthentication> token) {
+    return new VaultConnection(settings, http -> token.get(), System::nanoTime);
   }
 
   public VaultAnswer get(String path) {

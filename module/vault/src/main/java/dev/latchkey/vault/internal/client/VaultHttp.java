@@ -58,7 +58,6 @@ final class VaultHttp {
   private final VaultAddress address;
   private final VaultEndpoint endpoint;
   private final ClientHttpRequestFactory requests;
-  private final RestOperations logins;
   private volatile boolean answered;
 
   VaultHttp(VaultAddress address, VaultSettings settings) {
@@ -69,11 +68,7 @@ final class VaultHttp {
         new JdkClientHttpRequestFactory(client(settings, address), new SimpleAsyncTaskExecutor());
     factory.setReadTimeout(settings.readTimeout());
     factory.enableCompression(false);
-    RestTemplateBuilder templates =
-        RestTemplateBuilder.builder().endpoint(endpoint).requestFactory(factory);
-    defaultHeaders().forEach(templates::defaultHeader);
     this.requests = factory;
-    this.logins = new SilentRestTemplate(templates.build());
   }
 
   private Map<String, String> defaultHeaders() {
@@ -114,9 +109,12 @@ final class VaultHttp {
         DaemonThreads.named("latchkey-http"));
   }
 
-  /** Sends logins: relative paths, no token, and no body in any log. */
+  /** Creates what sends logins: relative paths, no token, and no body in any log. */
   RestOperations logins() {
-    return logins;
+    RestTemplateBuilder templates =
+        RestTemplateBuilder.builder().endpoint(endpoint).requestFactory(requests);
+    defaultHeaders().forEach(templates::defaultHeader);
+    return new SilentRestTemplate(templates.build());
   }
 
   /** Whether the server ever responded, with whatever status. */

@@ -5,6 +5,7 @@ import static dev.latchkey.vault.internal.login.VaultLoginProperties.PREFIX;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.property.internal.CredentialOrigins;
 import dev.latchkey.store.StoreContext;
+import dev.latchkey.vault.internal.client.VaultConnection;
 import dev.latchkey.vault.internal.client.VaultSettings;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -55,6 +56,13 @@ public final class VaultLogin implements Function<RestOperations, ClientAuthenti
     this.sslBundle = sslBundle;
     this.credentials = new Credentials(new CredentialOrigins(context.environment()), properties);
     this.required = new RequiredInput(properties.authentication());
+  }
+
+  /** Prepares a connection. A token needs no client for logins, which is slow to load. */
+  public VaultConnection connect(VaultSettings settings) {
+    return properties.authentication() == VaultLoginProperties.Authentication.TOKEN
+        ? VaultConnection.withToken(settings, this::token)
+        : VaultConnection.to(settings, this);
   }
 
   @Override
