@@ -39,7 +39,7 @@ final class ReferenceParser {
 
   private final String text;
   private int position;
-  private String example = EXAMPLE;
+  private String prefix = SecretReference.VAULT;
 
   ReferenceParser(String text) {
     this.text = text;
@@ -63,9 +63,8 @@ final class ReferenceParser {
               : exampleOf(intended));
     }
     position = start.end();
-    String prefix = start.group(1);
+    prefix = start.group(1);
     boolean isVault = prefix.equals(SecretReference.VAULT);
-    example = isVault ? EXAMPLE : exampleOf(prefix);
     refuseArn();
     String path = isVault ? mountAndPath() : path();
     String version = accept("?version=") ? version(isVault) : null;
@@ -80,7 +79,7 @@ final class ReferenceParser {
     if (position < text.length()) {
       throw unexpected(
           withField || text.charAt(position) != '#'
-              ? example
+              ? example()
               : "Remove the field: this reference is to all fields of its path.");
     }
     return new SecretReference(prefix, path, version, generate, field);
@@ -94,6 +93,10 @@ final class ReferenceParser {
   private static String exampleOf(String prefix) {
     return "Write a reference as %1$s@path#field, or as %1$s@path# for a whole text.%2$s"
         .formatted(prefix, ESCAPING);
+  }
+
+  private String example() {
+    return prefix.equals(SecretReference.VAULT) ? EXAMPLE : exampleOf(prefix);
   }
 
   /** The colons in it would separate a fallback. */
@@ -145,7 +148,7 @@ final class ReferenceParser {
           isMissing && !isVault
               ? "Name the field, as in %1$s#password, or write %1$s# for the whole text."
                   .formatted(text)
-              : isMissing ? "Name the field. " + example : example);
+              : isMissing ? "Name the field. " + example() : example());
     }
     return position == text.length() && !isVault ? "" : PercentEncoding.decode(name("a field"));
   }
@@ -161,12 +164,12 @@ final class ReferenceParser {
     }
     if (position == start) {
       throw unexpected(
-          "Expected %s of letters, digits, '-', '_' and '.'. %s".formatted(what, example));
+          "Expected %s of letters, digits, '-', '_' and '.'. %s".formatted(what, example()));
     }
     String name = text.substring(start, position);
     if (name.equals(".")) {
       position = start;
-      throw unexpected("'.' is not a name. " + example);
+      throw unexpected("'.' is not a name. " + example());
     }
     return name;
   }

@@ -2,6 +2,7 @@ package dev.latchkey.secret;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.PercentEncoding;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -96,6 +97,22 @@ public record SecretReference(
    */
   public SecretReference generating(@Nullable Integer generate) {
     return new SecretReference(prefix, path, version, generate, field);
+  }
+
+  // written out, because the JVM takes long to link the generated methods during startup
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof SecretReference that
+        && prefix.equals(that.prefix)
+        && path.equals(that.path)
+        && Objects.equals(version, that.version)
+        && Objects.equals(generate, that.generate)
+        && Objects.equals(field, that.field);
+  }
+
+  @Override
+  public int hashCode() {
+    return Objects.hash(prefix, path, version, generate, field);
   }
 
   /** The reference as text. Parsing it gives an equal reference. */

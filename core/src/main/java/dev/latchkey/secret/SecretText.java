@@ -20,12 +20,6 @@ final class SecretText {
 
   private static final Pattern EMPTY_OBJECT = Pattern.compile("\\s*\\{\\s*}\\s*");
 
-  private static final JsonMapper JSON =
-      JsonMapper.builder().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).build();
-
-  private static final TypeReference<LinkedHashMap<String, @Nullable Object>> FIELDS =
-      new TypeReference<>() {};
-
   private SecretText() {}
 
   static String of(String path, String field, @Nullable Object value) {
@@ -48,7 +42,7 @@ final class SecretText {
       return Map.of();
     }
     try {
-      return JSON.readValue(text, FIELDS);
+      return Json.MAPPER.readValue(text, Json.FIELDS);
     } catch (JacksonException ex) {
       return Map.of(); // its message would show the text
     }
@@ -97,5 +91,15 @@ final class SecretText {
       return "null";
     }
     return value instanceof Collection ? "a list" : "a nested object";
+  }
+
+  /** Loaded with the first secret that is a JSON object. */
+  private static final class Json {
+
+    private static final JsonMapper MAPPER =
+        JsonMapper.builder().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).build();
+
+    private static final TypeReference<LinkedHashMap<String, @Nullable Object>> FIELDS =
+        new TypeReference<>() {};
   }
 }

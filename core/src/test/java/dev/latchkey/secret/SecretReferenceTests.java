@@ -18,6 +18,21 @@ class SecretReferenceTests {
   }
 
   @Test
+  void equalsAnotherOnlyWhenAllPartsAreEqual() {
+    SecretReference reference = new SecretReference("vault", "a/b", "3", 32, "c");
+
+    assertThat(reference)
+        .isEqualTo(new SecretReference("vault", "a/b", "3", 32, "c"))
+        .hasSameHashCodeAs(new SecretReference("vault", "a/b", "3", 32, "c"))
+        .isNotIn(
+            new SecretReference("aws", "a/b", "3", 32, "c"),
+            new SecretReference("vault", "a/x", "3", 32, "c"),
+            new SecretReference("vault", "a/b", null, 32, "c"),
+            new SecretReference("vault", "a/b", "3", null, "c"),
+            new SecretReference("vault", "a/b", "3", 32, null));
+  }
+
+  @Test
   void readsVersion() {
     assertThat(SecretReference.parse("vault@secret/orders-db?version=3#password"))
         .isEqualTo(new SecretReference("vault", "secret/orders-db", "3", null, "password"));

@@ -14,6 +14,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.TokenStreamContext;
 import tools.jackson.core.json.JsonFactory;
 
 /**
@@ -76,11 +77,16 @@ final class KnownProperties {
       for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
         if (token == JsonToken.VALUE_STRING
             && "name".equals(json.currentName())
-            && json.streamReadContext().pathAsPointer().toString().startsWith("/properties/")) {
+            && isInProperties(json.streamReadContext())) {
           names.add(json.getString());
         }
       }
     }
     return names;
+  }
+
+  private static boolean isInProperties(TokenStreamContext object) {
+    return object.getNestingDepth() == 3
+        && "properties".equals(object.getParent().getParent().currentName());
   }
 }

@@ -8,6 +8,7 @@ import dev.latchkey.env.internal.text.SecretLookupException;
 import dev.latchkey.env.internal.text.SecretLookupException.Place;
 import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.secret.SecretReference;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -70,9 +71,13 @@ public final class RawProperties implements Iterable<PropertySource<?>> {
 
   @Override
   public Iterator<PropertySource<?>> iterator() {
-    return environment.getPropertySources().stream()
-        .filter(source -> !source.getName().equals(REFERENCES))
-        .iterator();
+    List<PropertySource<?>> sources = new ArrayList<>();
+    for (PropertySource<?> source : environment.getPropertySources()) {
+      if (!source.getName().equals(REFERENCES)) {
+        sources.add(source);
+      }
+    }
+    return sources.iterator();
   }
 
   /** Returns the raw text of a property, or null if it is not set. */
