@@ -212,7 +212,7 @@ final class KeysetSteps {
   private Optional<String> risk(KeyAction action, @Nullable Long key) {
     boolean endsUse = action == KeyAction.DISABLE || action == KeyAction.SCHEDULE_DESTROY;
     boolean counted = references.areCounted();
-    if (key == null || !endsUse || (counted && used(key).lastProcessed() == null)) {
+    if (key == null || !endsUse || (counted && isKnownToBeUnused(key))) {
       return Optional.empty();
     }
     String found =
@@ -224,9 +224,13 @@ final class KeysetSteps {
             .formatted(keyset.definition().id().name(), found, uses(key)));
   }
 
+  private boolean isKnownToBeUnused(long key) {
+    return keyset.countsUsesOf(key) && used(key).lastProcessed() == null;
+  }
+
   private String uses(long key) {
     if (!keyset.countsUsesOf(key)) {
-      return "its uses on this instance are not counted either, since its output carries no key ID";
+      return "its uses on this instance are not counted, since its output carries no key ID";
     }
     KeyUsage used = used(key);
     return used.lastProcessed() == null

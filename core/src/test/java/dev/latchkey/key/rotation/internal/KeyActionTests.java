@@ -196,6 +196,17 @@ class KeyActionTests {
     assertThat(orders.perform(KeyAction.DISABLE, orders.id(0))).isEmpty();
   }
 
+  @Test
+  void namesTheRiskWithoutReferencesWhenUsesAreNotCounted() {
+    Instance orders = new Instance(KeysetTemplate.of("AES256_GCM_RAW"), false);
+    orders.rotator.open();
+    orders.rotator.addReferences(new NoReferences());
+    orders.rotator.perform(KeyAction.ROTATE, null, true);
+
+    assertThat(orders.perform(KeyAction.DISABLE, orders.id(0)).orElseThrow())
+        .contains("no references", "its uses on this instance are not counted");
+  }
+
   private record NoReferences() implements KeyReferences {
 
     @Override
@@ -219,8 +230,7 @@ class KeyActionTests {
 
     assertThat(orders.perform(KeyAction.DISABLE, orders.id(0)).orElseThrow())
         .endsWith(
-            "; its uses on this instance are not counted either, since its output carries no key"
-                + " ID");
+            "; its uses on this instance are not counted, since its output carries no key ID");
   }
 
   @Test
