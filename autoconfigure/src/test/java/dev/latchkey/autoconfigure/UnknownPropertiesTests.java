@@ -278,6 +278,12 @@ class UnknownPropertiesTests {
     assertThat(output).contains("latchkey.aws.region is ignored");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"latchkey.mails.orders.secret=db", "latchkey.mail.password-field=x"})
+  void startsWhenAPropertyIsOneOfAClientOfTheApplication(String property) {
+    runner.withPropertyValues(property).run(context -> assertThat(context).hasNotFailed());
+  }
+
   @Test
   void warnsOnlyWhenASystemPropertyIsNearNone(CapturedOutput output) {
     runner

@@ -43,6 +43,9 @@ public final class UnknownProperties implements BeanDefinitionRegistryPostProces
       Set.of(
           "aws", "datasource", "datasources", "directory", "kafka", "rabbitmq", "redis", "vault");
 
+  /** The last elements of the properties that every client has. */
+  private static final Set<String> OF_CLIENTS = Set.of("secret", "usernamefield", "passwordfield");
+
   private final Environment environment;
   private final ClassLoader classLoader;
 
@@ -148,7 +151,8 @@ public final class UnknownProperties implements BeanDefinitionRegistryPostProces
 
   /** A client of the application's own has no metadata. A secret that no client uses is refused. */
   private boolean isOfClient(ConfigurationPropertyName name) {
-    return EffectiveProperty.find(name.chop(2).append("secret"), environment).isPresent();
+    return OF_CLIENTS.contains(name.getLastElement(Form.UNIFORM))
+        || EffectiveProperty.find(name.chop(2).append("secret"), environment).isPresent();
   }
 
   /** Build tools and tests set system properties for purposes of their own. */
