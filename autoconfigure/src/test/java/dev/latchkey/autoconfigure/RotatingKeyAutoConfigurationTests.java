@@ -295,7 +295,13 @@ class RotatingKeyAutoConfigurationTests {
 
   @ParameterizedTest
   @ValueSource(
-      classes = {AutowiredMethod.class, Copied.class, FactoryMethod.class, JUnitMethods.class})
+      classes = {
+        AutowiredMethod.class,
+        Copied.class,
+        StaticFactory.class,
+        FactoryMethod.class,
+        JUnitMethods.class
+      })
   void callsNoMethodThatReceivesItsKeyInAnotherWay(Class<?> type) {
     runner.withBean(type).run(context -> assertThat(context).hasNotFailed());
   }
@@ -358,6 +364,12 @@ class RotatingKeyAutoConfigurationTests {
 
     Copied copy(@RotatingKey("orders") Aead aead) {
       return new Copied(aead);
+    }
+  }
+
+  static class StaticFactory {
+    static StaticFactory of(@RotatingKey("orders") Aead aead) {
+      return new StaticFactory();
     }
   }
 

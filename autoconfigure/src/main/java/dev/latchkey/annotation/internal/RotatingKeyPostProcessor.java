@@ -284,7 +284,7 @@ public final class RotatingKeyPostProcessor
       return false;
     }
     boolean isSetter = method.getParameterCount() == 1 && method.getName().startsWith("set");
-    if (!isSetter && (isCopy(method) || isTest(type))) {
+    if (!isSetter && (createsOwnType(method) || isTest(type))) {
       return false;
     }
     if (Modifier.isStatic(method.getModifiers())) {
@@ -302,11 +302,15 @@ public final class RotatingKeyPostProcessor
     return true;
   }
 
-  /** Kotlin and Lombok repeat the annotations of a constructor in methods that copy an object. */
-  private static boolean isCopy(Method method) {
+  /**
+   * Spring may call a static factory method. Kotlin and Lombok repeat the annotations of a
+   * constructor in methods that copy an object.
+   */
+  private static boolean createsOwnType(Method method) {
     return method.getReturnType() == method.getDeclaringClass()
-        && Stream.of(method.getDeclaringClass().getDeclaredConstructors())
-            .anyMatch(RotatingKeyPostProcessor::checkParameters);
+        && (Modifier.isStatic(method.getModifiers())
+            || Stream.of(method.getDeclaringClass().getDeclaredConstructors())
+                .anyMatch(RotatingKeyPostProcessor::checkParameters));
   }
 
   /** JUnit also resolves the parameters of factory methods, which have no annotation. */
