@@ -2,6 +2,7 @@ package dev.latchkey.key.rotation.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.WriteConflictException;
+import dev.latchkey.internal.DurationText;
 import dev.latchkey.key.KeyUsage;
 import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.rotation.KeyAction;
@@ -9,6 +10,7 @@ import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.RotationRefusedException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -199,13 +201,21 @@ final class KeysetSteps {
    * What this instance decrypted or verified with a key, if it did so recently. No count of
    * references finds what is stored elsewhere, such as a cookie.
    */
-  private Optional<String> recentUse(long key) {
+  private Optional<Step.Block> recentUse(long key) {
     Instant now = keyset.now();
     usage.counters().recordLastUses(now);
     Instant last = used(key).lastProcessed();
     return last == null || !last.isAfter(now.minus(recentUse))
         ? Optional.empty()
-        : Optional.of(uses(key));
+        : Optional.of(
+            new Step.Block(
+                uses(key),
+                ("Replace what still needs the key, and wait until it is unused for %s"
+                        + " (latchkey.rotation.recent-use). With \"force\": true, the key ends"
+                        + " anyway, and what needs it fails until you undo the action.")
+                    .formatted(DurationText.of(recentUse)),
+                last.plus(recentUse),
+                true));
   }
 
   /** What an operator should know who ended the use of a key: others may still need it. */
@@ -236,7 +246,8 @@ final class KeysetSteps {
     return used.lastProcessed() == null
         ? "this instance has not decrypted or verified with it since startup"
         : "this instance has decrypted or verified %s times with key %s, the last time at about %s"
-            .formatted(used.processedCount(), key, used.lastProcessed());
+            .formatted(
+                used.processedCount(), key, used.lastProcessed().truncatedTo(ChronoUnit.SECONDS));
   }
 
   private KeyUsage used(long key) {

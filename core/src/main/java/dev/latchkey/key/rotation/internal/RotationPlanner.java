@@ -236,14 +236,14 @@ final class RotationPlanner {
    * @param id the key that it concerns; null if the action needs none
    * @param force whether to override what can be overridden
    * @param references counts what is still encrypted with a key
-   * @param recentUse what this instance recently did with a key, if anything
+   * @param recentUse what prevents the end of a key that this instance recently used
    */
   Step requested(
       KeyAction action,
       @Nullable Long id,
       boolean force,
       LongFunction<Optional<String>> references,
-      LongFunction<Optional<String>> recentUse) {
+      LongFunction<Optional<Block>> recentUse) {
     if (action == KeyAction.ROTATE) {
       return rotate();
     }
@@ -342,21 +342,21 @@ final class RotationPlanner {
       KeyMetadata key,
       Step step,
       LongFunction<Optional<String>> references,
-      LongFunction<Optional<String>> recentUse) {
+      LongFunction<Optional<Block>> recentUse) {
     return step.block() != null
         ? step
         : references
             .apply(key.id())
-            .or(() -> recentUse.apply(key.id()))
             .map(
                 need ->
-                    step.blocked(
-                        new Block(
-                            need,
-                            "Re-encrypt that data first, or replace what still needs the key. With"
-                                + " \"force\": true, that fails until the action is undone.",
-                            null,
-                            true)))
+                    new Block(
+                        need,
+                        "Re-encrypt that data first. With \"force\": true, the key ends anyway, and"
+                            + " that data does not decrypt until you undo the action.",
+                        null,
+                        true))
+            .or(() -> recentUse.apply(key.id()))
+            .map(step::blocked)
             .orElse(step);
   }
 

@@ -129,7 +129,11 @@ class KeyActionTests {
           .withMessageContaining(
               "this instance has decrypted or verified 1 times with key %d, the last time at about %s"
                   .formatted(old, used))
-          .satisfies(refusal -> assertThat(refusal.action()).contains("\"force\": true"));
+          .satisfies(
+              refusal -> {
+                assertThat(refusal.action()).contains("unused for 1h", "\"force\": true");
+                assertThat(refusal.allowedFrom()).isEqualTo(used.plus(Duration.ofHours(1)));
+              });
     }
     assertThat(orders.rotator.perform(KeyAction.DISABLE, old, true))
         .as("the risk that was taken")
