@@ -210,8 +210,8 @@ final class KeysetSteps {
         : Optional.of(
             new Step.Block(
                 uses(key),
-                ("Replace what still needs the key, and wait until it is unused for %s"
-                        + " (latchkey.rotation.recent-use). With \"force\": true, the key ends"
+                ("Replace what still needs the key, and wait until it is unused for %s."
+                        + " With \"force\": true, the key ends"
                         + " anyway, and what needs it fails until you undo the action.")
                     .formatted(DurationText.of(recentUse)),
                 last.plus(recentUse),
