@@ -3,41 +3,40 @@ package dev.latchkey.vault.internal.client;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URI;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatusCode;
 import org.springframework.http.client.ClientHttpResponse;
 
-/**
- * A response whose body may not be longer than any that Vault sends, so that an endless one does
- * not use up the application's memory. By default, the largest value that Vault stores has 1 MiB.
- */
+/** A response whose body may not be longer than the limit for its kind. */
 final class BoundedResponse implements ClientHttpResponse {
 
-  static final int MAX_BYTES = 8 * 1024 * 1024;
-
   private final ClientHttpResponse response;
+  private final URI uri;
+  private final ResponseLimit limit;
   private byte @Nullable [] body;
 
-  BoundedResponse(ClientHttpResponse response) {
+  BoundedResponse(ClientHttpResponse response, URI uri, ResponseLimit limit) {
     this.response = response;
+    this.uri = uri;
+    this.limit = limit;
   }
 
-  /** Reads the whole body. */
-  static byte[] read(ClientHttpResponse response) throws IOException {
-    byte[] body = response.getBody().readNBytes(MAX_BYTES + 1);
-    if (body.length > MAX_BYTES) {
-      throw new TooLongException();
+  /** The whole body; not a copy, so that the caller can wipe it. */
+  byte[] bytes() throws IOException {
+    if (body == null) {
+      body = response.getBody().readNBytes(limit.bytes() + 1);
+    }
+    if (body.length > limit.bytes()) {
+      throw new TooLongException(uri, limit);
     }
     return body;
   }
 
   @Override
   public InputStream getBody() throws IOException {
-    if (body == null) {
-      body = read(response);
-    }
-    return new ByteArrayInputStream(body);
+    return new ByteArrayInputStream(bytes());
   }
 
   @Override
@@ -62,8 +61,15 @@ final class BoundedResponse implements ClientHttpResponse {
 
   static final class TooLongException extends IOException {
 
-    TooLongException() {
-      super("response longer than %s bytes".formatted(MAX_BYTES));
+    private final ResponseLimit limit;
+
+    TooLongException(URI uri, ResponseLimit limit) {
+      super("more than %s (%s)".formatted(limit.description(), uri.getRawPath()));
+      this.limit = limit;
+    }
+
+    ResponseLimit limit() {
+      return limit;
     }
   }
 }

@@ -25,7 +25,9 @@ final class SilentRestTemplate extends RestTemplate {
     setErrorHandler(template.getErrorHandler());
     setInterceptors(
         List.of(
-            (request, body, execution) -> new BoundedResponse(execution.execute(request, body))));
+            (request, body, execution) ->
+                new BoundedResponse(
+                    execution.execute(request, body), request.getURI(), ResponseLimit.STATUS)));
   }
 
   @Override

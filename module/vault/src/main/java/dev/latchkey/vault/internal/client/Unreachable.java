@@ -23,11 +23,10 @@ final class Unreachable {
       if (cause instanceof UnresolvedAddressException || cause instanceof UnknownHostException) {
         return unavailable(address, "unknown host", CHECK, failure);
       }
-      if (cause instanceof BoundedResponse.TooLongException) {
+      if (cause instanceof BoundedResponse.TooLongException tooLong) {
         return new StoreUnavailableException(
-            "%s sends a %s".formatted(address, cause.getMessage()),
-            "Check that latchkey.vault.uri is the server's own address: no response of Vault is"
-                + " that long.",
+            "%s sends %s".formatted(address, tooLong.getMessage()),
+            "Check that latchkey.vault.uri is the server's own address. " + tooLong.limit().fix(),
             failure);
       }
       if (String.valueOf(cause.getMessage()).startsWith("too many authentication attempts")) {

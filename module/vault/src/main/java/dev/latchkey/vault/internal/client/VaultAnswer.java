@@ -9,7 +9,6 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
-import org.springframework.http.client.ClientHttpResponse;
 import org.springframework.web.client.RestClientResponseException;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
@@ -49,8 +48,8 @@ public record VaultAnswer(
 
   private static final Duration MAX_RETRY_AFTER = Duration.ofMinutes(1);
 
-  public static VaultAnswer of(ClientHttpResponse response) throws IOException {
-    byte[] body = BoundedResponse.read(response);
+  static VaultAnswer of(BoundedResponse response) throws IOException {
+    byte[] body = response.bytes();
     try {
       return of(response.getStatusCode().value(), response.getHeaders(), body);
     } finally {

@@ -81,8 +81,13 @@ public final class VaultConnection implements AutoCloseable {
     return new VaultConnection(settings, http -> token.get(), System::nanoTime);
   }
 
+  /** Reads a path whose response holds no stored data. */
   public VaultAnswer get(String path) {
-    return get(path, null, proofs.index());
+    return get(path, ResponseLimit.STATUS);
+  }
+
+  public VaultAnswer get(String path, ResponseLimit limit) {
+    return get(path, null, proofs.index(), limit);
   }
 
   /**
@@ -91,19 +96,26 @@ public final class VaultConnection implements AutoCloseable {
    * @param query query string without the question mark, or null
    * @param index replication index that the responding node must have reached, or null
    */
-  public VaultAnswer get(String path, @Nullable String query, @Nullable String index) {
+  public VaultAnswer get(
+      String path, @Nullable String query, @Nullable String index, ResponseLimit limit) {
     String checked = checked(path);
-    return exchange(HttpMethod.GET, query == null ? checked : checked + "?" + query, null, index);
+    return exchange(
+        HttpMethod.GET, query == null ? checked : checked + "?" + query, null, index, limit);
+  }
+
+  /** Posts a JSON body to a path whose response holds no stored data. */
+  public VaultAnswer post(String path, Object body) {
+    return post(path, body, ResponseLimit.STATUS);
   }
 
   /**
    * Posts a JSON body. Jackson writes byte arrays as Base64 without an intermediate String, and the
    * body is wiped afterwards: it may contain keys.
    */
-  public VaultAnswer post(String path, Object body) {
+  public VaultAnswer post(String path, Object body, ResponseLimit limit) {
     byte[] json = VaultAnswer.JSON.writeValueAsBytes(body);
     try {
-      return exchange(HttpMethod.POST, checked(path), json, proofs.index());
+      return exchange(HttpMethod.POST, checked(path), json, proofs.index(), limit);
     } finally {
       Arrays.fill(json, (byte) 0);
     }
@@ -180,16 +192,24 @@ public final class VaultConnection implements AutoCloseable {
   }
 
   private VaultAnswer exchange(
-      HttpMethod method, String path, byte @Nullable [] body, @Nullable String index) {
-    return startupRetry.execute(() -> exchangeOnce(method, path, body, index));
+      HttpMethod method,
+      String path,
+      byte @Nullable [] body,
+      @Nullable String index,
+      ResponseLimit limit) {
+    return startupRetry.execute(() -> exchangeOnce(method, path, body, index, limit));
   }
 
   private VaultAnswer exchangeOnce(
-      HttpMethod method, String path, byte @Nullable [] body, @Nullable String index) {
+      HttpMethod method,
+      String path,
+      byte @Nullable [] body,
+      @Nullable String index,
+      ResponseLimit limit) {
     VaultToken token = login();
-    VaultAnswer answer = http.exchange(method, path, body, index, token);
+    VaultAnswer answer = http.exchange(method, path, body, index, token, limit);
     if (answer.isDenied() && hasAnotherTokenThan(token)) {
-      answer = http.exchange(method, path, body, proofs.index(), login());
+      answer = http.exchange(method, path, body, proofs.index(), login(), limit);
     }
     return answer;
   }

@@ -122,6 +122,16 @@ final class VaultHttp {
     return answered;
   }
 
+  /** Sends a request whose response holds no stored data. */
+  VaultAnswer exchange(
+      HttpMethod method,
+      String path,
+      byte @Nullable [] body,
+      @Nullable String index,
+      @Nullable VaultToken token) {
+    return exchange(method, path, body, index, token, ResponseLimit.STATUS);
+  }
+
   /**
    * Sends a request and follows redirects.
    *
@@ -134,10 +144,11 @@ final class VaultHttp {
       String path,
       byte @Nullable [] body,
       @Nullable String index,
-      @Nullable VaultToken token) {
+      @Nullable VaultToken token,
+      ResponseLimit limit) {
     URI target = endpoint.createUri(path);
     for (int redirects = 0; ; redirects++) {
-      VaultAnswer answer = send(method, target, body, index, token);
+      VaultAnswer answer = send(method, target, body, index, token, limit);
       if (answer.location() == null || !REDIRECTS.contains(answer.status())) {
         return answer;
       }
@@ -192,7 +203,8 @@ final class VaultHttp {
       URI uri,
       byte @Nullable [] body,
       @Nullable String index,
-      @Nullable VaultToken token) {
+      @Nullable VaultToken token,
+      ResponseLimit limit) {
     try {
       ClientHttpRequest request = requests.createRequest(uri, method);
       HttpHeaders headers = request.getHeaders();
@@ -211,7 +223,7 @@ final class VaultHttp {
         request.getBody().write(body);
       }
       try (ClientHttpResponse response = request.execute()) {
-        VaultAnswer answer = answer(response);
+        VaultAnswer answer = answer(new BoundedResponse(response, uri, limit));
         answered = true;
         logger.debug("{} {} returned status {}", method, uri.getRawPath(), answer.status());
         return answer;
@@ -221,7 +233,7 @@ final class VaultHttp {
     }
   }
 
-  private VaultAnswer answer(ClientHttpResponse response) throws IOException {
+  private VaultAnswer answer(BoundedResponse response) throws IOException {
     if (response.getStatusCode().value() == ProxyLogin.REQUIRED) {
       throw ProxyLogin.rejected(address, response.getHeaders(), null);
     }

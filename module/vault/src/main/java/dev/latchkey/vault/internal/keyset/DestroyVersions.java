@@ -1,5 +1,6 @@
 package dev.latchkey.vault.internal.keyset;
 
+import dev.latchkey.vault.internal.client.ResponseLimit;
 import dev.latchkey.vault.internal.client.VaultAnswer;
 import dev.latchkey.vault.internal.client.VaultConnection;
 import dev.latchkey.vault.internal.client.VaultErrors;
@@ -31,7 +32,7 @@ final class DestroyVersions implements OperatorStep {
   @Override
   public boolean isDone() {
     String api = mount + "/metadata/" + path;
-    VaultAnswer answer = connection.get(api);
+    VaultAnswer answer = connection.get(api, ResponseLimit.METADATA);
     JsonNode versions = answer.body().at("/data/versions");
     if (answer.status() != 200 || !versions.isObject()) {
       throw errors("read the versions of " + location(), api, "read").of(answer);

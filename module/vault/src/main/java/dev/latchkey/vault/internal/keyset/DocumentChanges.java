@@ -8,6 +8,7 @@ import dev.latchkey.key.document.StoredDocument;
 import dev.latchkey.key.document.internal.ChangeMarks;
 import dev.latchkey.vault.internal.client.PolicyLine;
 import dev.latchkey.vault.internal.client.ReadProof;
+import dev.latchkey.vault.internal.client.ResponseLimit;
 import dev.latchkey.vault.internal.client.VaultAnswer;
 import dev.latchkey.vault.internal.client.VaultConnection;
 import dev.latchkey.vault.internal.kv.VersionedKeyValues;
@@ -155,7 +156,8 @@ public final class DocumentChanges implements ChangeMarks.Marks {
 
   private Optional<DocumentVersions> list(String owner, Set<KeysetId> documents, ReadProof proof) {
     PolicyLine rule = listing(mount, path, owner);
-    VaultAnswer answer = connection.get(rule.path(), "list=true", proof.index());
+    VaultAnswer answer =
+        connection.get(rule.path(), "list=true", proof.index(), ResponseLimit.METADATA);
     if (answer.isOutage()) {
       throw connection.errors("list " + rule.path(), rule.path(), "", "list").of(answer);
     }

@@ -2,6 +2,7 @@ package dev.latchkey.vault.internal.keyset;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.vault.internal.client.PolicyLine;
+import dev.latchkey.vault.internal.client.ResponseLimit;
 import dev.latchkey.vault.internal.client.VaultAnswer;
 import dev.latchkey.vault.internal.client.VaultConnection;
 import java.security.GeneralSecurityException;
@@ -111,7 +112,7 @@ final class TransitKey {
   }
 
   VaultAnswer read() {
-    return connection.get(path("keys"));
+    return connection.get(path("keys"), ResponseLimit.METADATA);
   }
 
   boolean warnIfExportable(VaultAnswer key) {
@@ -120,7 +121,8 @@ final class TransitKey {
 
   /** Creates the key if it does not exist; Vault leaves an existing key unchanged. */
   void create() {
-    VaultAnswer answer = connection.post(path("keys"), Map.of("type", "aes256-gcm96"));
+    VaultAnswer answer =
+        connection.post(path("keys"), Map.of("type", "aes256-gcm96"), ResponseLimit.METADATA);
     if (answer.isDenied()) {
       throw new LatchkeyException(
           "The Transit key %s does not exist in %s, and the application may not create it"
@@ -161,7 +163,7 @@ final class TransitKey {
     if (associatedData.length > 0) {
       complete.put("associated_data", associatedData);
     }
-    VaultAnswer answer = connection.post(path(operation), complete);
+    VaultAnswer answer = connection.post(path(operation), complete, ResponseLimit.DOCUMENT);
     if (answer.isSuccess()) {
       usedAt = answer.date();
     }

@@ -2,6 +2,7 @@ package dev.latchkey.vault.internal.keyset;
 
 import dev.latchkey.key.document.Closing;
 import dev.latchkey.vault.internal.client.PolicyLine;
+import dev.latchkey.vault.internal.client.ResponseLimit;
 import dev.latchkey.vault.internal.client.VaultAnswer;
 import dev.latchkey.vault.internal.client.VaultConnection;
 import dev.latchkey.vault.internal.client.VaultErrors;
@@ -63,7 +64,7 @@ final class TransitVersions {
 
   /** The first available version; empty if the token may not read the key. */
   OptionalInt firstAvailable() {
-    VaultAnswer answer = connection.get(path);
+    VaultAnswer answer = connection.get(path, ResponseLimit.METADATA);
     if (answer.isDenied()) {
       return OptionalInt.empty();
     }
@@ -95,7 +96,7 @@ final class TransitVersions {
    * @param stored the version that encrypted the newest document
    */
   Closing closing(Instant before, int stored) {
-    VaultAnswer answer = connection.get(path);
+    VaultAnswer answer = connection.get(path, ResponseLimit.METADATA);
     if (answer.status() != 200) {
       throw errors("read", "", "read").of(answer);
     }
@@ -139,7 +140,7 @@ final class TransitVersions {
   }
 
   private boolean change(String operation, Object body) {
-    VaultAnswer answer = connection.post(path + operation, body);
+    VaultAnswer answer = connection.post(path + operation, body, ResponseLimit.METADATA);
     if (answer.isDenied()) {
       return false;
     }

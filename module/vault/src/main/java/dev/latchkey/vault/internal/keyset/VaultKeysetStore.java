@@ -8,6 +8,7 @@ import dev.latchkey.key.document.Erased;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.StoredDocument;
 import dev.latchkey.vault.internal.client.ReadProof;
+import dev.latchkey.vault.internal.client.ResponseLimit;
 import dev.latchkey.vault.internal.client.VaultConnection;
 import dev.latchkey.vault.internal.kv.GoneVersionException;
 import dev.latchkey.vault.internal.kv.Mount;
@@ -29,10 +30,10 @@ public final class VaultKeysetStore implements KeysetStore {
   private static final String FIELD = "document";
 
   /**
-   * Fits into the longest response that the client reads. The configured size is lower, but does
+   * Leaves room for what a response adds to the document. The configured size is lower, but does
    * not limit emergencies, and a server may accept much more.
    */
-  private static final int MAX_LENGTH = 7 * 1024 * 1024;
+  private static final int MAX_LENGTH = ResponseLimit.DOCUMENT.bytes() / 8 * 7;
 
   /**
    * How to replace what is next to a keyset. A public half must not be deleted: consumers ignore a
@@ -70,7 +71,7 @@ public final class VaultKeysetStore implements KeysetStore {
     this.connection = connection;
     this.mount = mount;
     this.path = path;
-    this.values = new VersionedKeyValues(connection, mount);
+    this.values = new VersionedKeyValues(connection, mount, ResponseLimit.DOCUMENT);
     this.changes = new DocumentChanges(connection, mount, path, values);
   }
 

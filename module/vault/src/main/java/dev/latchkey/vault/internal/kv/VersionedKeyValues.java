@@ -4,6 +4,7 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.WriteConflictException;
 import dev.latchkey.key.document.StoredDocument;
 import dev.latchkey.vault.internal.client.ReadProof;
+import dev.latchkey.vault.internal.client.ResponseLimit;
 import dev.latchkey.vault.internal.client.VaultAnswer;
 import dev.latchkey.vault.internal.client.VaultConnection;
 import dev.latchkey.vault.internal.client.VaultErrors;
@@ -32,11 +33,16 @@ public final class VersionedKeyValues {
 
   private final VaultConnection connection;
   private final String mount;
+  private final ResponseLimit limit;
   private volatile @Nullable Boolean hashiCorp;
 
-  public VersionedKeyValues(VaultConnection connection, String mount) {
+  /**
+   * @param limit for the values that are read
+   */
+  public VersionedKeyValues(VaultConnection connection, String mount, ResponseLimit limit) {
     this.connection = connection;
     this.mount = mount;
+    this.limit = limit;
   }
 
   /**
@@ -59,7 +65,8 @@ public final class VersionedKeyValues {
         connection.get(
             apiPath(path),
             version == null ? null : "version=" + version,
-            proof == null ? connection.proofs().index() : proof.index());
+            proof == null ? connection.proofs().index() : proof.index(),
+            limit);
     if (answer.isNotFound()) {
       if (proof == null) {
         return read(path, version, connection.proofs().current());
@@ -169,7 +176,11 @@ public final class VersionedKeyValues {
   }
 
   private String deletedAfter(String api) {
-    return connection.get(api).body().at("/data/delete_version_after").asString("0s");
+    return connection
+        .get(api, ResponseLimit.METADATA)
+        .body()
+        .at("/data/delete_version_after")
+        .asString("0s");
   }
 
   public String location(String path) {

@@ -3,6 +3,7 @@ package dev.latchkey.vault.internal.secret;
 import dev.latchkey.secret.Lease;
 import dev.latchkey.secret.LeaseExpiredException;
 import dev.latchkey.vault.internal.client.PolicyLine;
+import dev.latchkey.vault.internal.client.ResponseLimit;
 import dev.latchkey.vault.internal.client.VaultAnswer;
 import dev.latchkey.vault.internal.client.VaultConnection;
 import dev.latchkey.vault.internal.client.VaultErrors;
@@ -35,7 +36,9 @@ public final class VaultLeases {
   Lease renew(Lease lease, Duration increment) {
     VaultAnswer answer =
         connection.post(
-            RENEW, Map.of("lease_id", lease.id(), "increment", Math.max(1, increment.toSeconds())));
+            RENEW,
+            Map.of("lease_id", lease.id(), "increment", Math.max(1, increment.toSeconds())),
+            ResponseLimit.SECRET); // some engines repeat the secret
     if (answer.status() == 200) {
       return lease(answer, lease.id());
     }

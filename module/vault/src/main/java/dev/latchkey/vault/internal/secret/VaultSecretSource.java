@@ -10,6 +10,7 @@ import dev.latchkey.secret.SecretSource.News;
 import dev.latchkey.secret.SecretValue;
 import dev.latchkey.vault.internal.client.PolicyLine;
 import dev.latchkey.vault.internal.client.ReadProof;
+import dev.latchkey.vault.internal.client.ResponseLimit;
 import dev.latchkey.vault.internal.client.VaultAnswer;
 import dev.latchkey.vault.internal.client.VaultConnection;
 import dev.latchkey.vault.internal.client.VaultErrors;
@@ -168,7 +169,7 @@ public final class VaultSecretSource implements SecretSource {
 
   private Optional<SecretValue> keyValue(Mount mount, String path) {
     ReadProof proof = connection.proofs().current();
-    VaultAnswer answer = connection.get(path, null, proof.index());
+    VaultAnswer answer = connection.get(path, null, proof.index(), ResponseLimit.SECRET);
     VaultErrors errors = errors("read " + path, path);
     if (answer.isNotFound() && !proof.proves()) {
       throw errors.unprovenAbsence();
@@ -182,7 +183,7 @@ public final class VaultSecretSource implements SecretSource {
   /** Only a KV engine can say with authority that a path has no value. */
   private SecretValue dynamic(Mount mount, String path) {
     ReadProof proof = connection.proofs().current();
-    VaultAnswer answer = connection.get(path, null, proof.index());
+    VaultAnswer answer = connection.get(path, null, proof.index(), ResponseLimit.SECRET);
     if (answer.isNotFound()) {
       throw new LatchkeyException(
           "%s has no secret at %s".formatted(connection, path),
@@ -239,7 +240,8 @@ public final class VaultSecretSource implements SecretSource {
     Mount mount = mounts.of(path);
     String area = mount.isVersionedKeyValue() ? "/metadata" : "";
     String api = mount.path() + area + path.substring(mount.path().length());
-    VaultAnswer answer = connection.get(api, "list=true", connection.proofs().index());
+    VaultAnswer answer =
+        connection.get(api, "list=true", connection.proofs().index(), ResponseLimit.METADATA);
     if (answer.isNotFound()) {
       return List.of();
     }
@@ -267,7 +269,7 @@ public final class VaultSecretSource implements SecretSource {
     }
     ReadProof proof = connection.proofs().current();
     String metadata = mount.apiPath("metadata", path);
-    VaultAnswer answer = connection.get(metadata, null, proof.index());
+    VaultAnswer answer = connection.get(metadata, null, proof.index(), ResponseLimit.METADATA);
     if (answer.isDenied()) {
       warnDenied(path, metadata);
       return News.CHANGED;
@@ -446,7 +448,7 @@ public final class VaultSecretSource implements SecretSource {
   }
 
   private VersionedKeyValues values(Mount mount) {
-    return new VersionedKeyValues(connection, mount.path());
+    return new VersionedKeyValues(connection, mount.path(), ResponseLimit.SECRET);
   }
 
   private VaultErrors errors(String attempt, String path) {

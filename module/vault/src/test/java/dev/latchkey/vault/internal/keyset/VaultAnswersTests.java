@@ -11,9 +11,11 @@ import dev.latchkey.ValueTooLargeException;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.StoredDocument;
 import dev.latchkey.vault.internal.client.FakeVault;
+import dev.latchkey.vault.internal.client.ResponseLimit;
 import dev.latchkey.vault.internal.client.VaultAnswer;
 import dev.latchkey.vault.internal.client.VaultConnection;
 import dev.latchkey.vault.internal.client.VaultTestConnection;
+import dev.latchkey.vault.internal.secret.VaultSecretSource;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Base64;
@@ -104,8 +106,61 @@ final class VaultAnswersTests {
 
     fails(
         () -> store.load(ORDERS),
-        "sends a response longer than 8388608 bytes",
+        "sends more than 8 MB, the limit for keyset documents (/v1/%s)".formatted(DOCUMENT),
         "Check that latchkey.vault.uri");
+  }
+
+  @Test
+  void failsWhenASecretIsEndless() {
+    vault
+        .answers("sys/internal/ui/mounts/secret/db", 200, VERSIONED)
+        .answersEndlessly("secret/data/db", 200);
+
+    fails(
+        () -> new VaultSecretSource(connection).read("secret/db", null),
+        "sends more than 8 MB, the limit for secrets",
+        "split it into several paths");
+  }
+
+  @Test
+  void failsWhenAListIsEndless() {
+    vault
+        .answers("sys/internal/ui/mounts/secret/db", 200, VERSIONED)
+        .answersEndlessly("secret/metadata/db", 200);
+
+    fails(
+        () -> new VaultSecretSource(connection).list("secret/db"),
+        "sends more than 16 MB, the limit for lists and metadata",
+        "lower max_versions");
+  }
+
+  @Test
+  void failsWhenTheDescriptionOfAMountIsLongerThanAnyStatus() {
+    vault.answers(MOUNT, 200, VERSIONED + " ".repeat(ResponseLimit.STATUS.bytes()));
+
+    fails(() -> store.load(ORDERS), "the limit for logins and status responses", "");
+  }
+
+  @Test
+  void readsATransitKeyWhoseVersionsAreLongerThanADocument() {
+    String padding = " ".repeat(ResponseLimit.DOCUMENT.bytes());
+    vault.answers("transit/keys/orders", 200, "{\"data\":{}}" + padding);
+
+    assertThat(new TransitKey(connection, "transit", "orders").read().isSuccess()).isTrue();
+  }
+
+  @Test
+  void wrapsAndUnwrapsTheKeysOfTheLargestDocument() throws Exception {
+    String keys = "A".repeat(7 * 1024 * 1024);
+    vault
+        .answers(
+            "transit/encrypt/orders", 200, "{\"data\":{\"ciphertext\":\"%s\"}}".formatted(keys))
+        .answers(
+            "transit/decrypt/orders", 200, "{\"data\":{\"plaintext\":\"%s\"}}".formatted(keys));
+    TransitKey key = new TransitKey(connection, "transit", "orders");
+
+    assertThat(key.encrypt(new byte[1], new byte[1]).length()).isEqualTo(keys.length());
+    assertThat(key.decrypt("vault:v1:AAAA", new byte[1]).length).isEqualTo(keys.length() / 4 * 3);
   }
 
   /** As over a slow connection: a longer timeout helps. */
@@ -124,7 +179,7 @@ final class VaultAnswersTests {
             VaultTestConnection.withShortTimeouts(VaultTestConnection.settings(vault.uri())),
             new VaultTestConnection.AppRole("role", "secret"));
 
-    fails(() -> unable.get("secret/data/x"), "sends a response longer than 8388608 bytes", "");
+    fails(() -> unable.get("secret/data/x"), "sends more than 1 MB, the limit for logins", "");
   }
 
   @Test

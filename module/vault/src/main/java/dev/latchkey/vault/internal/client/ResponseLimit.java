@@ -1,0 +1,54 @@
+package dev.latchkey.vault.internal.client;
+
+/** How long each kind of response may be, so that an endless one does not use up the memory. */
+public enum ResponseLimit {
+
+  /** Logins, mounts, the outcome of a write, and whatever else holds no stored data. */
+  STATUS(1, "logins and status responses", "No such response of Vault is that long."),
+
+  /** Eight times what Vault's integrated storage accepts by default. */
+  SECRET(8, "secrets", "If the secret is that large, split it into several paths."),
+
+  /**
+   * A document, or its keys as Transit returns them: twice the highest {@code
+   * latchkey.store.max-document-size}. The configured size does not count, because the document may
+   * have been written with another: before it was lowered, or by the keyset's owner.
+   */
+  DOCUMENT(
+      8,
+      "keyset documents",
+      "Latchkey writes no document that large: if something else did, restore the document."),
+
+  /** Grows with the number of paths and of their versions, by about 120 bytes for each version. */
+  METADATA(
+      16,
+      "lists and metadata",
+      "If the path has that many entries or versions, delete unused entries, lower max_versions of"
+          + " the KV engine, or trim the Transit key.");
+
+  private static final int MEGABYTE = 1024 * 1024;
+
+  private final int megabytes;
+  private final String kind;
+  private final String fix;
+
+  ResponseLimit(int megabytes, String kind, String fix) {
+    this.megabytes = megabytes;
+    this.kind = kind;
+    this.fix = fix;
+  }
+
+  public int bytes() {
+    return megabytes * MEGABYTE;
+  }
+
+  /** What to do if the response is Vault's own. */
+  String fix() {
+    return fix;
+  }
+
+  /** Such as {@code 8 MB, the limit for secrets}. */
+  String description() {
+    return "%s MB, the limit for %s".formatted(megabytes, kind);
+  }
+}
