@@ -147,7 +147,8 @@ final class TransitKey {
   LatchkeyException lost() {
     return new LatchkeyException(
         "The Transit key %s no longer exists in %s".formatted(this, connection),
-        "DO NOT RESTART: running instances rewrap the keyset once you have created it: `%s`."
+        ("DO NOT RESTART: create it (`%s`), then send {\"action\": \"rewrap\"} to the keyset's rotation endpoint."
+                + " Running instances do not always notice a new key.")
             .formatted(commandToCreate()));
   }
 

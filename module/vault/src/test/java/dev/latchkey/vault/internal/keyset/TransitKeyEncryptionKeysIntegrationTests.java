@@ -124,6 +124,7 @@ final class TransitKeyEncryptionKeysIntegrationTests extends KeyEncryptionKeysCo
     deleteKey();
 
     fails(() -> keys.newestVersion(ORDERS), "no longer exists", "DO NOT RESTART");
+    fails(() -> keys.newestVersion(ORDERS), "no longer exists", "{\"action\": \"rewrap\"}");
     assertThat(keys.commandsToCreate(ORDERS)).isNotEmpty();
   }
 
