@@ -1,5 +1,7 @@
 package dev.latchkey.test.internal;
 
+import static org.awaitility.Awaitility.await;
+
 import dev.latchkey.secret.RotatingSecret;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -7,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -54,13 +55,15 @@ public final class MountedVolume {
   public void rotate(RotatingSecret secret, String username, String password) {
     Map<String, String> files = Map.of("username", username, "password", password);
     write(files);
-    Instant end = Instant.now().plus(TIMEOUT);
-    while (!secret.current().texts().equals(files)) {
-      if (Instant.now().isAfter(end)) {
-        throw new AssertionError("%s does not have version %s".formatted(secret, version));
-      }
-      boolean ignored = secret.refresh(TIMEOUT);
-    }
+    await("%s has version %s".formatted(secret, version))
+        .atMost(TIMEOUT)
+        .pollDelay(Duration.ZERO)
+        .dontCatchUncaughtExceptions()
+        .until(() -> has(secret, files) || (secret.refresh(TIMEOUT) && has(secret, files)));
+  }
+
+  private static boolean has(RotatingSecret secret, Map<String, String> files) {
+    return secret.current().texts().equals(files);
   }
 
   private static void delete(Path version) throws IOException {
