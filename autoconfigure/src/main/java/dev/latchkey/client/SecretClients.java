@@ -2,8 +2,8 @@ package dev.latchkey.client;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.NearestName;
+import dev.latchkey.property.internal.Modules;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -30,10 +30,6 @@ public final class SecretClients
 
   private static final ConfigurationPropertyName LATCHKEY =
       ConfigurationPropertyName.of("latchkey");
-
-  /** Modules whose name is not that of their properties. */
-  private static final Map<String, String> MODULES =
-      Map.of("datasource", "hikari", "datasources", "hikari");
 
   private final ConfigurableListableBeanFactory beans;
   private final Environment environment;
@@ -120,8 +116,8 @@ public final class SecretClients
   private static boolean isSecret(ConfigurationPropertyName name) {
     int elements = name.getNumberOfElements();
     return LATCHKEY.isAncestorOf(name)
-        && (elements == 3 || elements == 4 && MODULES.containsKey(technology(name)))
-        && name.getLastElement(Form.UNIFORM).equals("secret");
+        && name.getLastElement(Form.UNIFORM).equals("secret")
+        && (elements == 3 || elements == 4 && technology(name).matches("datasources?"));
   }
 
   private static String technology(ConfigurationPropertyName name) {
@@ -130,13 +126,15 @@ public final class SecretClients
 
   private LatchkeyException unused(ConfigurationPropertyName name, List<String> prefixes) {
     String technology = technology(name);
+    String missing =
+        Modules.of("latchkey." + technology)
+            .map("the module "::concat)
+            .orElse("a SecretClient bean for it");
     return new LatchkeyException(
         "%s=%s: no client uses it".formatted(name, environment.getProperty(name.toString())),
         NearestName.of(technology, prefixes.stream().map(SecretClients::lastElement).toList())
             .map("Did you mean latchkey.%s.secret?"::formatted)
-            .orElse(
-                "Add the module dev.latchkey:latchkey-%s, or remove %s."
-                    .formatted(MODULES.getOrDefault(technology, technology), name)));
+            .orElse("Add %s, or remove %s.".formatted(missing, name)));
   }
 
   private static String lastElement(String prefix) {

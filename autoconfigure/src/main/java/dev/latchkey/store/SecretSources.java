@@ -1,6 +1,7 @@
 package dev.latchkey.store;
 
 import dev.latchkey.internal.NearestName;
+import dev.latchkey.property.internal.Modules;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretSource;
 import java.util.Collection;
@@ -21,10 +22,6 @@ import org.springframework.util.ClassUtils;
  * @since 0.1
  */
 public final class SecretSources {
-
-  /** The modules for Latchkey's own prefixes. */
-  private static final Map<String, String> MODULES =
-      Map.of("aws", "latchkey-aws-secrets-manager", "dir", "latchkey-directory");
 
   private SecretSources() {}
 
@@ -65,16 +62,16 @@ public final class SecretSources {
   }
 
   private static SecretSource unanswered(String prefix, Collection<String> known) {
-    String module = MODULES.get(prefix);
+    String module = Modules.of(prefix + "@").orElse(null);
     if (module != null) {
       return new UnansweredReferences(
           prefix,
           "it needs a module that is not on the class path",
-          "Add the dependency dev.latchkey:%s.".formatted(module));
+          "Add the dependency %s.".formatted(module));
     }
     TreeSet<String> names = new TreeSet<>(known);
     names.add(SecretReference.VAULT);
-    names.addAll(MODULES.keySet());
+    names.addAll(Modules.prefixes());
     return new UnansweredReferences(
         prefix,
         "no source answers the prefix '%s@'".formatted(prefix),

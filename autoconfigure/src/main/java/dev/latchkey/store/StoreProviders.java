@@ -4,13 +4,13 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.property.internal.EffectiveProperty;
+import dev.latchkey.property.internal.Modules;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretSource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -31,10 +31,6 @@ record StoreProviders(List<StoreProvider> stores, List<KmsProvider> kms) {
 
   private static final String STORE = "latchkey.store";
   private static final String KMS = "latchkey.kms";
-
-  /** Properties of modules that the starter does not contain; each module is named after them. */
-  private static final Set<String> MODULES =
-      Set.of("latchkey.store.jdbc", "latchkey.kms.aws", "latchkey.kms.pkcs11");
 
   /** The providers of the class path, those of the application included. */
   static StoreProviders load() {
@@ -171,15 +167,15 @@ record StoreProviders(List<StoreProvider> stores, List<KmsProvider> kms) {
 
   private static LatchkeyException unknown(
       String type, String group, List<String> known, ConfigurableEnvironment environment) {
-    String module = group + "." + type.toLowerCase(Locale.ROOT);
+    String module = Modules.of(group + "." + type.toLowerCase(Locale.ROOT)).orElse(null);
     String property = group + ".type";
-    if (MODULES.contains(module)) {
+    if (module != null) {
       return new LatchkeyException(
           EffectiveProperty.withOrigin(
               "%s=%s needs a module that is not on the class path".formatted(property, type),
               property,
               environment),
-          "Add the dependency dev.latchkey:%s.".formatted(module.replace('.', '-')));
+          "Add the dependency %s.".formatted(module));
     }
     return new LatchkeyException(
         "%s: expected %s"

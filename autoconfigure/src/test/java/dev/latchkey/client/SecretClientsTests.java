@@ -198,6 +198,14 @@ class SecretClientsTests {
   }
 
   @Test
+  void namesNoModuleWhenLatchkeyHasNoneForAProperty() {
+    fails(
+        runner.withPropertyValues("latchkey.cassandra.secret=broker"),
+        "latchkey.cassandra.secret=broker: no client uses it",
+        "Add a SecretClient bean for it, or remove latchkey.cassandra.secret.");
+  }
+
+  @Test
   void startsWhenThePropertyOfAMissingModuleNamesNoSecret() {
     runner
         .withPropertyValues("latchkey.redis.secret=", "latchkey.kafka.secret=false")
