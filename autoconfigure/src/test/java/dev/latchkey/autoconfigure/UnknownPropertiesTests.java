@@ -253,12 +253,13 @@ class UnknownPropertiesTests {
   @ParameterizedTest
   @CsvSource({
     "latchkey.elsewhere.thing,     the module that it belongs to",
+    "latchkey.kms.pkcs11.library,  the module dev.latchkey:latchkey-kms-pkcs11",
     "latchkey.security.jwt.keyset, the module dev.latchkey:latchkey-security"
   })
   void failsWhenTheGroupIsUnknown(String property, String module) {
     runner
         .withPropertyValues(property + "=x")
-        .run(context -> fails(context, "Remove %s, or add %s.".formatted(property, module)));
+        .run(context -> fails(context, "Remove it, or add %s.".formatted(module)));
   }
 
   @Test
@@ -282,6 +283,26 @@ class UnknownPropertiesTests {
   @ValueSource(strings = {"latchkey.mails.orders.secret=db", "latchkey.mail.password-field=x"})
   void startsWhenAPropertyIsOneOfAClientOfTheApplication(String property) {
     runner.withPropertyValues(property).run(context -> assertThat(context).hasNotFailed());
+  }
+
+  @Test
+  void warnsOnceWhenAPropertyIsSetInTwoSources(CapturedOutput output) {
+    runner
+        .withPropertyValues("latchkey.aws.region=x")
+        .withSystemProperties("latchkey.aws.region=y")
+        .run(context -> assertThat(context).hasNotFailed());
+
+    assertThat(output).containsOnlyOnce("latchkey.aws.region is ignored");
+  }
+
+  @Test
+  void failsWithoutAWarningWhenASystemPropertyIsAlsoSetElsewhere(CapturedOutput output) {
+    runner
+        .withPropertyValues("latchkey.elsewhere.thing=x")
+        .withSystemProperties("latchkey.elsewhere.thing=y")
+        .run(context -> assertThat(context).hasFailed());
+
+    assertThat(output).doesNotContain("is ignored");
   }
 
   @Test

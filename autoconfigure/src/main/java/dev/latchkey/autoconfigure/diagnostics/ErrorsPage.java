@@ -8,6 +8,7 @@ final class ErrorsPage {
   static final String ALL = "https://latchkey.dev/reference/errors/";
   static final String INJECTION_POINTS = ALL + "#injection-points";
   static final String LOOKUPS = ALL + "#lookups";
+  static final String PROPERTY_NAMES = ALL + "#property-names";
 
   private ErrorsPage() {}
 

@@ -1,6 +1,7 @@
 package dev.latchkey.autoconfigure.diagnostics;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.property.internal.UnknownPropertyException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
@@ -26,6 +27,8 @@ final class LatchkeyFailureAnalyzer extends AbstractFailureAnalyzer<LatchkeyExce
           "%n%n    Property: %s%n    Origin: %s"
               .formatted(property.getName(), property.getOrigin()));
     }
-    return ErrorsPage.analysis(ErrorsPage.ALL, description.toString(), cause.action(), cause);
+    String page =
+        cause instanceof UnknownPropertyException ? ErrorsPage.PROPERTY_NAMES : ErrorsPage.ALL;
+    return ErrorsPage.analysis(page, description.toString(), cause.action(), cause);
   }
 }

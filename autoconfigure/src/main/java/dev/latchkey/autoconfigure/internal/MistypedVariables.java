@@ -2,6 +2,7 @@ package dev.latchkey.autoconfigure.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.NearestName;
+import dev.latchkey.property.internal.UnknownPropertyException;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -58,7 +59,7 @@ final class MistypedVariables {
           .or(() -> namesBeside(name, candidates.values()))
           .ifPresent(
               action -> {
-                throw new LatchkeyException(
+                throw new UnknownPropertyException(
                     "There is no property for the environment variable " + variable, action);
               });
     }

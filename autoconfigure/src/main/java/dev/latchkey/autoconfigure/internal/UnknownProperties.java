@@ -2,13 +2,18 @@ package dev.latchkey.autoconfigure.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.property.internal.EffectiveProperty;
+import dev.latchkey.property.internal.Modules;
+import dev.latchkey.property.internal.UnknownPropertyException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
@@ -19,6 +24,8 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
+import org.springframework.boot.origin.Origin;
+import org.springframework.boot.origin.PropertySourceOrigin;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.PropertySource;
@@ -34,14 +41,6 @@ public final class UnknownProperties implements BeanDefinitionRegistryPostProces
   private static final Logger logger = LoggerFactory.getLogger(UnknownProperties.class);
 
   private static final ConfigurationPropertyName ROOT = ConfigurationPropertyName.of("latchkey");
-
-  /**
-   * Groups that a shared configuration may have without their module. A store, a reference or a
-   * client that needs the module fails startup itself, and names it.
-   */
-  private static final Set<String> OF_MODULES =
-      Set.of(
-          "aws", "datasource", "datasources", "directory", "kafka", "rabbitmq", "redis", "vault");
 
   /** The last elements of the properties that every client has. */
   private static final Set<String> OF_CLIENTS = Set.of("secret", "usernamefield", "passwordfield");
@@ -79,7 +78,7 @@ public final class UnknownProperties implements BeanDefinitionRegistryPostProces
     }
     PropertyGroups groups = new PropertyGroups(known);
     MistypedVariables mistyped = new MistypedVariables(known);
-    Set<ConfigurationPropertyName> unknown = new LinkedHashSet<>();
+    Map<ConfigurationPropertyName, Boolean> unknown = new LinkedHashMap<>();
     for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
       if (source instanceof IterableConfigurationPropertySource names) {
         names.stream()
@@ -92,11 +91,10 @@ public final class UnknownProperties implements BeanDefinitionRegistryPostProces
       namesIn(source)
           .filter(ROOT::isAncestorOf)
           .filter(name -> known.stream().noneMatch(each -> isFor(each, name)))
-          .filter(name -> !isTolerated(name, source, known))
-          .forEach(unknown::add);
+          .forEach(name -> unknown.merge(name, isOfJvm(source), Boolean::logicalAnd));
     }
     if (!unknown.isEmpty()) {
-      throw refused(unknown, groups, new NearestProperty(known));
+      warnOrRefuse(unknown, groups, new NearestProperty(known));
     }
   }
 
@@ -120,33 +118,55 @@ public final class UnknownProperties implements BeanDefinitionRegistryPostProces
           .linesInsteadOf(name, property.getValue())
           .ifPresent(
               lines -> {
-                throw new LatchkeyException(
-                    EffectiveProperty.withOrigin(name.toString(), property.getOrigin())
+                throw new UnknownPropertyException(
+                    withOrigin(name, property.getOrigin())
                         + " cannot have a value: it groups other properties",
                     "Write %s".formatted(lines));
               });
     }
   }
 
-  /** Only warns of a property in an unknown group that may be set for a good reason. */
-  private boolean isTolerated(
-      ConfigurationPropertyName name,
-      ConfigurationPropertySource source,
-      List<ConfigurationPropertyName> known) {
-    NearestProperty nearest = new NearestProperty(known);
-    String group = name.getElement(1, Form.UNIFORM);
-    boolean isTolerated =
-        known.stream().noneMatch(each -> each.getElement(1, Form.UNIFORM).equals(group))
-            && nearest.mistyped(name).isEmpty()
-            && (OF_MODULES.contains(group)
-                || isOfClient(name)
-                || (isOfJvm(source)
-                    && nearest.shortened(name).isEmpty()
-                    && nearest.nestedGroup(name).isEmpty()));
-    if (isTolerated) {
-      logger.warn("{} is ignored: no module of Latchkey on the class path has it", name);
+  /**
+   * @param unknown for each name, whether it is set as a system property only
+   */
+  private void warnOrRefuse(
+      Map<ConfigurationPropertyName, Boolean> unknown,
+      PropertyGroups groups,
+      NearestProperty nearest) {
+    Set<ConfigurationPropertyName> refused = new LinkedHashSet<>();
+    unknown.forEach(
+        (name, isOfJvm) -> {
+          if (isTolerated(name, isOfJvm, nearest)) {
+            logger.warn("{} is ignored: no module of Latchkey on the class path has it", name);
+          } else {
+            refused.add(name);
+          }
+        });
+    if (!refused.isEmpty()) {
+      throw refused(refused, groups, nearest);
     }
-    return isTolerated;
+  }
+
+  /** Whether a property is in an unknown group, and may be set for a good reason. */
+  private boolean isTolerated(
+      ConfigurationPropertyName name, boolean isOfJvm, NearestProperty nearest) {
+    String group = name.getElement(1, Form.UNIFORM);
+    return nearest.known().stream()
+            .noneMatch(each -> each.getElement(1, Form.UNIFORM).equals(group))
+        && nearest.mistyped(name).isEmpty()
+        && (mayLackModule(group)
+            || isOfClient(name)
+            || (isOfJvm
+                && nearest.shortened(name).isEmpty()
+                && nearest.nestedGroup(name).isEmpty()));
+  }
+
+  /**
+   * A shared configuration may have a group without its module: a store, a reference or a client
+   * that needs the module fails startup itself. Nothing would notice that security is missing.
+   */
+  private static boolean mayLackModule(String group) {
+    return !group.equals("security") && Modules.of("latchkey." + group).isPresent();
   }
 
   /** A client of the application's own has no metadata. A secret that no client uses is refused. */
@@ -166,8 +186,14 @@ public final class UnknownProperties implements BeanDefinitionRegistryPostProces
     List<String> lines = new ArrayList<>();
     List<String> actions = new ArrayList<>();
     for (ConfigurationPropertyName name : unknown) {
-      lines.add(EffectiveProperty.withOrigin(name.toString(), name.toString(), environment));
+      lines.add(
+          withOrigin(
+              name,
+              EffectiveProperty.find(name, environment)
+                  .map(ConfigurationProperty::getOrigin)
+                  .orElse(null)));
       String question = unknown.size() == 1 ? "Did you mean" : name + ": did you mean";
+      String subject = unknown.size() == 1 ? "it" : name.toString();
       actions.add(
           nearest
               .mistyped(name)
@@ -176,9 +202,9 @@ public final class UnknownProperties implements BeanDefinitionRegistryPostProces
               .or(() -> groups.valueAbove(name).map("Set %s itself: it takes a value."::formatted))
               .or(() -> below(name.getParent(), groups))
               .or(() -> nearest.nestedGroup(name).flatMap(group -> below(group, groups)))
-              .orElseGet(() -> "Remove %s, or add %s.".formatted(name, moduleOf(name))));
+              .orElseGet(() -> "Remove %s, or add %s.".formatted(subject, moduleOf(name, groups))));
     }
-    return new LatchkeyException(
+    return new UnknownPropertyException(
         (lines.size() == 1 ? "There is no property %s" : "There are no properties %s")
             .formatted(String.join(", ", lines)),
         String.join(" ", actions));
@@ -190,10 +216,21 @@ public final class UnknownProperties implements BeanDefinitionRegistryPostProces
         .map(names -> "Below %s, there are: %s.".formatted(group, names));
   }
 
-  private static String moduleOf(ConfigurationPropertyName name) {
-    return name.getElement(1, Form.UNIFORM).equals("security")
-        ? "the module dev.latchkey:latchkey-security"
-        : "the module that it belongs to";
+  /** An origin without a file and a line would repeat the name. */
+  private static String withOrigin(ConfigurationPropertyName name, @Nullable Origin origin) {
+    return origin instanceof PropertySourceOrigin source && source.getOrigin() == null
+        ? "%s (from property source \"%s\")".formatted(name, source.getPropertySource().getName())
+        : EffectiveProperty.withOrigin(name.toString(), origin);
+  }
+
+  /** Names only a module that is missing. */
+  private static String moduleOf(ConfigurationPropertyName name, PropertyGroups groups) {
+    return Stream.of(name.chop(2), name.chop(3))
+        .filter(group -> groups.namesBelow(group).isEmpty())
+        .flatMap(group -> Modules.of(group.toString()).stream())
+        .findFirst()
+        .map("the module "::concat)
+        .orElse("the module that it belongs to");
   }
 
   private static boolean isFor(ConfigurationPropertyName known, ConfigurationPropertyName name) {

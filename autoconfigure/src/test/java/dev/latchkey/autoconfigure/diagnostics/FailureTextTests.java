@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.crypto.tink.Aead;
 import dev.latchkey.annotation.RotatingKey;
+import dev.latchkey.autoconfigure.LookupAutoConfiguration;
 import dev.latchkey.autoconfigure.RotatingKeyAutoConfiguration;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import dev.latchkey.autoconfigure.secret.RotatingSecretAutoConfiguration;
@@ -89,6 +90,22 @@ class FailureTextTests {
             "latchkey.keysets.receipts.template is not set; found only"
                 + " latchkey.keysets.receipts.rotation.period",
             "Name a Tink key template, such as latchkey.keysets.receipts.template=AES256_GCM."));
+  }
+
+  @Test
+  void namesAnUnknownPropertyOnceAndLinksItsSection() {
+    runner
+        .withConfiguration(AutoConfigurations.of(LookupAutoConfiguration.class))
+        .withPropertyValues("latchkey.rotation.drian=1s")
+        .run(
+            context -> {
+              FailureAnalysis analysis =
+                  new LatchkeyFailureAnalyzer().analyze(context.getStartupFailure());
+              assertThat(analysis.getDescription())
+                  .isEqualTo(
+                      "There is no property latchkey.rotation.drian (from property source \"test\")");
+              assertThat(analysis.getAction()).endsWith("/errors/#property-names");
+            });
   }
 
   @Test

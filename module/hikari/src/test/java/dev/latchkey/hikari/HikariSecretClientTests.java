@@ -591,7 +591,7 @@ class HikariSecretClientTests {
                 .withConfiguration(AutoConfigurations.of(LookupAutoConfiguration.class))
                 .withPropertyValues("latchkey.datasources.secret=orders-db"))
         .tells(
-            "latchkey.datasources.secret (\"latchkey.datasources.secret\" from property source"
+            "latchkey.datasources.secret (from property source"
                 + " \"test\") cannot have a value: it groups other properties",
             "Write latchkey.datasources.<name>.secret=…");
   }
