@@ -19,6 +19,9 @@ final class ReferenceParser {
           + " an optional ?version=3 or ?generate=32 before the '#'."
           + ESCAPING;
 
+  private static final String OTHER_PREFIXES =
+      " References to mounted files start with 'dir@', and to AWS with 'aws@'.";
+
   private static final int MAX_DIGITS = 18;
 
   private static final Pattern PREFIX = Pattern.compile("([a-z][a-z0-9-]*)@");
@@ -55,21 +58,18 @@ final class ReferenceParser {
     }
     Matcher start = PREFIX.matcher(text);
     if (!start.lookingAt()) {
-      String intended = intendedPrefix();
+      prefix = intendedPrefix();
       throw refused(
-          "does not start with '%s@'".formatted(intended),
-          intended.equals(SecretReference.VAULT)
-              ? EXAMPLE + " References to mounted files start with 'dir@', and to AWS with 'aws@'."
-              : exampleOf(intended));
+          "does not start with '%s@'".formatted(prefix),
+          example() + (isVault() ? OTHER_PREFIXES : ""));
     }
     position = start.end();
     prefix = start.group(1);
-    boolean isVault = prefix.equals(SecretReference.VAULT);
     refuseArn();
-    String path = isVault ? mountAndPath() : path();
-    String version = accept("?version=") ? version(isVault) : null;
+    String path = isVault() ? mountAndPath() : path();
+    String version = accept("?version=") ? version() : null;
     Integer generate = version == null && accept("?generate=") ? length() : null;
-    String field = withField ? field(isVault) : null;
+    String field = withField ? field() : null;
     if (!withField && generate != null) {
       throw refused(
           "requests to generate a whole path",
@@ -90,13 +90,15 @@ final class ReferenceParser {
     return near.lookingAt() ? near.group(1).toLowerCase(Locale.ROOT) : SecretReference.VAULT;
   }
 
-  private static String exampleOf(String prefix) {
-    return "Write a reference as %1$s@path#field, or as %1$s@path# for a whole text.%2$s"
-        .formatted(prefix, ESCAPING);
+  private boolean isVault() {
+    return prefix.equals(SecretReference.VAULT);
   }
 
   private String example() {
-    return prefix.equals(SecretReference.VAULT) ? EXAMPLE : exampleOf(prefix);
+    return isVault()
+        ? EXAMPLE
+        : "Write a reference as %1$s@path#field, or as %1$s@path# for a whole text.%2$s"
+            .formatted(prefix, ESCAPING);
   }
 
   /** The colons in it would separate a fallback. */
@@ -137,20 +139,20 @@ final class ReferenceParser {
     return PercentEncoding.encode(PercentEncoding.decode(text.substring(start, position)));
   }
 
-  private String version(boolean isNumber) {
-    return isNumber ? String.valueOf(number()) : PercentEncoding.decode(name("a version"));
+  private String version() {
+    return isVault() ? String.valueOf(number()) : PercentEncoding.decode(name("a version"));
   }
 
-  private String field(boolean isVault) {
+  private String field() {
     if (!accept("#")) {
       boolean isMissing = position == text.length();
       throw unexpected(
-          isMissing && !isVault
+          isMissing && !isVault()
               ? "Name the field, as in %1$s#password, or write %1$s# for the whole text."
                   .formatted(text)
               : isMissing ? "Name the field. " + example() : example());
     }
-    return position == text.length() && !isVault ? "" : PercentEncoding.decode(name("a field"));
+    return position == text.length() && !isVault() ? "" : PercentEncoding.decode(name("a field"));
   }
 
   private String name(String what) {
