@@ -177,10 +177,13 @@ final class KeysetSteps {
       }
       try {
         if (action == KeyAction.DESTROY) {
+          if (force && attempt == 1) {
+            keyset.events().destructionForced(Objects.requireNonNull(key));
+          }
           destroyer.destroy(Objects.requireNonNull(key), by, force); // logs its own progress
         } else {
           take(step);
-          keyset.events().performed(action, key);
+          keyset.events().performed(action, key, force);
         }
         return Optional.ofNullable(block)
             .map(it -> keyset.refused(it).getMessage())

@@ -44,7 +44,7 @@ final class Restorer {
     for (int attempt = 1; ; attempt++) {
       try {
         Optional<String> note = writeUnion(force);
-        keyset.events().performed(KeyAction.RESTORE, null);
+        keyset.events().performed(KeyAction.RESTORE, null, force);
         return note;
       } catch (WriteConflictException ex) {
         if (isFollowing()) {

@@ -182,9 +182,17 @@ final class RotationEvents {
         "Keyset {}: another instance wrote first; following it at the next refresh", keyset.name());
   }
 
-  void performed(KeyAction action, @Nullable Long key) {
+  void performed(KeyAction action, @Nullable Long key, boolean forced) {
     logger.info(
-        "Keyset {}: performed {}{}", keyset.name(), action.text(), key == null ? "" : " on " + key);
+        "Keyset {}: performed {}{}{}",
+        keyset.name(),
+        action.text(),
+        key == null ? "" : " on " + key,
+        forced ? " (forced)" : "");
+  }
+
+  void destructionForced(long key) {
+    logger.info("Keyset {}: requested destroy on {} (forced)", keyset.name(), key);
   }
 
   /** A promotion could not be written. Its exception is reported elsewhere. */

@@ -432,6 +432,29 @@ class KeyDestructionTests {
   }
 
   @Test
+  void logsWhichActionsWereForced() {
+    TestInstance instance = instance();
+    long key = instance.activeKey();
+    ListAppender<ILoggingEvent> log = new ListAppender<>();
+    log.start();
+    Logger logger = (Logger) LoggerFactory.getLogger(RotationEvents.class);
+    logger.addAppender(log);
+
+    instance.rotator.perform(KeyAction.ROTATE, null, true);
+    instance.rotator.perform(KeyAction.SCHEDULE_DESTROY, key, false);
+    clock.advance(Duration.ofDays(60));
+    instance.rotator.perform(KeyAction.DESTROY, key, true);
+
+    logger.detachAppender(log);
+    assertThat(log.list)
+        .extracting(ILoggingEvent::getFormattedMessage)
+        .containsSubsequence(
+            "Keyset orders: performed rotate (forced)",
+            "Keyset orders: performed schedule-destroy on " + key,
+            "Keyset orders: requested destroy on %s (forced)".formatted(key));
+  }
+
+  @Test
   void warnsWhenCountingReferencesDelaysTheRefresh() {
     TestInstance instance = instance();
     long key = instance.activeKey();
