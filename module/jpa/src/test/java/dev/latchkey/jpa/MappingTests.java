@@ -291,58 +291,63 @@ class MappingTests {
 
   @Test
   void reencryptsRowsOfAllTenants() {
-    Entities.with(Invoice.class)
-        .withPropertyValues("latchkey.keysets.index.template=HMAC_SHA256_PRF")
-        .run(
-            context -> {
-              SessionFactory factory =
-                  context.getBean(EntityManagerFactory.class).unwrap(SessionFactory.class);
-              for (long id = 1; id <= 2; id++) {
-                Invoice invoice = new Invoice();
-                invoice.id = id;
-                invoice.iban = "DE0" + id;
-                as("tenant " + id, factory, session -> session.persist(invoice));
-              }
-              for (String keyset : List.of("customers", "index")) {
-                endKey(context.getBean(RotationService.class).find(keyset).orElseThrow(), context);
-              }
-              as(
-                  "tenant 2",
-                  factory,
-                  session -> {
-                    assertThat(session.find(Invoice.class, 1L)).isNull();
-                    assertThat(session.find(Invoice.class, 2L).iban).isEqualTo("DE02");
-                    assertThat(
-                            session
-                                .createSelectionQuery(
-                                    "from Invoice where ibanIndex in :index", Invoice.class)
-                                .setParameterList(
-                                    "index",
-                                    context.getBean(BlindIndexes.class).of("index").of("DE02"))
-                                .getResultList())
-                        .hasSize(1);
-                  });
-            });
+    withIndex(
+        List.of(Invoice.class),
+        (factory, context) -> {
+          for (long id = 1; id <= 2; id++) {
+            Invoice invoice = new Invoice();
+            invoice.id = id;
+            invoice.iban = "DE0" + id;
+            as("tenant " + id, factory, session -> session.persist(invoice));
+          }
+          for (String keyset : List.of("customers", "index")) {
+            endKey(context.getBean(RotationService.class).find(keyset).orElseThrow(), context);
+          }
+          as(
+              "tenant 2",
+              factory,
+              session -> {
+                assertThat(session.find(Invoice.class, 1L)).isNull();
+                assertThat(session.find(Invoice.class, 2L).iban).isEqualTo("DE02");
+                assertThat(
+                        session
+                            .createSelectionQuery(
+                                "from Invoice where ibanIndex in :index", Invoice.class)
+                            .setParameterList(
+                                "index", context.getBean(BlindIndexes.class).of("index").of("DE02"))
+                            .getResultList())
+                    .hasSize(1);
+              });
+        });
   }
 
   @Test
   void endsAKeyWhenOnlyReindexingDecryptedWithIt() {
-    Entities.with(Invoice.class)
+    withIndex(
+        List.of(Invoice.class),
+        (factory, context) -> {
+          Invoice invoice = new Invoice();
+          invoice.id = 1L;
+          invoice.iban = "DE01";
+          as("tenant", factory, session -> session.persist(invoice));
+          RotationService keysets = context.getBean(RotationService.class);
+          endKey(keysets.find("index").orElseThrow(), context);
+
+          Rotator customers = keysets.find("customers").orElseThrow();
+          assertThatNoException().isThrownBy(() -> endKey(customers, context));
+        });
+  }
+
+  /** Runs a test with entities that have a blind index. */
+  private static void withIndex(
+      List<Class<?>> entities, BiConsumer<SessionFactory, ApplicationContext> test) {
+    Entities.with(entities.toArray(Class<?>[]::new))
         .withPropertyValues("latchkey.keysets.index.template=HMAC_SHA256_PRF")
         .run(
-            context -> {
-              SessionFactory factory =
-                  context.getBean(EntityManagerFactory.class).unwrap(SessionFactory.class);
-              Invoice invoice = new Invoice();
-              invoice.id = 1L;
-              invoice.iban = "DE01";
-              as("tenant", factory, session -> session.persist(invoice));
-              RotationService keysets = context.getBean(RotationService.class);
-              endKey(keysets.find("index").orElseThrow(), context);
-
-              Rotator customers = keysets.find("customers").orElseThrow();
-              assertThatNoException().isThrownBy(() -> endKey(customers, context));
-            });
+            context ->
+                test.accept(
+                    context.getBean(EntityManagerFactory.class).unwrap(SessionFactory.class),
+                    context));
   }
 
   private static void as(String tenant, SessionFactory factory, Consumer<Session> work) {
@@ -404,18 +409,15 @@ class MappingTests {
   }
 
   private static void vehicles(BiConsumer<SessionFactory, ApplicationContext> test) {
-    Entities.with(Vehicle.class, Car.class)
-        .withPropertyValues("latchkey.keysets.index.template=HMAC_SHA256_PRF")
-        .run(
-            context -> {
-              SessionFactory factory =
-                  context.getBean(EntityManagerFactory.class).unwrap(SessionFactory.class);
-              Car car = new Car();
-              car.id = 1L;
-              car.plate = "B-1";
-              factory.inTransaction(session -> session.persist(car));
-              test.accept(factory, context);
-            });
+    withIndex(
+        List.of(Vehicle.class, Car.class),
+        (factory, context) -> {
+          Car car = new Car();
+          car.id = 1L;
+          car.plate = "B-1";
+          factory.inTransaction(session -> session.persist(car));
+          test.accept(factory, context);
+        });
   }
 
   @Test
@@ -480,15 +482,12 @@ class MappingTests {
   }
 
   private static void firm(BiConsumer<SessionFactory, ApplicationContext> test) {
-    Entities.with(Firm.class)
-        .withPropertyValues("latchkey.keysets.index.template=HMAC_SHA256_PRF")
-        .run(
-            context -> {
-              SessionFactory factory =
-                  context.getBean(EntityManagerFactory.class).unwrap(SessionFactory.class);
-              factory.inTransaction(session -> session.persist(new Firm()));
-              test.accept(factory, context);
-            });
+    withIndex(
+        List.of(Firm.class),
+        (factory, context) -> {
+          factory.inTransaction(session -> session.persist(new Firm()));
+          test.accept(factory, context);
+        });
   }
 
   @Test
