@@ -210,16 +210,18 @@ record MountedFiles(
   record MountedFile(Path path, @Nullable Object key, long size, FileTime changed) {
 
     static MountedFile at(Path path) throws IOException {
-      BasicFileAttributes file = Files.readAttributes(path, BasicFileAttributes.class);
+      return of(path, Files.readAttributes(path, BasicFileAttributes.class));
+    }
+
+    private static MountedFile of(Path path, BasicFileAttributes file) throws IOException {
       return new MountedFile(path, file.fileKey(), file.size(), changed(path, file));
     }
 
     /** What cannot be examined counts as a file, not as absent: reading it shows why. */
     static Optional<MountedFile> ifFile(Path path) {
       try {
-        return Files.readAttributes(path, BasicFileAttributes.class).isRegularFile()
-            ? Optional.of(at(path))
-            : Optional.empty();
+        BasicFileAttributes file = Files.readAttributes(path, BasicFileAttributes.class);
+        return file.isRegularFile() ? Optional.of(of(path, file)) : Optional.empty();
       } catch (NoSuchFileException ex) {
         return Optional.empty();
       } catch (IOException ex) {
