@@ -15,6 +15,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyS
 import org.springframework.boot.context.properties.source.ConfigurationPropertyState;
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.boot.origin.Origin;
+import org.springframework.core.env.MapPropertySource;
 
 /**
  * Finds the references in the properties of an environment from their raw texts, without looking up
@@ -56,7 +57,7 @@ final class ReferenceUses {
     ReferenceUses found = new ReferenceUses(properties);
     List<ConfigurationPropertySource> above = new ArrayList<>();
     for (ConfigurationPropertySource source : ConfigurationPropertySources.from(properties)) {
-      if (source instanceof IterableConfigurationPropertySource names) {
+      if (source instanceof IterableConfigurationPropertySource names && mayRefer(source)) {
         for (ConfigurationPropertyName name : names) {
           ConfigurationProperty property = source.getConfigurationProperty(name);
           if (property != null
@@ -71,6 +72,21 @@ final class ReferenceUses {
       above.add(source);
     }
     return found;
+  }
+
+  /** Parsing all names of the system's properties and variables takes longer than this look. */
+  private static boolean mayRefer(ConfigurationPropertySource source) {
+    if (!(source.getUnderlyingSource() instanceof MapPropertySource map)) {
+      return true;
+    }
+    for (String name : map.getPropertyNames()) {
+      if (map.getProperty(name) instanceof CharSequence text
+          && mayRefer(text)
+          && !name.equals(COMMAND_LINE)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static boolean mayRefer(CharSequence text) {
