@@ -1,6 +1,5 @@
 package dev.latchkey.client;
 
-import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
@@ -13,7 +12,6 @@ import org.springframework.core.env.Environment;
  * @since 0.1
  */
 @AutoConfiguration
-@RegisterReflectionForBinding(ClientSecret.Settings.class)
 @ConditionalOnBooleanProperty(name = "latchkey.enabled", matchIfMissing = true)
 public final class SecretClientAutoConfiguration {
 
