@@ -59,15 +59,15 @@ final class FileStoreProvider implements StoreProvider {
   }
 
   private FileStore store(StoreContext context) {
+    return context.connect(FileStore.class, () -> connect(context));
+  }
+
+  private FileStore connect(StoreContext context) {
     FileStoreProperties properties =
         context.bind(FileStoreProperties.PREFIX, FileStoreProperties.class);
-    return context.connect(
-        FileStore.class,
-        () ->
-            context.readOnly()
-                ? FileStore.openExisting(
-                    properties.directoryPath(), properties.keyPath(), host, context.clock())
-                : FileStore.open(
-                    properties.directoryPath(), properties.keyPath(), host, context.clock()));
+    return context.readOnly()
+        ? FileStore.openExisting(
+            properties.directoryPath(), properties.keyPath(), host, context.clock())
+        : FileStore.open(properties.directoryPath(), properties.keyPath(), host, context.clock());
   }
 }
