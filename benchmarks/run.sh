@@ -5,7 +5,7 @@
 #   benchmarks/run.sh calls-in-turns [threads [rounds]]
 #   benchmarks/run.sh re-encryption [rows [times]]
 #   benchmarks/run.sh rotations [JMH options]
-#   benchmarks/run.sh start-up [times [paths [latency]]]
+#   benchmarks/run.sh start-up [times [paths [latency [applications]]]]
 set -eu
 
 root=$(cd "$(dirname "$0")/.." && pwd)

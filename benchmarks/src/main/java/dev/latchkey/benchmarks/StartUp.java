@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -30,7 +31,8 @@ import software.amazon.awssdk.services.secretsmanager.SecretsManagerClient;
  * paths, and the requests to the server. Also measures what keysets in a database add, with AWS KMS
  * and with an HSM. The first argument is the number of rounds (default: 9), in each of which every
  * application is started once. With the second argument, applications read only that many paths,
- * and with the third, only with that latency in milliseconds.
+ * and with the third, only with that latency in milliseconds. The fourth is a regular expression
+ * that finds the names of the applications to measure.
  */
 public final class StartUp {
 
@@ -57,7 +59,11 @@ public final class StartUp {
   private StartUp() {}
 
   public static void main(String[] arguments) throws IOException, InterruptedException {
-    int rounds = arguments.length == 0 ? 9 : Integer.parseInt(arguments[0]);
+    StartUpRounds rounds =
+        new StartUpRounds(
+            arguments.length == 0 ? 9 : Integer.parseInt(arguments[0]),
+            Pattern.compile(arguments.length < 4 ? "" : arguments[3]),
+            null);
     List<Integer> paths = arguments.length < 2 ? PATHS : List.of(Integer.valueOf(arguments[1]));
     List<Duration> latencies =
         arguments.length < 3 ? LATENCIES : List.of(Duration.ofMillis(Long.parseLong(arguments[2])));
@@ -68,13 +74,13 @@ public final class StartUp {
             "secret/data/path" + path, Map.of("data", Map.of("app.value" + path, "v" + path)));
       }
       server.post("sys/mounts/transit", Map.of("type", "transit"));
-      new StartUpRounds(proxy).measure(rounds, vault(proxy, server.rootToken(), paths, latencies));
+      rounds.through(proxy).measure(vault(proxy, server.rootToken(), paths, latencies));
     }
     try (PostgresServer database = PostgresServer.start();
         MotoServer moto = MotoServer.start()) {
-      new StartUpRounds(null).measure(rounds, databases(database.url(), moto.uri()));
+      rounds.measure(databases(database.url(), moto.uri()));
       int secrets = Math.min(20, Collections.max(paths));
-      new StartUpRounds(null).measure(rounds, otherSources(secrets, moto.uri()));
+      rounds.measure(otherSources(secrets, moto.uri()));
     }
   }
 

@@ -1,5 +1,7 @@
 package dev.latchkey.benchmarks;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.latchkey.test.internal.RecordingProxy;
 import java.io.File;
 import java.io.IOException;
@@ -8,39 +10,61 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
+import org.openjdk.jmh.util.ListStatistics;
 
 /**
- * Starts applications in turns, and prints their medians.
+ * Starts applications in turns, and prints their medians. Each round has another order, so that no
+ * application always follows the same one.
  *
+ * @param rounds how often each application is measured
+ * @param selection finds the names of the applications to measure
  * @param proxy in front of the server that the applications use, if its requests count
  */
-record StartUpRounds(@Nullable RecordingProxy proxy) {
+record StartUpRounds(int rounds, Pattern selection, @Nullable RecordingProxy proxy) {
+
+  StartUpRounds through(RecordingProxy proxy) {
+    return new StartUpRounds(rounds, selection, proxy);
+  }
 
   /**
    * @param applications the first one is empty: the others are compared with it
    */
-  void measure(int rounds, List<Application> applications)
-      throws IOException, InterruptedException {
-    Path directory = Files.createTempDirectory("latchkey-start");
+  void measure(List<Application> applications) throws IOException, InterruptedException {
     Map<Application, List<Start>> starts = new LinkedHashMap<>();
-    applications.forEach(application -> starts.put(application, new ArrayList<>()));
+    select(applications).forEach(application -> starts.put(application, new ArrayList<>()));
+    if (starts.size() == 1) {
+      return;
+    }
+    Path directory = Files.createTempDirectory("latchkey-start");
+    List<Application> order = new ArrayList<>(starts.keySet());
     for (int round = 0; round <= rounds; round++) {
-      for (Map.Entry<Application, List<Start>> each : starts.entrySet()) {
-        Start start = start(each.getKey(), directory);
+      Collections.shuffle(order);
+      for (Application application : order) {
+        Start start = start(application, directory);
+        System.err.printf(
+            "Round %d of %d: %s: %d ms%n", round, rounds, application.name(), start.time());
         if (round > 0 || rounds == 0) { // the first creates keysets and warms up the disk cache
-          each.getValue().add(start);
+          requireNonNull(starts.get(application)).add(start);
         }
       }
     }
     print(starts);
+  }
+
+  List<Application> select(List<Application> applications) {
+    return applications.stream()
+        .filter(each -> each.equals(applications.get(0)) || selection.matcher(each.name()).find())
+        .toList();
   }
 
   private Start start(Application application, Path directory)
@@ -78,18 +102,19 @@ record StartUpRounds(@Nullable RecordingProxy proxy) {
     List<Start> empty = starts.values().iterator().next();
     System.out.println(
         "\n"
-            + "| application | latency, ms | startup, ms | added, ms | ratio | requests, of these"
-            + " logins | added heap, KiB | added other memory, KiB | added threads |\n"
-            + "|---|---|---|---|---|---|---|---|---|");
+            + "| application | latency, ms | startup, ms | added, ms | ratio | mean ratio, 95%"
+            + " interval | requests, of these logins | added heap, KiB | added other memory, KiB | added threads |\n"
+            + "|---|---|---|---|---|---|---|---|---|---|");
     starts.forEach(
         (application, each) ->
             System.out.printf(
-                "| %s | %d | %d | %d | %.2f | %d, %d | %d | %d | %d |%n",
+                "| %s | %d | %d | %d | %.3f | %s | %d, %d | %d | %d | %d |%n",
                 application.name(),
                 application.latency().toMillis(),
                 median(each, Start::time),
                 medianAdded(each, empty),
                 (double) median(each, Start::time) / median(empty, Start::time),
+                meanRatio(times(each), times(empty)),
                 median(each, Start::requests),
                 median(each, Start::logins),
                 median(each, Start::heap) - median(empty, Start::heap),
@@ -111,6 +136,24 @@ record StartUpRounds(@Nullable RecordingProxy proxy) {
     return median(
         IntStream.range(0, starts.size())
             .mapToLong(round -> starts.get(round).time() - empty.get(round).time()));
+  }
+
+  private static long[] times(List<Start> starts) {
+    return starts.stream().mapToLong(Start::time).toArray();
+  }
+
+  /** The geometric mean of the ratios within a round, and how far chance may have moved it. */
+  static String meanRatio(long[] times, long[] empty) {
+    ListStatistics logarithms = new ListStatistics();
+    for (int round = 0; round < times.length; round++) {
+      logarithms.addValue(Math.log((double) times[round] / empty[round]));
+    }
+    double[] interval = logarithms.getConfidenceIntervalAt(0.95);
+    return Double.isNaN(interval[0])
+        ? "too few rounds"
+        : "%.3f, %.3f to %.3f"
+            .formatted(
+                Math.exp(logarithms.getMean()), Math.exp(interval[0]), Math.exp(interval[1]));
   }
 
   /**
