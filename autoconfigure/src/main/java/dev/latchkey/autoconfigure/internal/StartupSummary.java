@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -28,6 +29,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.beans.factory.support.AutowireCandidateQualifier;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.util.ClassUtils;
@@ -67,15 +69,22 @@ public final class StartupSummary implements ApplicationListener<ApplicationRead
   @Override
   public void onApplicationEvent(ApplicationReadyEvent event) {
     if (event.getApplicationContext().getBeanFactory() == beans && logger.isInfoEnabled()) {
-      RotationDescriptor now = status.get();
-      List<String> places = places(now);
-      if (!places.isEmpty()) {
-        logger.info(text(now, places));
-      }
+      text().ifPresent(logger::info);
     }
   }
 
-  private String text(RotationDescriptor now, List<String> places) {
+  /** Builds the summary of a sample to load the classes, and logs nothing. */
+  public static void rehearse(RotationDescriptor sample) {
+    DefaultListableBeanFactory none = new DefaultListableBeanFactory();
+    new StartupSummary(() -> sample, () -> "", none.getBeanProvider(Endpoint.class), none).text();
+  }
+
+  private Optional<String> text() {
+    RotationDescriptor now = status.get();
+    List<String> places = places(now);
+    if (places.isEmpty()) {
+      return Optional.empty();
+    }
     Map<String, String> users = users();
     StringBuilder text = new StringBuilder("Latchkey: " + String.join(", ", places));
     append(text, "attention", now.attention());
@@ -83,7 +92,7 @@ public final class StartupSummary implements ApplicationListener<ApplicationRead
     append(text, "secrets", table(now.secrets(), StartupSummary::describe, users));
     append(text, "lookups", now.lookups().stream().map(StartupSummary::describe).toList());
     append(text, "endpoint", endpoint.stream().map(Endpoint::address).toList());
-    return text.toString();
+    return Optional.of(text.toString());
   }
 
   /** Where the keysets and secrets are; empty if the application has neither. */

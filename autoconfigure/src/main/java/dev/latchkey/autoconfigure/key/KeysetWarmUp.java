@@ -2,11 +2,11 @@ package dev.latchkey.autoconfigure.key;
 
 import dev.latchkey.actuate.RotationDescriptor;
 import dev.latchkey.annotation.internal.ConfiguredKeysets;
+import dev.latchkey.autoconfigure.internal.StartupSummary;
 import dev.latchkey.internal.ApplicationTime;
 import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.KeysetStore;
-import dev.latchkey.key.document.internal.KeysetRepository;
-import dev.latchkey.key.internal.KeysetEditor;
+import dev.latchkey.key.document.internal.SampleKeyset;
 import dev.latchkey.key.rotation.internal.KeysetDefinition;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
@@ -46,17 +46,14 @@ final class KeysetWarmUp implements WarmUp {
     RotationService rotation =
         new KeysetOpener(memoryWith(keysets.get(0), time), properties, store, time, event -> {})
             .open(keysets);
-    RotationDescriptor.of(rotation, Map.of(), List.of(), Optional.empty());
+    StartupSummary.rehearse(RotationDescriptor.of(rotation, Map.of(), List.of(), Optional.empty()));
   }
 
   /** Most startups read a keyset that exists, and creating one would be logged. */
   private static Backend memoryWith(KeysetDefinition keyset, ApplicationTime time) {
     KeysetStore store = new MemoryKeysetStore(time.clock());
     KeyEncryptionKeys keys = new MemoryKeyEncryptionKeys();
-    new KeysetRepository(store, keys)
-        .create(
-            keyset.id(),
-            KeysetEditor.create(keyset.id(), keyset.template(), Duration.ZERO).draft(false));
+    SampleKeyset.save(keyset.id(), keyset.template(), store, keys);
     return new Backend("memory", false, store, keys, new MemorySecretSource());
   }
 }

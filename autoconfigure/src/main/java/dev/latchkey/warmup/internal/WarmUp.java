@@ -17,7 +17,7 @@ import org.springframework.core.env.MapPropertySource;
  * <p>Unlike Spring Boot's {@code BackgroundPreinitializer}, it runs only if the application's
  * properties call for it.
  */
-public interface WarmUp {
+public interface WarmUp extends Runnable {
 
   /**
    * Returns whether the application probably needs these classes. Called on the thread that starts
@@ -26,7 +26,8 @@ public interface WarmUp {
   boolean isUseful(Environment environment);
 
   /** Runs on a thread of its own. */
-  void run() throws Exception;
+  @Override
+  void run();
 
   /** Returns an environment with one property, and none of the application or the system. */
   static ConfigurableEnvironment environmentWith(String property, String value) {

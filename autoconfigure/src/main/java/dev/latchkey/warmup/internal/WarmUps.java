@@ -4,7 +4,6 @@ import dev.latchkey.internal.DaemonThreads;
 import dev.latchkey.property.internal.EffectiveProperty;
 import java.util.List;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ThreadFactory;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.NativeDetector;
 import org.springframework.core.env.Environment;
@@ -21,9 +20,19 @@ public final class WarmUps {
   /** Starts those that are useful for an application, and returns immediately. */
   public static void startFor(Environment environment) {
     if (canSaveTime(Runtime.getRuntime().availableProcessors())) {
-      ThreadFactory threads = DaemonThreads.named("latchkey-warm-up");
-      start(all(), environment, task -> threads.newThread(task).start());
+      start(all(), environment, WarmUps::inBackground);
     }
+  }
+
+  /** Starts one that is useful for every application, and returns immediately. */
+  public static void start(Runnable warmUp) {
+    if (canSaveTime(Runtime.getRuntime().availableProcessors())) {
+      inBackground(() -> run(warmUp));
+    }
+  }
+
+  private static void inBackground(Runnable task) {
+    DaemonThreads.named("latchkey-warm-up").newThread(task).start();
   }
 
   /** A single processor would do the work twice, and a native image loads no classes. */
@@ -47,10 +56,10 @@ public final class WarmUps {
     }
   }
 
-  private static void run(WarmUp warmUp) {
+  private static void run(Runnable warmUp) {
     try {
       warmUp.run();
-    } catch (Exception | LinkageError ex) {
+    } catch (RuntimeException | LinkageError ex) {
       // if it matters, startup fails in the same way and reports it
       LoggerFactory.getLogger(WarmUps.class).debug("Warm-up failed", ex);
     }

@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.util.TestPropertyValues;
+import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 
 @ExtendWith(OutputCaptureExtension.class)
@@ -20,22 +21,34 @@ class WarmUpsTests {
   /** A failure would only be seen as a slower startup. */
   @Test
   void runsEachToItsEndWithoutLoggingAKeyset(CapturedOutput output) {
-    assertThat(WarmUps.all()).hasSize(3).allSatisfy(WarmUp::run);
+    assertThat(WarmUps.all()).hasSize(1).allSatisfy(WarmUp::run);
     assertThat(output).doesNotContainPattern("(INFO|WARN|ERROR).*warm-up");
   }
 
   @ParameterizedTest
   @CsvSource({
     "latchkey.enabled, false, 0",
-    "server.port, 0, 1",
-    "latchkey.owner, shop, 2",
-    "latchkey.enabled, ${vault@secret/a#b}, 2",
-    "latchkey.keysets.orders.template, AES256_GCM, 3"
+    "latchkey.enabled, ${vault@secret/a#b}, 1",
+    "latchkey.owner, shop, 1"
   })
-  void startsOnlyWhatThePropertiesCallFor(String property, String value, int count) {
+  void startsUnlessLatchkeyIsDisabled(String property, String value, int count) {
     List<Runnable> started = new ArrayList<>();
-    WarmUps.start(WarmUps.all(), WarmUp.environmentWith(property, value), started::add);
+    ConfigurableEnvironment environment =
+        WarmUp.environmentWith("latchkey.keysets.orders.template", "AES256_GCM");
+    TestPropertyValues.of(property + "=" + value).applyTo(environment);
+
+    WarmUps.start(WarmUps.all(), environment, started::add);
+
     assertThat(started).hasSize(count);
+  }
+
+  @Test
+  void startsNoneForKeysetsWhenThereAreNone() {
+    List<Runnable> started = new ArrayList<>();
+
+    WarmUps.start(WarmUps.all(), WarmUp.environmentWith("latchkey.owner", "shop"), started::add);
+
+    assertThat(started).isEmpty();
   }
 
   @Test

@@ -58,10 +58,14 @@ final class KeysetDocument {
   }
 
   String seal(KeysetDraft draft, long generation) {
-    byte[] metadata = DocumentJson.COMPACT.writeValueAsBytes(draft.metadata());
+    return seal(
+        DocumentJson.COMPACT.writeValueAsBytes(draft.metadata()), draft.handle(), generation);
+  }
+
+  String seal(byte[] metadata, KeysetHandle handle, long generation) {
     byte[] keys = new byte[0];
     try {
-      keys = TinkProtoKeysetFormat.serializeKeyset(draft.handle(), InsecureSecretKeyAccess.get());
+      keys = TinkProtoKeysetFormat.serializeKeyset(handle, InsecureSecretKeyAccess.get());
       byte[] ciphertext =
           keyEncryptionKey.encrypt(keys, associatedData(FORMAT, generation, metadata));
       return Base64.getEncoder()

@@ -363,7 +363,7 @@ public final class KeysetRepository {
     return document(store, keyEncryptionKeys, keyset);
   }
 
-  private static KeysetDocument document(
+  static KeysetDocument document(
       KeysetStore store, KeyEncryptionKeys keyEncryptionKeys, KeysetId keyset) {
     return new KeysetDocument(keyset, store.location(keyset), keyEncryptionKeys.forKeyset(keyset));
   }
