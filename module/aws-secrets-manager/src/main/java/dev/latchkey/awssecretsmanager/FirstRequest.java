@@ -1,10 +1,10 @@
 package dev.latchkey.awssecretsmanager;
 
 import dev.latchkey.StoreUnavailableException;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lets the first request of a client run alone, and all others in parallel after it. If several
@@ -14,8 +14,8 @@ import java.util.function.Supplier;
 final class FirstRequest {
 
   private final AtomicBoolean begun = new AtomicBoolean();
-  private final CompletableFuture<Optional<StoreUnavailableException>> outage =
-      new CompletableFuture<>();
+  private final CountDownLatch ended = new CountDownLatch(1);
+  private volatile @Nullable StoreUnavailableException outage;
 
   /**
    * Sends a request, after the first one has ended.
@@ -27,20 +27,32 @@ final class FirstRequest {
     if (begun.compareAndSet(false, true)) {
       return sendFirst(request);
     }
-    if (!outage.isDone() && outage.join().isPresent()) {
-      throw outage.join().orElseThrow();
+    if (ended.getCount() > 0) {
+      awaitFirst();
     }
     return request.get();
+  }
+
+  private void awaitFirst() {
+    try {
+      ended.await();
+    } catch (InterruptedException ex) {
+      Thread.currentThread().interrupt(); // the SDK aborts the request
+    }
+    StoreUnavailableException found = outage;
+    if (found != null) {
+      throw found;
+    }
   }
 
   private <T> T sendFirst(Supplier<T> request) {
     try {
       return request.get();
     } catch (StoreUnavailableException ex) {
-      outage.complete(Optional.of(ex));
+      outage = ex;
       throw ex;
     } finally {
-      outage.complete(Optional.empty());
+      ended.countDown();
     }
   }
 }

@@ -60,6 +60,20 @@ class FirstRequestTests {
     assertThat(second).succeedsWithin(TIMEOUT).isEqualTo("second");
   }
 
+  @Test
+  void stopsWaitingWhenInterrupted() {
+    Future<String> first = waiting(() -> firstResponse.join().get());
+    CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
+    Future<String> second =
+        waiting(() -> String.valueOf(interrupted.complete(Thread.interrupted())));
+
+    second.cancel(true);
+
+    assertThat(interrupted).succeedsWithin(TIMEOUT).isEqualTo(true);
+    firstResponse.complete(() -> "first");
+    assertThat(first).succeedsWithin(TIMEOUT);
+  }
+
   /** Sends a request on a thread of its own, and returns when that thread waits. */
   private Future<String> waiting(Supplier<String> request) {
     FutureTask<String> task = new FutureTask<>(() -> requests.send(request));
