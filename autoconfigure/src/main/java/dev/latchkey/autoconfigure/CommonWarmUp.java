@@ -1,9 +1,11 @@
 package dev.latchkey.autoconfigure;
 
 import dev.latchkey.actuate.RotationDescriptor;
+import dev.latchkey.annotation.internal.ConfiguredKeysets;
 import dev.latchkey.autoconfigure.internal.RefreshProperties;
 import dev.latchkey.autoconfigure.internal.StandaloneLookups;
 import dev.latchkey.autoconfigure.internal.StartupSummary;
+import dev.latchkey.autoconfigure.internal.UnknownProperties;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import dev.latchkey.autoconfigure.secret.RotatingSecretAutoConfiguration;
 import dev.latchkey.client.SecretClientAutoConfiguration;
@@ -13,61 +15,68 @@ import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.secret.LookupStatus;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.warmup.internal.WarmUp;
-import dev.latchkey.warmup.internal.WarmUps;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.springframework.aot.AotDetector;
-import org.springframework.aot.hint.RuntimeHints;
-import org.springframework.boot.context.event.ApplicationStartingEvent;
+import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
 import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.context.ApplicationListener;
-import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.annotation.AnnotatedBeanDefinitionReader;
+import org.springframework.context.annotation.ConfigurationClassPostProcessor;
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
  * Rehearses what Latchkey does in every application, in the order of a startup. Unlike a {@link
- * WarmUp}, it does not wait for the application's properties: with two processors, one is idle only
- * during the first second.
+ * WarmUp}, it runs while Spring Boot initializes logging, so it must log nothing, not even at
+ * {@code DEBUG}: Logback would print a warning.
  */
-final class CommonWarmUp implements ApplicationListener<ApplicationStartingEvent> {
+final class CommonWarmUp {
 
   private static final String REFERENCE = "vault@secret/warm-up#field";
 
-  @Override
-  public void onApplicationEvent(ApplicationStartingEvent event) {
-    WarmUps.start(CommonWarmUp::run);
-  }
+  private CommonWarmUp() {}
 
   static void run() {
     ConfigurableEnvironment environment =
         WarmUp.environmentWith("latchkey.refresh.interval", "60s");
-    if (!AotDetector.useGeneratedArtifacts()) {
-      readBeanDefinitions(environment);
-    }
-    Binder.get(environment).bindOrCreate("latchkey.refresh", RefreshProperties.class);
+    GenericApplicationContext context = new GenericApplicationContext();
+    context.setEnvironment(environment);
+    BeanDefinitionRegistryPostProcessor lookups = StandaloneLookups.in(context);
+    lookups.postProcessBeanDefinitionRegistry(context);
     ConfiguredReferences.in(WarmUp.environmentWith("warm-up", "${" + REFERENCE + "}"));
+    if (!AotDetector.useGeneratedArtifacts()) {
+      readBeanDefinitions(context);
+    }
+    new UnknownProperties(environment, CommonWarmUp.class.getClassLoader())
+        .postProcessBeanDefinitionRegistry(context);
+    ConfiguredKeysets.from(environment);
+    lookups.postProcessBeanFactory(context.getBeanFactory());
+    Binder.get(environment).bindOrCreate("latchkey.refresh", RefreshProperties.class);
     summarize();
   }
 
-  /**
-   * A dry run, as at build time: it creates no beans other than post-processors, so it opens no
-   * store, publishes no event, and leaves nothing to close.
-   */
-  private static void readBeanDefinitions(ConfigurableEnvironment environment) {
-    AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
-    context.setDisplayName("Latchkey's warm-up");
-    context.setEnvironment(environment);
-    context.addBeanFactoryPostProcessor(StandaloneLookups.in(context));
-    context.register(
-        LookupAutoConfiguration.class,
-        RotatingKeyAutoConfiguration.class,
-        RotatingSecretAutoConfiguration.class,
-        KeysetAutoConfiguration.class,
-        RotationEndpointAutoConfiguration.class,
-        SecretClientAutoConfiguration.class);
-    context.refreshForAotProcessing(new RuntimeHints());
+  /** The context is never refreshed: it creates no bean, and leaves nothing to close. */
+  private static void readBeanDefinitions(GenericApplicationContext context) {
+    new AnnotatedBeanDefinitionReader(context)
+        .register(
+            LookupAutoConfiguration.class,
+            RotatingKeyAutoConfiguration.class,
+            RotatingSecretAutoConfiguration.class,
+            KeysetAutoConfiguration.class,
+            RotationEndpointAutoConfiguration.class,
+            SecretClientAutoConfiguration.class);
+    ConfigurationClassPostProcessor reader = new ConfigurationClassPostProcessor();
+    reader.setEnvironment(context.getEnvironment());
+    reader.processConfigBeanDefinitions(context);
+    for (String bean : context.getBeanDefinitionNames()) {
+      Class<?> type = context.getBeanFactory().getType(bean, false);
+      if (type != null) { // Spring looks for annotations on the members of each bean
+        type.getDeclaredMethods();
+        type.getDeclaredFields();
+      }
+    }
   }
 
   private static void summarize() {

@@ -2,7 +2,6 @@ package dev.latchkey.autoconfigure;
 
 import dev.latchkey.autoconfigure.internal.BackendHolder;
 import dev.latchkey.env.internal.PropertyLookups;
-import dev.latchkey.warmup.internal.WarmUps;
 import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.bootstrap.ConfigurableBootstrapContext;
@@ -26,7 +25,6 @@ final class LatchkeyEnvironmentPostProcessor implements EnvironmentPostProcessor
   @Override
   public void postProcessEnvironment(
       ConfigurableEnvironment environment, SpringApplication application) {
-    WarmUps.startFor(environment);
     BackendHolder backend = new BackendHolder(environment, bootstrapContext);
     PropertyLookups lookups = new PropertyLookups(environment, backend::lookups);
     lookups.answerIn(environment);

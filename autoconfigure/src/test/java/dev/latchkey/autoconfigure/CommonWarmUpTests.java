@@ -3,28 +3,34 @@ package dev.latchkey.autoconfigure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.SpringApplication;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.boot.context.logging.LoggingApplicationListener;
 import org.springframework.boot.test.util.TestPropertyValues;
 
-@ExtendWith(OutputCaptureExtension.class)
 class CommonWarmUpTests {
 
   @Test
-  void listensToEveryApplication() {
+  void listensToEveryApplicationAfterLogging() {
     assertThat(new SpringApplication().getListeners())
-        .hasAtLeastOneElementOfType(CommonWarmUp.class);
+        .<Class<?>>map(Object::getClass)
+        .containsSubsequence(LoggingApplicationListener.class, WarmUpListener.class);
   }
 
   /** A failure would only be seen as a slower startup. */
   @Test
-  void runsToItsEndWithoutLoggingASummary(CapturedOutput output) {
-    CommonWarmUp.run();
+  void runsToItsEndWithoutLoggingAtDebug() {
+    assertThat(loggedBy(() -> LoggerFactory.getLogger("org.springframework.beans").debug("probe")))
+        .containsExactly("probe");
 
-    assertThat(output).doesNotContain("Latchkey: ");
+    assertThat(loggedBy(CommonWarmUp::run)).isEmpty();
   }
 
   @Test
@@ -34,5 +40,32 @@ class CommonWarmUpTests {
             () -> {
               assertThatCode(CommonWarmUp::run).doesNotThrowAnyException();
             });
+  }
+
+  /** With the level that Logback has while Spring Boot initializes it. */
+  private static List<String> loggedBy(Runnable work) {
+    Thread thread = Thread.currentThread();
+    List<String> messages = new ArrayList<>();
+    AppenderBase<ILoggingEvent> appender =
+        new AppenderBase<>() {
+          @Override
+          protected void append(ILoggingEvent event) {
+            if (Thread.currentThread() == thread && event.getLevel() != Level.TRACE) {
+              messages.add(event.getFormattedMessage());
+            }
+          }
+        };
+    Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
+    Level before = root.getLevel();
+    appender.start();
+    root.addAppender(appender);
+    root.setLevel(Level.DEBUG);
+    try {
+      work.run();
+      return messages;
+    } finally {
+      root.setLevel(before);
+      root.detachAppender(appender);
+    }
   }
 }
