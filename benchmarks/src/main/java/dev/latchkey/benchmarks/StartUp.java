@@ -3,7 +3,6 @@ package dev.latchkey.benchmarks;
 import dev.latchkey.benchmarks.StartUpRounds.Application;
 import dev.latchkey.test.BaoServer;
 import dev.latchkey.test.MotoServer;
-import dev.latchkey.test.internal.RecordingProxy;
 import dev.latchkey.test.internal.database.PostgresServer;
 import dev.latchkey.test.internal.software.SoftHsm;
 import java.io.IOException;
@@ -68,13 +67,13 @@ public final class StartUp {
     List<Duration> latencies =
         arguments.length < 3 ? LATENCIES : List.of(Duration.ofMillis(Long.parseLong(arguments[2])));
     try (BaoServer server = BaoServer.start();
-        RecordingProxy proxy = RecordingProxy.before(server)) {
+        DistantServer distant = DistantServer.before(server.uri())) {
       for (int path = 0; path < 50; path++) {
         server.post(
             "secret/data/path" + path, Map.of("data", Map.of("app.value" + path, "v" + path)));
       }
       server.post("sys/mounts/transit", Map.of("type", "transit"));
-      rounds.through(proxy).measure(vault(proxy, server.rootToken(), paths, latencies));
+      rounds.through(distant).measure(vault(distant, server.rootToken(), paths, latencies));
     }
     try (PostgresServer database = PostgresServer.start();
         MotoServer moto = MotoServer.start()) {
@@ -85,7 +84,7 @@ public final class StartUp {
   }
 
   private static List<Application> vault(
-      RecordingProxy proxy, String token, List<Integer> paths, List<Duration> latencies) {
+      DistantServer distant, String token, List<Integer> paths, List<Duration> latencies) {
     List<Application> applications = new ArrayList<>();
     applications.add(new Application("empty", concat(ALL, DATABASE), Duration.ZERO, List.of()));
     applications.add(
@@ -97,20 +96,20 @@ public final class StartUp {
                 KEYSET, "--latchkey.store.type=file", "--latchkey.store.file.directory=store")));
     for (Duration latency : latencies) {
       for (int count : paths) {
-        applications.add(latchkey(proxy, token, count, latency, null));
-        applications.add(springCloud(proxy, token, count, latency));
+        applications.add(latchkey(distant, token, count, latency, null));
+        applications.add(springCloud(distant, token, count, latency));
       }
       applications.add(
-          latchkey(proxy, token, Math.min(20, Collections.max(paths)), latency, KEYSET));
+          latchkey(distant, token, Math.min(20, Collections.max(paths)), latency, KEYSET));
     }
     return applications;
   }
 
   private static Application latchkey(
-      RecordingProxy proxy, String token, int paths, Duration latency, @Nullable String keyset) {
+      DistantServer distant, String token, int paths, Duration latency, @Nullable String keyset) {
     List<String> arguments = new ArrayList<>();
     arguments.add("--spring.application.name=shop");
-    arguments.add("--latchkey.vault.uri=" + proxy.uri());
+    arguments.add("--latchkey.vault.uri=" + distant.uri());
     arguments.add("--latchkey.vault.token=" + token);
     for (int path = 0; path < paths; path++) {
       arguments.add("--app.value%1$d=${vault@secret/path%1$d#app.value%1$d}".formatted(path));
@@ -123,7 +122,7 @@ public final class StartUp {
   }
 
   private static Application springCloud(
-      RecordingProxy proxy, String token, int paths, Duration latency) {
+      DistantServer distant, String token, int paths, Duration latency) {
     return new Application(
         "Spring Cloud Vault, %d paths".formatted(paths),
         concat(LATCHKEY, DATABASE),
@@ -131,7 +130,7 @@ public final class StartUp {
         List.of(
             "--spring.application.name=shop",
             "--spring.cloud.compatibility-verifier.enabled=false",
-            "--spring.cloud.vault.uri=" + proxy.uri(),
+            "--spring.cloud.vault.uri=" + distant.uri(),
             "--spring.cloud.vault.token=" + token,
             "--spring.config.import="
                 + IntStream.range(0, paths)

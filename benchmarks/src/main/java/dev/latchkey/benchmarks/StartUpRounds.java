@@ -2,7 +2,6 @@ package dev.latchkey.benchmarks;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.latchkey.test.internal.RecordingProxy;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,12 +27,12 @@ import org.openjdk.jmh.util.ListStatistics;
  *
  * @param rounds how often each application is measured
  * @param selection finds the names of the applications to measure
- * @param proxy in front of the server that the applications use, if its requests count
+ * @param distant the server that the applications use, if its requests count
  */
-record StartUpRounds(int rounds, Pattern selection, @Nullable RecordingProxy proxy) {
+record StartUpRounds(int rounds, Pattern selection, @Nullable DistantServer distant) {
 
-  StartUpRounds through(RecordingProxy proxy) {
-    return new StartUpRounds(rounds, selection, proxy);
+  StartUpRounds through(DistantServer distant) {
+    return new StartUpRounds(rounds, selection, distant);
   }
 
   /**
@@ -76,8 +75,8 @@ record StartUpRounds(int rounds, Pattern selection, @Nullable RecordingProxy pro
     command.add(StartUpApplication.class.getName());
     command.add("--server.port=0");
     command.addAll(application.arguments());
-    if (proxy != null) {
-      proxy.answerAfter(application.latency());
+    if (distant != null) {
+      distant.answerAfter(application.latency());
     }
     int before = requests().size();
     ProcessBuilder builder =
@@ -95,7 +94,7 @@ record StartUpRounds(int rounds, Pattern selection, @Nullable RecordingProxy pro
   }
 
   private List<String> requests() {
-    return proxy == null ? List.of() : proxy.requests();
+    return distant == null ? List.of() : distant.requests();
   }
 
   private static void print(Map<Application, List<Start>> starts) {

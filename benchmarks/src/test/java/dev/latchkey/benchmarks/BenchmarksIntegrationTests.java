@@ -44,6 +44,7 @@ class BenchmarksIntegrationTests {
             "| Tink and SunPKCS11 alone, 1 keyset |",
             "| AWS SDK alone, 1 secrets |")
         .contains("| Latchkey, file store, 1 keyset |", "| Latchkey, 1 paths, 1 keyset |")
+        .containsPattern("Latchkey, 1 paths \\|.*\\| 2, 0 \\|") // the mount and the path
         .contains("| Latchkey, 1 mounted files |")
         .contains("| Latchkey, 1 secrets in AWS |")
         .contains("| Spring Cloud Vault, 1 paths |");
