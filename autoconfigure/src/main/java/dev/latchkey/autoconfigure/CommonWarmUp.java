@@ -8,6 +8,10 @@ import dev.latchkey.autoconfigure.internal.StartupSummary;
 import dev.latchkey.autoconfigure.internal.UnknownProperties;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import dev.latchkey.autoconfigure.secret.RotatingSecretAutoConfiguration;
+import dev.latchkey.autoconfigure.status.RotationEndpointAutoConfiguration;
+import dev.latchkey.autoconfigure.status.RotationHealthAutoConfiguration;
+import dev.latchkey.autoconfigure.status.RotationMetricsAutoConfiguration;
+import dev.latchkey.autoconfigure.status.RotationStatusAutoConfiguration;
 import dev.latchkey.client.SecretClientAutoConfiguration;
 import dev.latchkey.env.internal.ConfiguredReferences;
 import dev.latchkey.key.live.internal.KeysetRegistry;
@@ -26,6 +30,7 @@ import org.springframework.context.annotation.AnnotatedBeanDefinitionReader;
 import org.springframework.context.annotation.ConfigurationClassPostProcessor;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.util.ClassUtils;
 
 /**
  * Rehearses what Latchkey does in every application, in the order of a startup. Unlike a {@link
@@ -35,6 +40,13 @@ import org.springframework.core.env.ConfigurableEnvironment;
 final class CommonWarmUp {
 
   private static final String REFERENCE = "vault@secret/warm-up#field";
+
+  /** A class from each of the libraries that the actuator's starter adds. */
+  private static final List<String> ACTUATOR =
+      List.of(
+          "org.springframework.boot.actuate.autoconfigure.endpoint.EndpointAutoConfiguration",
+          "org.springframework.boot.health.contributor.HealthIndicator",
+          "io.micrometer.core.instrument.binder.MeterBinder");
 
   private CommonWarmUp() {}
 
@@ -59,14 +71,21 @@ final class CommonWarmUp {
 
   /** The context is never refreshed: it creates no bean, and leaves nothing to close. */
   private static void readBeanDefinitions(GenericApplicationContext context) {
-    new AnnotatedBeanDefinitionReader(context)
-        .register(
-            LookupAutoConfiguration.class,
-            RotatingKeyAutoConfiguration.class,
-            RotatingSecretAutoConfiguration.class,
-            KeysetAutoConfiguration.class,
-            RotationEndpointAutoConfiguration.class,
-            SecretClientAutoConfiguration.class);
+    AnnotatedBeanDefinitionReader classes = new AnnotatedBeanDefinitionReader(context);
+    classes.register(
+        LookupAutoConfiguration.class,
+        RotatingKeyAutoConfiguration.class,
+        RotatingSecretAutoConfiguration.class,
+        KeysetAutoConfiguration.class,
+        RotationStatusAutoConfiguration.class,
+        SecretClientAutoConfiguration.class);
+    if (ACTUATOR.stream()
+        .allMatch(type -> ClassUtils.isPresent(type, CommonWarmUp.class.getClassLoader()))) {
+      classes.register(
+          RotationEndpointAutoConfiguration.class,
+          RotationHealthAutoConfiguration.class,
+          RotationMetricsAutoConfiguration.class);
+    }
     ConfigurationClassPostProcessor reader = new ConfigurationClassPostProcessor();
     reader.setEnvironment(context.getEnvironment());
     reader.processConfigBeanDefinitions(context);

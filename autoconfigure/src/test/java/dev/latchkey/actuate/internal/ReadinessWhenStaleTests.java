@@ -2,9 +2,9 @@ package dev.latchkey.actuate.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.latchkey.autoconfigure.RotationEndpointAutoConfiguration;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import dev.latchkey.autoconfigure.secret.RotatingSecretAutoConfiguration;
+import dev.latchkey.autoconfigure.status.RotationStatusAutoConfiguration;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.rotation.KeysetStatus.Freshness;
 import dev.latchkey.key.rotation.RotationEvent.KeysetFreshnessChanged;
@@ -31,7 +31,7 @@ class ReadinessWhenStaleTests {
                   ApplicationAvailabilityAutoConfiguration.class,
                   KeysetAutoConfiguration.class,
                   RotatingSecretAutoConfiguration.class,
-                  RotationEndpointAutoConfiguration.class));
+                  RotationStatusAutoConfiguration.class));
 
   private final ApplicationContextRunner outOfService =
       runner.withPropertyValues("latchkey.rotation.when-stale=out-of-service");

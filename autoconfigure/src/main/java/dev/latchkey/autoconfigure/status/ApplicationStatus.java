@@ -1,0 +1,35 @@
+package dev.latchkey.autoconfigure.status;
+
+import dev.latchkey.env.internal.PropertyLookups;
+import dev.latchkey.key.rotation.RotationStatus;
+import dev.latchkey.secret.LookupStatus;
+import dev.latchkey.secret.SecretStatus;
+import dev.latchkey.secret.rotating.internal.RotatingSecrets;
+import dev.latchkey.store.Backend;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.springframework.beans.factory.ObjectProvider;
+
+/** The parts of an application's status that neither its keysets nor its secrets know. */
+final class ApplicationStatus {
+
+  private ApplicationStatus() {}
+
+  /** What an operator has to do for the store, or else for the source of a rotating secret. */
+  static Optional<String> problem(
+      RotationStatus rotation, RotatingSecrets secrets, ObjectProvider<Backend> backend) {
+    Optional<String> problem =
+        rotation.store().isPresent() ? backend.getObject().secrets().problem() : Optional.empty();
+    for (SecretStatus secret : secrets.status().values()) {
+      problem = problem.or(() -> secrets.source(secret.reference().prefix()).problem());
+    }
+    return problem;
+  }
+
+  /** What the application looked up; nothing in a context that resolves no references. */
+  static Supplier<List<LookupStatus>> lookups(ObjectProvider<PropertyLookups> lookups) {
+    PropertyLookups answering = lookups.getIfAvailable();
+    return answering == null ? List::of : answering::status;
+  }
+}

@@ -1,0 +1,107 @@
+package dev.latchkey.autoconfigure.status;
+
+import dev.latchkey.actuate.RotationEndpoint;
+import dev.latchkey.actuate.RotationEndpointWebExtension;
+import dev.latchkey.actuate.internal.RotationAudit;
+import dev.latchkey.autoconfigure.internal.ConfiguredPolicies;
+import dev.latchkey.autoconfigure.internal.StartupSummary;
+import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
+import dev.latchkey.autoconfigure.secret.RotatingSecretAutoConfiguration;
+import dev.latchkey.env.internal.PropertyLookups;
+import dev.latchkey.internal.ApplicationTime;
+import dev.latchkey.key.rotation.RotationStatus;
+import dev.latchkey.key.rotation.internal.RotationService;
+import dev.latchkey.secret.rotating.internal.RotatingSecrets;
+import dev.latchkey.store.Backend;
+import dev.latchkey.store.StorePolicies;
+import java.util.Map;
+import java.util.Objects;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
+import org.springframework.boot.actuate.endpoint.Access;
+import org.springframework.boot.actuate.endpoint.EndpointAccessResolver;
+import org.springframework.boot.actuate.endpoint.EndpointId;
+import org.springframework.boot.actuate.endpoint.web.PathMappedEndpoints;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.ConfigurableEnvironment;
+
+/**
+ * Auto-configuration of the {@code rotation} endpoint.
+ *
+ * @since 0.1
+ */
+@AutoConfiguration(after = {KeysetAutoConfiguration.class, RotatingSecretAutoConfiguration.class})
+@ConditionalOnClass(ConditionalOnAvailableEndpoint.class)
+@ConditionalOnBean(name = {"latchkeyRotationService", "latchkeyRotatingSecrets"})
+public final class RotationEndpointAutoConfiguration {
+
+  @Bean
+  @ConditionalOnAvailableEndpoint
+  @ConditionalOnMissingBean
+  RotationEndpoint latchkeyRotationEndpoint(
+      RotationService rotation,
+      RotatingSecrets secrets,
+      ObjectProvider<PropertyLookups> lookups,
+      ObjectProvider<Backend> backend,
+      ApplicationEventPublisher events) {
+    return new RotationEndpoint(
+        rotation,
+        secrets,
+        ApplicationStatus.lookups(lookups),
+        () -> ApplicationStatus.problem(rotation, secrets, backend),
+        events);
+  }
+
+  @Bean
+  RotationAudit latchkeyRotationAudit(ApplicationEventPublisher events) {
+    return new RotationAudit(events);
+  }
+
+  @Bean
+  @ConditionalOnAvailableEndpoint(endpoint = RotationEndpoint.class)
+  StartupSummary.Endpoint latchkeyEndpointAddress(
+      ObjectProvider<PathMappedEndpoints> paths, EndpointAccessResolver access) {
+    EndpointId id = EndpointId.of("rotation");
+    return () ->
+        "%s (%s)"
+            .formatted(
+                paths.stream()
+                    .map(each -> each.getPath(id))
+                    .filter(Objects::nonNull)
+                    .findFirst()
+                    .orElse("JMX"),
+                access.accessFor(id, Access.READ_ONLY) == Access.UNRESTRICTED
+                    ? "unrestricted"
+                    : "read-only");
+  }
+
+  @Bean
+  @ConditionalOnAvailableEndpoint(endpoint = RotationEndpoint.class)
+  @ConditionalOnMissingBean
+  RotationEndpointWebExtension latchkeyRotationEndpointWebExtension(
+      RotationEndpoint endpoint,
+      RotationStatus rotation,
+      ObjectProvider<Backend> backend,
+      ConfigurableEnvironment environment,
+      ApplicationTime time) {
+    return new RotationEndpointWebExtension(
+        endpoint,
+        () ->
+            rotation.store().isEmpty()
+                ? ConfiguredPolicies.in(environment) // without opening a store
+                : policies(backend.getObject(), environment),
+        time.clock());
+  }
+
+  private static Map<String, String> policies(
+      Backend backend, ConfigurableEnvironment environment) {
+    return backend.policies() == StorePolicies.NONE
+        ? Map.of()
+        : backend.policies().texts(ConfiguredPolicies.accessIn(environment, backend.shared()));
+  }
+}

@@ -1,0 +1,38 @@
+package dev.latchkey.autoconfigure.status;
+
+import dev.latchkey.actuate.internal.RotationMetrics;
+import dev.latchkey.actuate.internal.SecretMetrics;
+import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
+import dev.latchkey.autoconfigure.secret.RotatingSecretAutoConfiguration;
+import dev.latchkey.internal.ApplicationTime;
+import dev.latchkey.key.rotation.RotationStatus;
+import dev.latchkey.secret.rotating.internal.RotatingSecrets;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.context.annotation.Bean;
+
+/**
+ * Auto-configuration of the meters of keysets and secrets.
+ *
+ * @since 0.1
+ */
+@AutoConfiguration(after = {KeysetAutoConfiguration.class, RotatingSecretAutoConfiguration.class})
+@ConditionalOnClass(MeterBinder.class)
+@ConditionalOnBean(name = {"latchkeyRotationService", "latchkeyRotatingSecrets"})
+public final class RotationMetricsAutoConfiguration {
+
+  @Bean
+  @ConditionalOnMissingBean
+  RotationMetrics latchkeyRotationMetrics(RotationStatus rotation, ApplicationTime time) {
+    return new RotationMetrics(rotation, time.clock());
+  }
+
+  @Bean
+  @ConditionalOnMissingBean
+  SecretMetrics latchkeySecretMetrics(RotatingSecrets secrets, ApplicationTime time) {
+    return new SecretMetrics(secrets, time.clock());
+  }
+}

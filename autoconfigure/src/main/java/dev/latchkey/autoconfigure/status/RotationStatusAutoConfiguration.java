@@ -1,0 +1,60 @@
+package dev.latchkey.autoconfigure.status;
+
+import dev.latchkey.actuate.RotationDescriptor;
+import dev.latchkey.actuate.internal.ReadinessWhenStale;
+import dev.latchkey.autoconfigure.internal.StartupSummary;
+import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
+import dev.latchkey.autoconfigure.secret.RotatingSecretAutoConfiguration;
+import dev.latchkey.env.internal.PropertyLookups;
+import dev.latchkey.key.rotation.RotationStatus;
+import dev.latchkey.secret.LookupStatus;
+import dev.latchkey.secret.rotating.internal.RotatingSecrets;
+import dev.latchkey.store.Backend;
+import java.util.List;
+import java.util.function.Supplier;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.annotation.Bean;
+
+/**
+ * Auto-configuration of the startup summary and of readiness.
+ *
+ * @since 0.1
+ */
+@AutoConfiguration(after = {KeysetAutoConfiguration.class, RotatingSecretAutoConfiguration.class})
+@ConditionalOnBean(name = {"latchkeyRotationService", "latchkeyRotatingSecrets"})
+public final class RotationStatusAutoConfiguration {
+
+  @Bean
+  @ConditionalOnBooleanProperty(name = "latchkey.summary", matchIfMissing = true)
+  StartupSummary latchkeyStartupSummary(
+      RotationStatus rotation,
+      RotatingSecrets secrets,
+      ObjectProvider<PropertyLookups> lookups,
+      ObjectProvider<Backend> backend,
+      ObjectProvider<StartupSummary.Endpoint> endpoint,
+      ConfigurableListableBeanFactory beans) {
+    Supplier<List<LookupStatus>> lookedUp = ApplicationStatus.lookups(lookups);
+    return new StartupSummary(
+        () ->
+            RotationDescriptor.of(
+                rotation,
+                secrets.status(),
+                lookedUp.get(),
+                ApplicationStatus.problem(rotation, secrets, backend)),
+        () -> backend.getObject().secrets().description(),
+        endpoint,
+        beans);
+  }
+
+  @Bean
+  @ConditionalOnProperty(name = "latchkey.rotation.when-stale", havingValue = "out-of-service")
+  ReadinessWhenStale latchkeyReadinessWhenStale(ApplicationEventPublisher publisher) {
+    return new ReadinessWhenStale(publisher);
+  }
+}
