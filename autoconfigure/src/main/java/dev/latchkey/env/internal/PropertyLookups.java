@@ -2,7 +2,9 @@ package dev.latchkey.env.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.env.internal.imports.ImportedFields;
+import dev.latchkey.env.internal.imports.ImportedPropertySource;
 import dev.latchkey.env.internal.imports.SecretConfigDataResource;
+import dev.latchkey.env.internal.imports.SecretImport;
 import dev.latchkey.env.internal.text.Placeholders;
 import dev.latchkey.env.internal.text.SecretLookupException;
 import dev.latchkey.env.internal.text.SecretLookupException.Place;
@@ -11,13 +13,13 @@ import dev.latchkey.secret.AbsentSecretException;
 import dev.latchkey.secret.LookupStatus;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretSource;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -249,20 +251,25 @@ public final class PropertyLookups implements ImportedFields {
   /** Returns what the application looked up in properties, imports and annotations. */
   public List<LookupStatus> status() {
     RawProperties properties = new RawProperties(environment);
-    Stream<Optional<LookupStatus>> imported =
-        properties.imports().stream()
-            .map(each -> each.getSource().imported())
-            .map(each -> lookups.status(each.prefix() + "*", each.path()));
-    List<ReferenceUse> uses = ReferenceUses.in(properties);
-    Stream<Optional<LookupStatus>> referred =
-        uses.stream()
-            .map(use -> lookups.status(use.property(), SecretReference.parse(use.reference())));
-    Stream<Optional<LookupStatus>> annotated =
-        resolved.except(uses).stream().map(each -> lookups.status("(annotation)", each));
-    return Stream.of(imported, referred, annotated)
-        .flatMap(Function.identity())
-        .flatMap(Optional::stream)
-        .toList();
+    List<LookupStatus> status = new ArrayList<>();
+    for (ImportedPropertySource source : properties.imports()) {
+      SecretImport imported = source.getSource().imported();
+      lookups.status(imported.prefix() + "*", imported.path()).ifPresent(status::add);
+    }
+    Set<SecretReference> annotated = new LinkedHashSet<>(resolved.all());
+    for (ReferenceUse use : ReferenceUses.despiteMistakesIn(properties)) {
+      try {
+        SecretReference reference = SecretReference.parse(use.reference());
+        annotated.remove(reference);
+        lookups.status(use.property(), reference).ifPresent(status::add);
+      } catch (LatchkeyException mistyped) {
+        // added after startup, and never looked up
+      }
+    }
+    for (SecretReference reference : annotated) {
+      lookups.status("(annotation)", reference).ifPresent(status::add);
+    }
+    return List.copyOf(status);
   }
 
   /** Returns the references that startup resolved so far, as in {@code @Value}. Reads nothing. */

@@ -3,6 +3,7 @@ package dev.latchkey.env.internal;
 import dev.latchkey.env.internal.imports.ImportedPropertySource;
 import dev.latchkey.env.internal.text.Placeholders;
 import dev.latchkey.env.internal.text.Placeholders.Placeholder;
+import dev.latchkey.env.internal.text.SecretLookupException;
 import dev.latchkey.env.internal.text.SecretLookupException.Place;
 import dev.latchkey.secret.SecretReference;
 import java.util.ArrayList;
@@ -27,34 +28,43 @@ final class ReferenceUses {
   private static final String COMMAND_LINE = "sun.java.command";
 
   private final RawProperties properties;
+  private final boolean refusesMistakes;
   private final List<ReferenceUse> uses = new ArrayList<>();
   private final List<String> paths = new ArrayList<>();
   private final List<String> fallbacks = new ArrayList<>();
 
-  private ReferenceUses(RawProperties properties) {
+  private ReferenceUses(RawProperties properties, boolean refusesMistakes) {
     this.properties = properties;
+    this.refusesMistakes = refusesMistakes;
   }
 
   /**
    * Returns all uses in effective properties: those that are not overridden by a property source
    * with higher precedence, in any spelling.
+   *
+   * @throws SecretLookupException if a property is nearly a reference, or misuses one
    */
   static List<ReferenceUse> in(RawProperties properties) {
-    return find(properties).uses;
+    return find(properties, true).uses;
+  }
+
+  /** Like {@link #in}, but rejects nothing: a property added later must not break a report. */
+  static List<ReferenceUse> despiteMistakesIn(RawProperties properties) {
+    return find(properties, false).uses;
   }
 
   /** Returns the effective properties that are a path, as those of rotating secrets are. */
   static List<String> pathsIn(RawProperties properties) {
-    return find(properties).paths;
+    return find(properties, true).paths;
   }
 
   /** Returns the fallbacks of references. What they refer to is read only if it is needed. */
   static List<String> fallbacksIn(RawProperties properties) {
-    return find(properties).fallbacks;
+    return find(properties, true).fallbacks;
   }
 
-  private static ReferenceUses find(RawProperties properties) {
-    ReferenceUses found = new ReferenceUses(properties);
+  private static ReferenceUses find(RawProperties properties, boolean refusesMistakes) {
+    ReferenceUses found = new ReferenceUses(properties, refusesMistakes);
     List<ConfigurationPropertySource> above = new ArrayList<>();
     for (ConfigurationPropertySource source : ConfigurationPropertySources.from(properties)) {
       if (source instanceof IterableConfigurationPropertySource names && mayRefer(source)) {
@@ -111,19 +121,25 @@ final class ReferenceUses {
   }
 
   private void take(CharSequence value, ConfigurationProperty property) {
+    if (refusesMistakes) {
+      refuseMistakes(value, property);
+    }
     String text = value.toString();
-    String name = property.getName().toString();
-    Place place = new Place(name, property.getOrigin());
+    collect(text, property.getName().toString(), property.getOrigin());
+    if (text.indexOf('@') > 0) {
+      paths.add(text);
+    }
+  }
+
+  private void refuseMistakes(CharSequence value, ConfigurationProperty property) {
+    String text = value.toString();
+    Place place = new Place(property.getName().toString(), property.getOrigin());
     if (!isImported(property)) {
       NearReferences.refuseUnresolved(value, place);
       NearReferences.refuse(text, place);
     }
     properties.refuseMisuse(text, place);
     properties.refuseOwn(text, place);
-    collect(text, name, property.getOrigin());
-    if (text.indexOf('@') > 0) {
-      paths.add(text);
-    }
   }
 
   /** What is imported is data, and may look like anything. */

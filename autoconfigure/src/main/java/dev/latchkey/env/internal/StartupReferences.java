@@ -1,7 +1,6 @@
 package dev.latchkey.env.internal;
 
 import dev.latchkey.secret.SecretReference;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
@@ -22,14 +21,6 @@ final class StartupReferences implements ApplicationListener<ContextRefreshedEve
 
   List<SecretReference> all() {
     return List.copyOf(references);
-  }
-
-  List<SecretReference> except(List<ReferenceUse> uses) {
-    Set<SecretReference> others = new LinkedHashSet<>(references);
-    for (ReferenceUse use : uses) {
-      others.remove(SecretReference.parse(use.reference()));
-    }
-    return List.copyOf(others);
   }
 
   @Override

@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.env.internal.text.SecretLookupException;
+import dev.latchkey.secret.LookupStatus;
 import dev.latchkey.test.internal.RecordingSecretSource;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,6 +49,22 @@ class LookupsTests {
 
   private final RecordingSecretSource secrets =
       new RecordingSecretSource().with("secret/db", "password", "pw");
+
+  @ParameterizedTest
+  @ValueSource(strings = {"vault@secret/db#password", "${vault@secret/db#password", "${vault@#}"})
+  void reportsItsLookupsAlthoughAMistypedReferenceIsAddedAfterStartup(String mistyped) {
+    try (ConfigurableApplicationContext context =
+        application().with("app.password", "${vault@secret/db#password}").run()) {
+      context
+          .getEnvironment()
+          .getPropertySources()
+          .addFirst(new MapPropertySource("later", Map.of("app.later", mistyped)));
+
+      assertThat(context.getBean(PropertyLookups.class).status())
+          .map(LookupStatus::property)
+          .containsExactly("app.password");
+    }
+  }
 
   @Test
   void readsEachPathOnceInParallelBeforeBeansAreCreated() {
