@@ -79,7 +79,9 @@ record ArchitectureRules(String root) {
     house = room(house, "jdbc", "key", "store", "internal");
     house = room(house, "aws", "store", "property");
     house = room(house, "awskms", "key", "store", "aws", "property", "warmup");
-    house = room(house, "awssecretsmanager", "secret", "store", "aws", "internal");
+    house =
+        room(
+            house, "awssecretsmanager", "secret", "store", "aws", "internal", "property", "warmup");
     house = room(house, "pkcs11", "key", "store", "property");
     for (String client : CLIENTS) {
       house = room(house, client, "client", "secret", "autoconfigure", "internal", "property");
