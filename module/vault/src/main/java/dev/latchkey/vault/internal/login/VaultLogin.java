@@ -43,6 +43,8 @@ import org.springframework.web.client.RestOperations;
  */
 public final class VaultLogin implements Function<RestOperations, ClientAuthentication> {
 
+  private static final ClientAuthentication BY_AGENT = () -> VaultSettings.TOKEN_OF_AGENT;
+
   private final VaultLoginProperties properties;
   private final Supplier<VaultLoginProperties.Methods> methods;
   private final @Nullable String sslBundle;
@@ -58,11 +60,15 @@ public final class VaultLogin implements Function<RestOperations, ClientAuthenti
     this.required = new RequiredInput(properties.authentication());
   }
 
-  /** Prepares a connection. A token needs no client for logins, which is slow to load. */
+  /**
+   * Prepares a connection. A token or an agent needs no client for logins, which is slow to load.
+   */
   public VaultConnection connect(VaultSettings settings) {
-    return properties.authentication() == VaultLoginProperties.Authentication.TOKEN
-        ? VaultConnection.withToken(settings, this::token)
-        : VaultConnection.to(settings, this);
+    return switch (properties.authentication()) {
+      case TOKEN -> VaultConnection.withToken(settings, this::token);
+      case NONE -> VaultConnection.withToken(settings, () -> BY_AGENT);
+      default -> VaultConnection.to(settings, this);
+    };
   }
 
   @Override
@@ -75,7 +81,7 @@ public final class VaultLogin implements Function<RestOperations, ClientAuthenti
       case GITHUB -> gitHub(operations);
       case JWT -> jwt(operations);
       case KUBERNETES -> kubernetes(operations);
-      case NONE -> () -> VaultSettings.TOKEN_OF_AGENT;
+      case NONE -> BY_AGENT;
       case USERPASS -> userpass(operations);
       case AWS_EC2, AWS_IAM, AZURE_MSI, GCP_GCE, GCP_IAM, PCF -> {
         if (StringUtils.hasText(methods.get().gcpIam().credentials().encodedKey())) {
