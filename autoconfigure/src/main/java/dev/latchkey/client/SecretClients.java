@@ -69,7 +69,9 @@ public final class SecretClients
 
   @Override
   public Object postProcessBeforeInitialization(Object bean, String name) {
-    connectors().forEach(each -> each.connectBean(bean, name));
+    for (ClientConnector<?> each : connectors()) {
+      each.connectBean(bean, name);
+    }
     return bean;
   }
 

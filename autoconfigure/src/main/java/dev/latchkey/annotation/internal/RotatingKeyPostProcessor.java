@@ -85,13 +85,17 @@ public final class RotatingKeyPostProcessor
   }
 
   /**
-   * Most beans are Spring's own or Jackson's: looking through their members would take a tenth of
-   * startup.
+   * Most beans are Spring's, Jackson's or this module's own: looking through their members would
+   * take a tenth of startup. Samples share these packages, but are applications.
    */
   private static boolean mayHaveKeys(Class<?> type) {
     String name = type.getName();
-    return !(name.startsWith("org.springframework.") || name.startsWith("tools.jackson."))
-        || name.startsWith("org.springframework.samples.");
+    boolean isOfLibrary =
+        name.startsWith("org.springframework.")
+            || name.startsWith("tools.jackson.")
+            || (name.startsWith("dev.latchkey.")
+                && type.getProtectionDomain() == RotatingKey.class.getProtectionDomain());
+    return !isOfLibrary || name.contains(".samples.");
   }
 
   /** Checks the constructor that Spring calls, if no method or supplier creates the bean. */

@@ -89,13 +89,16 @@ final class PropertyGroups {
     return index < 0 ? MAIN.size() : index;
   }
 
-  private static boolean starts(
+  /** Whether the first elements of a name are those of a known property. */
+  static boolean starts(
       ConfigurationPropertyName known, ConfigurationPropertyName name, int elements) {
-    return IntStream.range(0, elements)
-        .allMatch(
-            i ->
-                isAny(known, i)
-                    || known.getElement(i, Form.UNIFORM).equals(name.getElement(i, Form.UNIFORM)));
+    for (int i = 0; i < elements; i++) {
+      if (!isAny(known, i)
+          && !known.getElement(i, Form.UNIFORM).equals(name.getElement(i, Form.UNIFORM))) {
+        return false;
+      }
+    }
+    return true;
   }
 
   static boolean isAny(ConfigurationPropertyName known, int element) {

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -238,13 +237,6 @@ public final class UnknownProperties implements BeanDefinitionRegistryPostProces
     while (elements > 1 && name.isNumericIndex(elements - 1)) {
       elements--; // an element of a list
     }
-    return known.getNumberOfElements() == elements
-        && IntStream.range(0, elements)
-            .allMatch(
-                i ->
-                    PropertyGroups.isAny(known, i)
-                        || known
-                            .getElement(i, Form.UNIFORM)
-                            .equals(name.getElement(i, Form.UNIFORM)));
+    return known.getNumberOfElements() == elements && PropertyGroups.starts(known, name, elements);
   }
 }
