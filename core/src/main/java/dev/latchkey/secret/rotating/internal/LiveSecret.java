@@ -99,6 +99,11 @@ final class LiveSecret implements RotatingSecret {
     return refresh(atMost);
   }
 
+  /** Whether a server rejected the value in use since the last {@link #takeRejected}. */
+  boolean isRejected() {
+    return rejected != null && rejected == held();
+  }
+
   /** The value that a server rejected since this was last called, or null. */
   @Nullable SecretValue takeRejected() {
     SecretValue last = rejected;

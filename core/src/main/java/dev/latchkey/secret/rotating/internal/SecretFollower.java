@@ -32,6 +32,7 @@ final class SecretFollower implements Followed {
   private final SecretEvents events;
   private final LiveSecret live;
   private final Leases leases;
+  private final Replacements replacements;
   private volatile boolean anotherLogin;
   private volatile Instant previousLoginEndsAt = Instant.MAX;
   private volatile @Nullable Thread reader;
@@ -53,6 +54,7 @@ final class SecretFollower implements Followed {
     this.clock = clock;
     this.events = events;
     this.leases = new Leases(source, events);
+    this.replacements = new Replacements(random);
     this.live = new LiveSecret(definition, clock, events, leases);
   }
 
@@ -184,12 +186,16 @@ final class SecretFollower implements Followed {
   /** Only if nothing newer was found: a rotation may have changed the server first. */
   private void replaceRejected() {
     SecretValue rejected = live.takeRejected();
-    if (rejected != null && rejected == live.held()) {
-      Instant at = clock.instant();
+    Instant at = clock.instant();
+    if (rejected != null && rejected == live.held() && replacements.isAllowed(at)) {
       source
           .get()
           .readInstead(definition.reference().path(), held())
-          .ifPresent(next -> use(next, at));
+          .ifPresent(
+              next -> {
+                replacements.record(at);
+                use(next, at);
+              });
     }
   }
 
@@ -268,6 +274,9 @@ final class SecretFollower implements Followed {
         }
         return;
       }
+      if (!live.isRejected()) {
+        requireIntact(next, before);
+      }
     }
     boolean leaseExpired = leases.term().filter(term -> term.isOver(at)).isPresent();
     leases.take(next.lease().orElse(null), at, clock.instant(), live.wantedOverlap());
@@ -276,6 +285,24 @@ final class SecretFollower implements Followed {
     }
     held = next;
     live.publish(numbered(next), at, !leaseExpired, next.proved() ? confirmation(at) : null);
+  }
+
+  /**
+   * A writer that fails midway leaves an empty file or half of a JSON object. That must not replace
+   * a value that works.
+   *
+   * @throws LatchkeyException if a field that had a text has become unreadable
+   */
+  private static void requireIntact(SecretValue next, SecretValue before) {
+    for (String field : before.fields()) {
+      if (next.isText() || (isUnreadable(next, field) && !isUnreadable(before, field))) {
+        String ignored = next.get(field);
+      }
+    }
+  }
+
+  private static boolean isUnreadable(SecretValue value, String field) {
+    return value.values().get(field) instanceof LatchkeyException;
   }
 
   /** Whether it is the same value, and not another one that happens to look alike. */

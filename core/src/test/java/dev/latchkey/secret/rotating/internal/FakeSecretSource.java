@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +43,7 @@ final class FakeSecretSource implements SecretSource {
   @Nullable LatchkeyException renewFailure;
   @Nullable LatchkeyException revokeFailure;
   @Nullable SecretValue cached;
+  UnaryOperator<@Nullable SecretValue> instead = rejected -> null;
   boolean logsInToRead;
   Runnable reading = () -> {};
   Runnable checking = () -> {};
@@ -65,6 +67,15 @@ final class FakeSecretSource implements SecretSource {
   void holds(String password, long version) {
     value =
         SecretValue.keyValue(PATH, Map.of("password", password), version, clock.instant(), proved);
+  }
+
+  void holds(SecretValue value) {
+    this.value = value;
+  }
+
+  @Override
+  public Optional<SecretValue> readInstead(String path, SecretValue rejected) {
+    return Optional.ofNullable(instead.apply(rejected));
   }
 
   void holdsStatic(String password, Duration changesIn) {

@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicReference;
@@ -181,6 +182,71 @@ class SecretFollowerTests {
     run(follower, INTERVAL.plusSeconds(1));
     assertThat(events).last().isEqualTo(new SecretRefreshRecovered("payments"));
     assertThat(follower.status().problem()).isNull();
+  }
+
+  @Test
+  void keepsTheLastValueWhenHalfOfAJsonObjectWasWritten() {
+    source.showsChanges = false;
+    source.holds(SecretValue.ofText("dir@db", "{\"password\":\"v1\"}", null));
+    SecretFollower follower = opened();
+
+    source.holds(SecretValue.ofText("dir@db", "{\"password\":\"v", null));
+    follower.step();
+
+    assertThat(follower.live().get("password")).isEqualTo("v1");
+    assertThat(follower.status().problem()).startsWith("dir@db is not a JSON object");
+  }
+
+  @Test
+  void keepsTheLastValueWhenAFieldBecomesUnreadableUntilAServerRejectsIt() {
+    LatchkeyException empty = new LatchkeyException("note is empty", "Write it.");
+    source.holds(SecretValue.keyValue("dir@db", Map.of("password", "v1", "note", "a"), 1));
+    SecretFollower follower = opened();
+
+    source.holds(SecretValue.keyValue("dir@db", Map.of("password", "v2", "note", empty), 2));
+    follower.step();
+
+    assertThat(follower.live().get("note")).isEqualTo("a");
+    assertThat(follower.status().problem()).isEqualTo("note is empty. Write it.");
+
+    reject(follower);
+
+    assertThat(follower.live().get("password")).isEqualTo("v2");
+
+    source.holds(SecretValue.keyValue("dir@db", Map.of("password", "v3", "note", empty), 3));
+    follower.step();
+
+    assertThat(follower.live().get("password")).as("unreadable before, too").isEqualTo("v3");
+  }
+
+  @Test
+  void alternatesLessAndLessOftenWhenAServerRejectsBothVersions() {
+    SecretFollower follower = opened();
+    source.instead =
+        rejected -> {
+          source.holds("v1".equals(follower.live().get("password")) ? "v2" : "v1", 0);
+          return source.read("kv/payments", null).orElseThrow();
+        };
+
+    for (int login = 0; login < 600; login++) {
+      reject(follower);
+      clock.advance(Duration.ofMillis(100));
+    }
+
+    assertThat(events).hasSizeBetween(9, 12);
+
+    events.clear();
+    clock.advance(Duration.ofMinutes(1));
+    reject(follower);
+    clock.advance(Duration.ofMillis(500));
+    reject(follower);
+
+    assertThat(events).as("in the next rotation").hasSize(2);
+  }
+
+  private static void reject(SecretFollower follower) {
+    follower.live().reject(follower.live().current(), Duration.ZERO);
+    follower.refresh();
   }
 
   @Test
