@@ -9,6 +9,7 @@ import dev.latchkey.env.internal.text.SecretLookupException.Place;
 import dev.latchkey.secret.AbsentSecretException;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretValue;
+import java.nio.file.AccessDeniedException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -70,12 +71,20 @@ final class Imports {
     return true;
   }
 
+  /**
+   * Imports the fields that have a text. Others, such as a binary file, are left out.
+   *
+   * @throws SecretLookupException if reading a field is denied: a default would take its place
+   */
   void take(SecretConfigDataResource resource, SecretValue data) {
     SecretImport imported = resource.imported();
     data.values()
         .forEach(
             (field, value) -> {
               if (value instanceof LatchkeyException unreadable) {
+                if (unreadable.getCause() instanceof AccessDeniedException) {
+                  throw failure(resource, unreadable);
+                }
                 logger.warn(
                     "Import {}: ignored field '{}': {}", imported, field, unreadable.getMessage());
               }
@@ -115,9 +124,8 @@ final class Imports {
     List<String> refused =
         properties.keySet().stream().filter(name -> !maySet(imported, name)).toList();
     if (!refused.isEmpty()) {
-      throw new SecretLookupException(
-          resource.toString(),
-          new Place(SecretImport.PROPERTY, resource.origin()),
+      throw failure(
+          resource,
           new LatchkeyException(
               "The import must not decide how the application runs, but sets '%s'"
                   .formatted(String.join("', '", refused)),
@@ -126,6 +134,12 @@ final class Imports {
                   + " in a secret of their own, and use that group as the prefix."));
     }
     known.put(imported, properties);
+  }
+
+  private static SecretLookupException failure(
+      SecretConfigDataResource resource, LatchkeyException cause) {
+    return new SecretLookupException(
+        resource.toString(), new Place(SecretImport.PROPERTY, resource.origin()), cause);
   }
 
   private static boolean maySet(SecretImport imported, String name) {

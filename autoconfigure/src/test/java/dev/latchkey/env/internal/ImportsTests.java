@@ -9,6 +9,7 @@ import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.env.internal.imports.ImportedPropertySource;
 import dev.latchkey.env.internal.text.SecretLookupException;
 import dev.latchkey.test.internal.RecordingSecretSource;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -345,6 +346,19 @@ class ImportsTests {
         .isThrownBy(() -> run(environment -> {}))
         .withMessageContaining("It is denied");
     assertThat(secrets.reads()).hasSize(1);
+  }
+
+  @Test
+  void failsWhenOneOfItsFilesIsDenied() throws Exception {
+    secrets.with(
+        "secret/db",
+        "password",
+        new LatchkeyException("It is denied", "allow it", new AccessDeniedException("password")));
+    file("application.properties", "spring.config.import=latchkey:secret/db?prefix=app.");
+
+    assertThatExceptionOfType(SecretLookupException.class)
+        .isThrownBy(() -> run(environment -> {}))
+        .withMessageContaining("It is denied");
   }
 
   @Test

@@ -70,6 +70,10 @@ record MountedFiles(
       Path place = (Files.exists(link) ? link : secret).toRealPath();
       requireInside(place, secret, root);
       boolean isDirectory = Files.isDirectory(place);
+      if (!isDirectory && Files.readAttributes(place, BasicFileAttributes.class).isOther()) {
+        throw new LatchkeyException( // reading a pipe would wait for a writer
+            "%s is not a regular file".formatted(secret), "Write the secret to a file.");
+      }
       boolean replacedAtOnce =
           Stream.iterate(place, each -> !each.equals(root), Path::getParent)
               .anyMatch(each -> each.getFileName().toString().startsWith(HIDDEN));

@@ -2,6 +2,7 @@ package dev.latchkey.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
@@ -218,6 +219,18 @@ class DirectorySecretSourceTests {
                 .replace("{outside}", outside.toString())
                 .replace("{root}", root.toRealPath().toString()))
         .satisfies(failure -> assertThat(failure.action()).startsWith(action));
+  }
+
+  @Test
+  void refusesANamedPipe() throws Exception {
+    new ProcessBuilder("mkfifo", root.resolve("api-key").toString()).start().waitFor();
+
+    assertTimeoutPreemptively(
+        Duration.ofMinutes(1),
+        () ->
+            assertThatExceptionOfType(LatchkeyException.class)
+                .isThrownBy(() -> read("api-key"))
+                .withMessageEndingWith("/api-key is not a regular file"));
   }
 
   @Test
