@@ -3,7 +3,6 @@ package dev.latchkey.autoconfigure.status;
 import dev.latchkey.env.internal.PropertyLookups;
 import dev.latchkey.key.rotation.RotationStatus;
 import dev.latchkey.secret.LookupStatus;
-import dev.latchkey.secret.SecretStatus;
 import dev.latchkey.secret.rotating.internal.RotatingSecrets;
 import dev.latchkey.store.Backend;
 import java.util.List;
@@ -21,10 +20,13 @@ final class ApplicationStatus {
       RotationStatus rotation, RotatingSecrets secrets, ObjectProvider<Backend> backend) {
     Optional<String> problem =
         rotation.store().isPresent() ? backend.getObject().secrets().problem() : Optional.empty();
-    for (SecretStatus secret : secrets.status().values()) {
-      problem = problem.or(() -> secrets.source(secret.reference().prefix()).problem());
-    }
-    return problem;
+    return problem.or(
+        () ->
+            secrets.status().values().stream()
+                .map(secret -> secret.reference().prefix())
+                .distinct()
+                .flatMap(prefix -> secrets.source(prefix).problem().stream())
+                .findFirst());
   }
 
   /** What the application looked up; nothing in a context that resolves no references. */

@@ -27,16 +27,22 @@ public record ConfiguredReferences(
   /**
    * Finds all references that are not overridden.
    *
-   * @throws LatchkeyException if one is mistyped
+   * @throws LatchkeyException if one is mistyped, unless the application runs: a property that is
+   *     added later must not break a report
    */
   public static ConfiguredReferences in(ConfigurableEnvironment environment) {
     ConfigurableEnvironment known = withoutSecrets(environment);
     RawProperties properties = new RawProperties(known);
     Set<SecretReference> lookups = new LinkedHashSet<>();
     Set<SecretReference> required = new HashSet<>();
-    for (ReferenceUse use : ReferenceUses.in(properties)) {
-      SecretReference reference = SecretReference.parse(use.reference());
-      if (properties.override(reference) == null) {
+    ReferenceUses uses = ReferenceUses.in(properties);
+    if (PropertyLookups.in(environment).filter(PropertyLookups::isComplete).isEmpty()) {
+      uses.refuseMistakes();
+      uses.all().forEach(use -> SecretReference.parse(use.reference()));
+    }
+    for (ReferenceUse use : uses.all()) {
+      SecretReference reference = use.parsed();
+      if (reference != null && properties.override(reference) == null) {
         lookups.add(reference);
         if (!use.hasFallback()) {
           required.add(reference);
@@ -49,7 +55,7 @@ public record ConfiguredReferences(
     Set<SecretReference> optional = new HashSet<>(lookups);
     optional.removeAll(required);
     Set<SecretReference> followed = new LinkedHashSet<>();
-    for (String path : ReferenceUses.pathsIn(properties)) {
+    for (String path : uses.paths()) {
       try {
         followed.add(SecretReference.parsePath(path));
       } catch (LatchkeyException ex) {

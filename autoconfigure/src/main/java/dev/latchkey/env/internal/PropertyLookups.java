@@ -182,8 +182,9 @@ public final class PropertyLookups implements ImportedFields {
       String override = properties.override(reference);
       return override != null ? override : quote(lookUp(reference));
     } catch (AbsentSecretException absent) {
-      List<ReferenceUse> uses = ReferenceUses.in(properties);
-      ReferenceUses.fallbacksIn(properties).forEach(each -> fallbacks.noteIn(each, properties));
+      ReferenceUses found = ReferenceUses.in(properties);
+      List<ReferenceUse> uses = found.all();
+      found.fallbacks().forEach(each -> fallbacks.noteIn(each, properties));
       if (hasFallback || fallbacks.isNestedIn(uses, name)) {
         return null;
       }
@@ -195,7 +196,7 @@ public final class PropertyLookups implements ImportedFields {
     } catch (SecretLookupException failure) {
       throw failure;
     } catch (LatchkeyException failure) {
-      throw ReferenceUse.failureOf(name, ReferenceUses.in(properties), failure);
+      throw ReferenceUse.failureOf(name, ReferenceUses.in(properties).all(), failure);
     }
   }
 
@@ -257,19 +258,22 @@ public final class PropertyLookups implements ImportedFields {
       lookups.status(imported.prefix() + "*", imported.path()).ifPresent(status::add);
     }
     Set<SecretReference> annotated = new LinkedHashSet<>(resolved.all());
-    for (ReferenceUse use : ReferenceUses.despiteMistakesIn(properties)) {
-      try {
-        SecretReference reference = SecretReference.parse(use.reference());
+    for (ReferenceUse use : ReferenceUses.in(properties).all()) {
+      SecretReference reference = use.parsed();
+      if (reference != null) {
         annotated.remove(reference);
         lookups.status(use.property(), reference).ifPresent(status::add);
-      } catch (LatchkeyException mistyped) {
-        // added after startup, and never looked up
       }
     }
     for (SecretReference reference : annotated) {
       lookups.status("(annotation)", reference).ifPresent(status::add);
     }
     return List.copyOf(status);
+  }
+
+  /** Returns whether startup has all property sources, and reports their mistakes itself. */
+  boolean isComplete() {
+    return complete;
   }
 
   /** Returns the references that startup resolved so far, as in {@code @Value}. Reads nothing. */

@@ -130,7 +130,9 @@ final class Reading {
   /** Returns references that are not overridden, with a use without fallback if there is one. */
   private Map<SecretReference, ReferenceUse> needed(List<Failure> invalid) {
     Map<SecretReference, ReferenceUse> needed = new LinkedHashMap<>();
-    for (ReferenceUse use : ReferenceUses.in(properties)) {
+    ReferenceUses uses = ReferenceUses.in(properties);
+    uses.refuseMistakes();
+    for (ReferenceUse use : uses.all()) {
       try {
         SecretReference reference = SecretReference.parse(use.reference());
         if (properties.override(reference) == null) {

@@ -4,6 +4,7 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.env.internal.text.SecretLookupException;
 import dev.latchkey.env.internal.text.SecretLookupException.Failure;
 import dev.latchkey.env.internal.text.SecretLookupException.Place;
+import dev.latchkey.secret.SecretReference;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.origin.Origin;
@@ -27,5 +28,14 @@ record ReferenceUse(
     return failures.isEmpty()
         ? new SecretLookupException(reference, Place.OUTSIDE_PROPERTIES, cause)
         : new SecretLookupException(failures);
+  }
+
+  /** Returns null if the reference is malformed, which it can be if it is added after startup. */
+  @Nullable SecretReference parsed() {
+    try {
+      return SecretReference.parse(reference);
+    } catch (LatchkeyException mistyped) {
+      return null;
+    }
   }
 }

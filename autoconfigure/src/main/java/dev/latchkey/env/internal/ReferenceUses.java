@@ -8,6 +8,7 @@ import dev.latchkey.env.internal.text.SecretLookupException.Place;
 import dev.latchkey.secret.SecretReference;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -15,7 +16,6 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyS
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyState;
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
-import org.springframework.boot.origin.Origin;
 import org.springframework.core.env.MapPropertySource;
 
 /**
@@ -28,43 +28,19 @@ final class ReferenceUses {
   private static final String COMMAND_LINE = "sun.java.command";
 
   private final RawProperties properties;
-  private final boolean refusesMistakes;
-  private final List<ReferenceUse> uses = new ArrayList<>();
-  private final List<String> paths = new ArrayList<>();
-  private final List<String> fallbacks = new ArrayList<>();
+  private final List<ConfigurationProperty> effective;
 
-  private ReferenceUses(RawProperties properties, boolean refusesMistakes) {
+  private ReferenceUses(RawProperties properties, List<ConfigurationProperty> effective) {
     this.properties = properties;
-    this.refusesMistakes = refusesMistakes;
+    this.effective = effective;
   }
 
   /**
-   * Returns all uses in effective properties: those that are not overridden by a property source
-   * with higher precedence, in any spelling.
-   *
-   * @throws SecretLookupException if a property is nearly a reference, or misuses one
+   * Searches the effective properties: those that are not overridden by a property source with
+   * higher precedence, in any spelling.
    */
-  static List<ReferenceUse> in(RawProperties properties) {
-    return find(properties, true).uses;
-  }
-
-  /** Like {@link #in}, but rejects nothing: a property added later must not break a report. */
-  static List<ReferenceUse> despiteMistakesIn(RawProperties properties) {
-    return find(properties, false).uses;
-  }
-
-  /** Returns the effective properties that are a path, as those of rotating secrets are. */
-  static List<String> pathsIn(RawProperties properties) {
-    return find(properties, true).paths;
-  }
-
-  /** Returns the fallbacks of references. What they refer to is read only if it is needed. */
-  static List<String> fallbacksIn(RawProperties properties) {
-    return find(properties, true).fallbacks;
-  }
-
-  private static ReferenceUses find(RawProperties properties, boolean refusesMistakes) {
-    ReferenceUses found = new ReferenceUses(properties, refusesMistakes);
+  static ReferenceUses in(RawProperties properties) {
+    List<ConfigurationProperty> effective = new ArrayList<>();
     List<ConfigurationPropertySource> above = new ArrayList<>();
     for (ConfigurationPropertySource source : ConfigurationPropertySources.from(properties)) {
       if (source instanceof IterableConfigurationPropertySource names && mayRefer(source)) {
@@ -75,13 +51,48 @@ final class ReferenceUses {
               && mayRefer(text)
               && !name.toString().equals(COMMAND_LINE)
               && above.stream().noneMatch(other -> overrides(other, name))) {
-            found.take(text, property);
+            effective.add(property);
           }
         }
       }
       above.add(source);
     }
-    return found;
+    return new ReferenceUses(properties, effective);
+  }
+
+  /**
+   * Validates the properties.
+   *
+   * @throws SecretLookupException if one is nearly a reference, or misuses one
+   */
+  void refuseMistakes() {
+    effective.forEach(this::refuseMistakes);
+  }
+
+  List<ReferenceUse> all() {
+    List<ReferenceUse> uses = new ArrayList<>();
+    forEach((use, fallback) -> uses.add(use));
+    return uses;
+  }
+
+  /** Returns the fallbacks of references. What they refer to is read only if it is needed. */
+  List<String> fallbacks() {
+    List<String> fallbacks = new ArrayList<>();
+    forEach(
+        (use, fallback) -> {
+          if (fallback != null) {
+            fallbacks.add(fallback);
+          }
+        });
+    return fallbacks;
+  }
+
+  /** Returns the values that may be a path, as those of rotating secrets are. */
+  List<String> paths() {
+    return effective.stream()
+        .map(each -> each.getValue().toString())
+        .filter(text -> text.indexOf('@') > 0)
+        .toList();
   }
 
   /** Parsing all names of the system's properties and variables takes longer than this look. */
@@ -120,18 +131,8 @@ final class ReferenceUses {
     return source.getConfigurationProperty(name) != null;
   }
 
-  private void take(CharSequence value, ConfigurationProperty property) {
-    if (refusesMistakes) {
-      refuseMistakes(value, property);
-    }
-    String text = value.toString();
-    collect(text, property.getName().toString(), property.getOrigin());
-    if (text.indexOf('@') > 0) {
-      paths.add(text);
-    }
-  }
-
-  private void refuseMistakes(CharSequence value, ConfigurationProperty property) {
+  private void refuseMistakes(ConfigurationProperty property) {
+    CharSequence value = (CharSequence) property.getValue();
     String text = value.toString();
     Place place = new Place(property.getName().toString(), property.getOrigin());
     if (!isImported(property)) {
@@ -148,17 +149,26 @@ final class ReferenceUses {
     return source != null && source.getUnderlyingSource() instanceof ImportedPropertySource;
   }
 
-  private void collect(String text, String property, @Nullable Origin origin) {
+  private void forEach(BiConsumer<ReferenceUse, @Nullable String> action) {
+    for (ConfigurationProperty each : effective) {
+      forEachIn(each.getValue().toString(), each, action);
+    }
+  }
+
+  private void forEachIn(
+      String text,
+      ConfigurationProperty property,
+      BiConsumer<ReferenceUse, @Nullable String> action) {
     for (Placeholder placeholder : Placeholders.in(text)) {
       String name = properties.resolve(placeholder.name());
       String fallback = placeholder.fallback();
       if (SecretReference.isReference(name)) {
-        uses.add(new ReferenceUse(name, fallback != null, property, origin));
-        if (fallback != null) {
-          fallbacks.add(fallback);
-        }
+        action.accept(
+            new ReferenceUse(
+                name, fallback != null, property.getName().toString(), property.getOrigin()),
+            fallback);
       } else if (fallback != null && properties.raw(name) == null) {
-        collect(fallback, property, origin);
+        forEachIn(fallback, property, action);
       }
     }
   }

@@ -10,6 +10,7 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.env.internal.text.SecretLookupException;
 import dev.latchkey.secret.LookupStatus;
+import dev.latchkey.secret.SecretReference;
 import dev.latchkey.test.internal.RecordingSecretSource;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -63,6 +64,10 @@ class LookupsTests {
       assertThat(context.getBean(PropertyLookups.class).status())
           .map(LookupStatus::property)
           .containsExactly("app.password");
+      assertThat(ConfiguredReferences.in(context.getEnvironment()).lookups())
+          .contains(SecretReference.parse("vault@secret/db#password"));
+      assertThat(context.getEnvironment().resolvePlaceholders("${vault@secret/db#none:default}"))
+          .isEqualTo("default");
     }
   }
 
