@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.latchkey.annotation.RotatingKey;
 import dev.latchkey.secret.RotatingSecret;
+import dev.latchkey.secret.SecretValue;
 import dev.latchkey.test.internal.MountedVolume;
 import dev.latchkey.test.internal.database.PostgresServer;
 import dev.latchkey.test.internal.database.TableReaders;
@@ -99,7 +100,7 @@ class DirectoryPoolIntegrationTests {
       secret.onRotation(
           value -> {
             used.incrementAndGet();
-            if (!value.get("username").equals(value.get("password"))) {
+            if (!isOneWholeVersion(value)) {
               mixed.incrementAndGet();
             }
           });
@@ -122,6 +123,8 @@ class DirectoryPoolIntegrationTests {
         ended.set(true);
       }
       looking.join();
+      HikariDataSource pool = context.getBean(HikariDataSource.class);
+      await().until(() -> TableReaders.user(pool), (kind + REPLACEMENTS)::equals);
       long goal = readers.report().reads() + 20;
       await().until(() -> readers.report().reads() > goal);
 
@@ -132,6 +135,12 @@ class DirectoryPoolIntegrationTests {
       assertThat(mixed).hasValue(0);
       assertThat(used).hasPositiveValue();
     }
+  }
+
+  /** Half of a JSON file has no fields, and an exception in a listener would only be logged. */
+  private static boolean isOneWholeVersion(SecretValue value) {
+    Object username = value.values().get("username");
+    return username != null && username.equals(value.values().get("password"));
   }
 
   private String newUser(String kind, int number) {
