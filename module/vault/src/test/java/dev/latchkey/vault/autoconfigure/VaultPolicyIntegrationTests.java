@@ -14,6 +14,8 @@ import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetAccess;
 import dev.latchkey.key.KeysetId;
+import dev.latchkey.key.document.KeysetStore;
+import dev.latchkey.key.document.StoredDocument;
 import dev.latchkey.key.document.internal.DestructionReceipts;
 import dev.latchkey.key.document.internal.KeysetRepository;
 import dev.latchkey.key.live.internal.KeysetRegistry;
@@ -23,6 +25,7 @@ import dev.latchkey.key.rotation.internal.Rotator;
 import dev.latchkey.store.Backend;
 import dev.latchkey.store.StorePolicies;
 import dev.latchkey.test.BaoServer;
+import dev.latchkey.test.internal.RecordingProxy;
 import dev.latchkey.vault.internal.client.PolicyLine;
 import dev.latchkey.vault.internal.policy.Policies;
 import java.net.http.HttpResponse;
@@ -35,6 +38,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.actuate.autoconfigure.endpoint.EndpointAutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -66,6 +70,39 @@ final class VaultPolicyIntegrationTests {
 
   /** Prefix of the tests' engines and policies, with a trailing slash. */
   private String namespace = "";
+
+  /** Makes the server respond like HashiCorp Vault; null for OpenBao. */
+  private @Nullable RecordingProxy hashiCorp;
+
+  @AfterEach
+  void closeProxy() {
+    if (hashiCorp != null) {
+      hashiCorp.close();
+    }
+  }
+
+  /** The other lines are the same as for OpenBao. */
+  @Test
+  void needsTheChangeMarkInEachPolicyWhenTheServerIsHashiCorpVault() {
+    hashiCorp = RecordingProxy.before(server).likeHashiCorpVault();
+    Place empty = new Place();
+    assertThat(empty.failureOfOwnerThatCreates(empty.withoutMark(Policies::application, "create")))
+        .isNotNull();
+
+    Place place = new Place().withKeyset();
+    Policies policies = place.policies(true);
+    assertThat(place.failureOfConsumer(policies.consumer())).isNull();
+    assertThat(place.failureOfPublicConsumer(policies.publicConsumer())).isNull();
+
+    assertThat(place.failureOfConsumer(place.withoutMark(Policies::consumer, "read"))).isNotNull();
+    assertThat(place.failureOfPublicConsumer(place.withoutMark(Policies::publicConsumer, "read")))
+        .isNotNull();
+    for (String capability : List.of("read", "update")) {
+      assertThat(place.failureOfOwner(place.withoutMark(Policies::application, capability)))
+          .as("without %s", capability)
+          .isNotNull();
+    }
+  }
 
   /** Policy paths are relative to the namespace. */
   @Test
@@ -237,8 +274,8 @@ final class VaultPolicyIntegrationTests {
 
   private void assertSufficientAndMinimal(
       Function<Place, Place> prepared, Function<Policies, String> policy, Task task) {
-    boolean create = prepared.apply(new Place()).isEmpty;
     Place whole = prepared.apply(new Place());
+    boolean create = whole.isEmpty;
     String all = policy.apply(whole.policies(create));
     assertThat(task.failure(whole, all)).isNull();
     for (String capability : capabilities(all)) {
@@ -317,7 +354,12 @@ final class VaultPolicyIntegrationTests {
           transit,
           List.of(new StorePolicies.Keyset(RECEIPTS, KeysetAccess.OWN, true, create)),
           List.of(PolicyLine.allowing(mount + "/data/orders-db", "read")),
-          false);
+          hashiCorp != null);
+    }
+
+    private String withoutMark(Function<Policies, String> policy, String capability) {
+      return without(
+          policy.apply(policies(true)), mount + "/data/latchkey/shop/.changes|" + capability);
     }
 
     private String named(String capability, Place other) {
@@ -360,9 +402,17 @@ final class VaultPolicyIntegrationTests {
       Rotator receipts = context.getBean(RotationService.class).find("receipts").orElseThrow();
       receipts.perform(KeyAction.ROTATE, null, true);
       assertThat(receipts.status().problem()).isNull();
+      assertThatPollsShowTheLastWrite(context.getBean(Backend.class).keysets());
       sign(context);
       assertThat(receipts.shareUsage()).isTrue();
       fileReceipt(context.getBean(Backend.class));
+    }
+
+    /** Without permission to write the change mark, a rotation succeeds but is noticed later. */
+    private void assertThatPollsShowTheLastWrite(KeysetStore keysets) {
+      StoredDocument last = keysets.load(RECEIPTS).orElseThrow();
+      assertThat(keysets.noticeableSince(RECEIPTS, last.generation(), last.createdAt()))
+          .isPresent();
     }
 
     /** As after a destruction, which needs an operator. */
@@ -443,7 +493,7 @@ final class VaultPolicyIntegrationTests {
     private String[] properties(String token) {
       return new String[] {
         "spring.application.name=shop",
-        "latchkey.vault.uri=" + server.uri(),
+        "latchkey.vault.uri=" + (hashiCorp == null ? server.uri() : hashiCorp.uri()),
         "latchkey.vault.namespace=" + namespace,
         "latchkey.vault.token=" + token,
         "latchkey.store.vault.mount=" + mount,
