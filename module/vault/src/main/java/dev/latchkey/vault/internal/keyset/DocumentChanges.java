@@ -11,6 +11,7 @@ import dev.latchkey.vault.internal.client.ReadProof;
 import dev.latchkey.vault.internal.client.ResponseLimit;
 import dev.latchkey.vault.internal.client.VaultAnswer;
 import dev.latchkey.vault.internal.client.VaultConnection;
+import dev.latchkey.vault.internal.kv.GoneVersionException;
 import dev.latchkey.vault.internal.kv.VersionedKeyValues;
 import dev.latchkey.vault.internal.kv.VersionedKeyValues.Version;
 import java.time.DateTimeException;
@@ -213,6 +214,8 @@ public final class DocumentChanges implements ChangeMarks.Marks {
       return mark;
     } catch (StoreUnavailableException ex) {
       throw ex;
+    } catch (GoneVersionException ex) {
+      return Optional.empty(); // as if there were none: the next change writes another
     } catch (LatchkeyException ex) {
       isMissing(owner, marking(mount, path, owner, "read"));
       return Optional.empty();

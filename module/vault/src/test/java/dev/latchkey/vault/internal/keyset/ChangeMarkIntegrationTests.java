@@ -31,8 +31,12 @@ import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** The store of keysets in a server that cannot list versions, as HashiCorp Vault. */
+@ExtendWith(OutputCaptureExtension.class)
 final class ChangeMarkIntegrationTests extends KeysetStoreContract {
 
   private static final KeysetId ORDERS = new KeysetId("shop", "orders");
@@ -161,6 +165,28 @@ final class ChangeMarkIntegrationTests extends KeysetStoreContract {
     store.save(ORDERS.companion("usage"), "text", 0);
 
     assertThat(proxy.requests()).noneMatch(it -> it.endsWith("/.changes"));
+  }
+
+  @Test
+  void logsTheMissingPermissionWhenTheTokenMayNotWriteTheMark(CapturedOutput output) {
+    String rule = "path \"%s/data/latchkey/shop/orders\" { capabilities = [\"create\", \"read\"] }";
+
+    store(server.token(server.policy(rule.formatted(mount)), "default")).save(ORDERS, "keys", 0);
+
+    assertThat(output)
+        .contains(
+            "Could not write the change mark of shop, so that other instances notice a change later",
+            "path \"%s/data/latchkey/shop/.changes\"".formatted(mount));
+  }
+
+  @Test
+  void asksForNoPermissionWhenTheMarkWasDeleted(CapturedOutput output) {
+    store.save(ORDERS, "keys", 0);
+    server.delete(mount + "/data/latchkey/shop/.changes");
+
+    assertThat(store.versions("shop")).isEmpty();
+
+    assertThat(output).doesNotContain("add this line");
   }
 
   /** Twice half an hour instead of twelve minutes. */
