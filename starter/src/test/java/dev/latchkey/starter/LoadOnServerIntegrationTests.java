@@ -21,13 +21,17 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 
 /** Measures the load on a server, and how soon every instance knows a rotation. */
+@ExtendWith(OutputCaptureExtension.class)
 class LoadOnServerIntegrationTests {
 
   /** The last of them has a public half. */
@@ -67,29 +71,58 @@ class LoadOnServerIntegrationTests {
     try (RecordingProxy proxy = RecordingProxy.before(server).likeHashiCorpVault()) {
       Map<String, Long> requests = requestsInAnHour(proxy);
 
-      assertThat(requests).containsEntry("GET /v1/KV/data/latchkey/shop/.changes", 60L);
+      assertThat(requests)
+          .containsEntry("GET /v1/KV/data/latchkey/shop/.changes", 60L)
+          .containsEntry("GET /v1/KV/data/latchkey/shop/KEYSET", 2L * KEYSETS)
+          .containsEntry("GET /v1/KV/data/latchkey/shop/KEYSET.usage", (long) KEYSETS)
+          .containsEntry("GET /v1/KV/data/latchkey/shop/KEYSET.public", 6L);
       assertThat(sum(requests)).isLessThanOrEqualTo(200);
     }
   }
 
   @Test
-  void receivesOneRequestForEachKeysetWhenTheTokenMayNotListVersions() {
+  void receivesOneRequestForEachKeysetWhenTheTokenMayNotListVersions(CapturedOutput output) {
     start(server.uri().toString(), "1h"); // creates the keysets
-    String policy =
-        """
-        path "%s/data/*" { capabilities = ["read", "update"] }
-        path "%s/*" { capabilities = ["read", "update"] }
-        """
-            .formatted(kv, transit);
     try (RecordingProxy proxy = RecordingProxy.before(server)) {
-      Map<String, Long> requests =
-          requestsInAnHour(
-              proxy, "--latchkey.vault.token=" + server.token(server.policy(policy), "default"));
+      Map<String, Long> requests = requestsInAnHour(proxy, tokenThatMayNotPoll());
 
       assertThat(requests)
           .containsEntry("GET /v1/KV/data/latchkey/shop/KEYSET", 60L * KEYSETS)
           .containsEntry("GET /v1/KV/detailed-metadata/latchkey/shop?list=true", 2L);
+      assertThat(output)
+          .containsOnlyOnce(missingLine(kv + "/detailed-metadata/latchkey/shop", "list"));
     }
+  }
+
+  @Test
+  void receivesOneRequestForEachKeysetWhenTheTokenMayNotReadTheChangeMark(CapturedOutput output) {
+    try (RecordingProxy proxy = RecordingProxy.before(server).likeHashiCorpVault()) {
+      start(proxy.uri().toString(), "1h"); // creates the keysets and the mark
+      instances.remove(0).close();
+
+      Map<String, Long> requests = requestsInAnHour(proxy, tokenThatMayNotPoll());
+
+      assertThat(requests)
+          .containsEntry("GET /v1/KV/data/latchkey/shop/KEYSET", 60L * KEYSETS)
+          .containsEntry("GET /v1/KV/data/latchkey/shop/.changes", 2L);
+      assertThat(output).containsOnlyOnce(missingLine(kv + "/data/latchkey/shop/.changes", "read"));
+    }
+  }
+
+  private String tokenThatMayNotPoll() {
+    String policy =
+        """
+        path "%s/data/latchkey/shop/k*" { capabilities = ["read", "update"] }
+        path "%s/*" { capabilities = ["read", "update"] }
+        """
+            .formatted(kv, transit);
+    return "--latchkey.vault.token=" + server.token(server.policy(policy), "default");
+  }
+
+  private static String missingLine(String path, String capability) {
+    return "Keysets of shop are polled one by one. To poll them with one request, add this line to"
+        + " a policy of the application's token:\n"
+        + "  path \"%s\" { capabilities = [\"%s\"] }".formatted(path, capability);
   }
 
   /**
