@@ -293,6 +293,18 @@ final class VaultSessionTests {
     }
 
     @Test
+    void sendsNoRequestWhenAnAgentOwnsTheToken() {
+      logins.add(VaultSettings.TOKEN_OF_AGENT);
+      responses.put(LOOKUP, lookedUp("90m", true));
+      session.getSessionToken();
+
+      scheduler.advance("3h");
+      session.close();
+
+      assertThat(requests).isEmpty();
+    }
+
+    @Test
     void doesNotRepeatTheLookupWhenItIsDenied() {
       logins.add(VaultToken.of("provided"));
       responses.put(LOOKUP, new Response(HttpStatus.FORBIDDEN, DENIED));
