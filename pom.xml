@@ -369,6 +369,7 @@
             <configuration>
               <systemPropertyVariables>
                 <latchkey.texts.thousands>120</latchkey.texts.thousands>
+                <latchkey.simulation.fleet>10000</latchkey.simulation.fleet>
               </systemPropertyVariables>
             </configuration>
           </plugin>

@@ -6,8 +6,13 @@ import com.google.crypto.tink.Aead;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.PrimitiveFamily;
+import dev.latchkey.key.document.DocumentVersions;
+import dev.latchkey.key.document.DocumentVersions.Version;
 import dev.latchkey.key.document.KekVersion;
 import dev.latchkey.key.document.KeyEncryptionKeys;
+import dev.latchkey.key.document.KeysetStore;
+import dev.latchkey.key.document.StoredDocument;
+import dev.latchkey.key.document.internal.ChangeMarks;
 import dev.latchkey.key.document.internal.KeysetRepository;
 import dev.latchkey.key.document.internal.ListingStore;
 import dev.latchkey.key.document.internal.PolledKeysetStore;
@@ -29,7 +34,9 @@ import java.util.Random;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Counts what a fleet at rest asks of its server. Its instances do not influence each other, so
@@ -43,6 +50,7 @@ class FleetAtRestTests {
   private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
   private static final Duration INTERVAL = Duration.ofSeconds(60);
   private static final Duration PROOF_INTERVAL = Duration.ofMinutes(10);
+  private static final KeysetId MARK = new KeysetId("shop", "changes");
 
   private final Random random = new Random(1);
   private final int[] requests = new int[(int) Duration.ofHours(3).toSeconds()];
@@ -51,31 +59,38 @@ class FleetAtRestTests {
   private final VersionedKeys keys = new VersionedKeys();
 
   /** In the third hour, after what happens once after startup. */
-  @Test
-  void sendsAtMost300RequestsPerSecondWhenTenThousandInstancesHaveTenKeysetsEach() {
+  @ParameterizedTest(name = "change marks: {0}")
+  @ValueSource(booleans = {false, true})
+  void sendsAtMost300RequestsPerSecondWhenTenThousandInstancesHaveTenKeysetsEach(boolean marks) {
     int sample = Integer.getInteger("latchkey.simulation.fleet", 20);
     for (int instance = 0; instance < sample; instance++) {
       clock.advance(Duration.between(clock.instant(), START));
-      run();
+      run(marks ? new MarkingStore() : store);
     }
 
     int[] settled = Arrays.copyOfRange(requests, requests.length * 2 / 3, requests.length);
     double mean = Arrays.stream(settled).average().orElseThrow() * INSTANCES / sample;
     System.out.printf(
-        "%,d instances with %d keysets each: %.0f requests per second on average, by a sample of"
-            + " %,d with at most %d in one second%n",
-        INSTANCES, KEYSETS, mean, sample, Arrays.stream(settled).max().orElseThrow());
+        "%,d instances with %d keysets each, polling %s: %.0f requests per second on average,"
+            + " by a sample of %,d with at most %d in one second%n",
+        INSTANCES,
+        KEYSETS,
+        marks ? "a change mark" : "a list",
+        mean,
+        sample,
+        Arrays.stream(settled).max().orElseThrow());
     assertThat(mean).isBetween(100.0, 300.0);
   }
 
   /** Runs an instance for three hours, as its schedule does. */
-  private void run() {
+  private void run(KeysetStore server) {
     List<String> names = IntStream.range(0, KEYSETS).mapToObj("k%d"::formatted).toList();
     KeysetRegistry registry =
         new KeysetRegistry(
             names.stream()
                 .collect(Collectors.toMap(Function.identity(), name -> PrimitiveFamily.AEAD)));
-    PolledKeysetStore documents = new PolledKeysetStore(store, clock, random, Duration.ofHours(12));
+    PolledKeysetStore documents =
+        new PolledKeysetStore(server, clock, random, Duration.ofHours(12));
     KeysetRepository repository =
         new KeysetRepository(documents, keys)
             .countingIn(UsageTotals.nextTo(documents.readingOnlyChanges()));
@@ -119,6 +134,57 @@ class FleetAtRestTests {
             .withMaxOperations(RotationPolicy.defaultMaxOperations(template)),
         true,
         Duration.ofHours(12));
+  }
+
+  /**
+   * The store as one instance sees it if it cannot list versions. As in HashiCorp Vault, the mark
+   * says nothing about usage counters.
+   */
+  private final class MarkingStore implements KeysetStore, ChangeMarks.Marks {
+
+    private final ChangeMarks marks = new ChangeMarks(this);
+
+    @Override
+    public Optional<DocumentVersions> versions(String owner) {
+      return marks.versions(owner);
+    }
+
+    @Override
+    public Optional<StoredDocument> load(KeysetId keyset) {
+      Version before = marks.seen(keyset.owner());
+      Optional<StoredDocument> document = store.load(keyset);
+      document.filter(it -> isKeyset(keyset)).ifPresent(it -> marks.loaded(keyset, before, it));
+      return document;
+    }
+
+    @Override
+    public StoredDocument save(KeysetId keyset, String content, long expectedGeneration) {
+      StoredDocument document = store.save(keyset, content, expectedGeneration);
+      if (isKeyset(keyset)) {
+        marks.saved(keyset, document);
+      }
+      return document;
+    }
+
+    private static boolean isKeyset(KeysetId document) {
+      return !document.name().contains(".");
+    }
+
+    @Override
+    public String location(KeysetId keyset) {
+      return store.location(keyset);
+    }
+
+    @Override
+    public Optional<ChangeMarks.Mark> read(String owner, @Nullable Version seen) {
+      return store.load(MARK).map(mark -> new ChangeMarks.Mark(Version.of(mark), mark.readAt()));
+    }
+
+    @Override
+    public Optional<Instant> write(String owner) {
+      long last = store.load(MARK).map(StoredDocument::generation).orElse(0L);
+      return Optional.of(store.save(MARK, "mark", last).createdAt());
+    }
   }
 
   /** Keys whose versions are looked up, as those of the Transit engine are. */
