@@ -1,26 +1,20 @@
 package dev.latchkey.autoconfigure;
 
 import dev.latchkey.warmup.internal.WarmUps;
+import org.springframework.boot.bootstrap.BootstrapRegistry;
+import org.springframework.boot.bootstrap.BootstrapRegistryInitializer;
 import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
-import org.springframework.boot.context.event.ApplicationStartingEvent;
-import org.springframework.boot.context.event.SpringApplicationEvent;
 import org.springframework.boot.context.logging.LoggingApplicationListener;
 import org.springframework.context.ApplicationListener;
 import org.springframework.core.Ordered;
 
-/**
- * Starts the warm-ups. The common one starts immediately: with two processors, one is idle only
- * during the first second. The others may log, and wait until logging is initialized.
- */
-final class WarmUpListener implements ApplicationListener<SpringApplicationEvent>, Ordered {
+/** Starts the warm-ups of the modules. They may log, so logging is initialized first. */
+final class WarmUpListener
+    implements ApplicationListener<ApplicationEnvironmentPreparedEvent>, Ordered {
 
   @Override
-  public void onApplicationEvent(SpringApplicationEvent event) {
-    if (event instanceof ApplicationStartingEvent) {
-      Common.startOnce();
-    } else if (event instanceof ApplicationEnvironmentPreparedEvent prepared) {
-      WarmUps.startFor(prepared.getEnvironment());
-    }
+  public void onApplicationEvent(ApplicationEnvironmentPreparedEvent event) {
+    WarmUps.startFor(event.getEnvironment());
   }
 
   @Override
@@ -28,13 +22,18 @@ final class WarmUpListener implements ApplicationListener<SpringApplicationEvent
     return LoggingApplicationListener.DEFAULT_ORDER + 1;
   }
 
-  /** Initialized once for all applications of a process, like the classes that it loads. */
-  private static final class Common {
+  /**
+   * Starts the common warm-up, once for all applications of a process. Spring Boot creates
+   * extensions of this type before all others: with two processors, one is idle only during the
+   * first second.
+   */
+  static final class Early implements BootstrapRegistryInitializer {
 
     static {
       WarmUps.start(CommonWarmUp::run);
     }
 
-    static void startOnce() {}
+    @Override
+    public void initialize(BootstrapRegistry registry) {}
   }
 }

@@ -12,8 +12,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.SpringApplication;
+import org.springframework.boot.bootstrap.BootstrapRegistryInitializer;
 import org.springframework.boot.context.logging.LoggingApplicationListener;
 import org.springframework.boot.test.util.TestPropertyValues;
+import org.springframework.core.io.support.SpringFactoriesLoader;
 
 class CommonWarmUpTests {
 
@@ -22,6 +24,12 @@ class CommonWarmUpTests {
     assertThat(new SpringApplication().getListeners())
         .<Class<?>>map(Object::getClass)
         .containsSubsequence(LoggingApplicationListener.class, WarmUpListener.class);
+  }
+
+  @Test
+  void isStartedByTheFirstExtensionsThatAnApplicationCreates() {
+    assertThat(SpringFactoriesLoader.loadFactories(BootstrapRegistryInitializer.class, null))
+        .hasAtLeastOneElementOfType(WarmUpListener.Early.class);
   }
 
   /** A failure would only be seen as a slower startup. */
