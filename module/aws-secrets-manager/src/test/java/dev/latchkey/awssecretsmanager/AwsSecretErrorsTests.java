@@ -135,6 +135,19 @@ class AwsSecretErrorsTests {
   }
 
   @Test
+  void usesNoProxyWhenTheEndpointHasNoTls() {
+    refuses("ResourceNotFoundException", "Secrets Manager can't find the specified secret.");
+    Map<String, String> unreachableProxy =
+        Map.of("http.proxyHost", "127.0.0.1", "http.proxyPort", "1", "http.nonProxyHosts", "");
+    unreachableProxy.forEach(System::setProperty);
+    try {
+      assertThat(source().read("prod/db", null)).isEmpty();
+    } finally {
+      unreachableProxy.keySet().forEach(System::clearProperty);
+    }
+  }
+
+  @Test
   void isUnavailableWhenThrottled() {
     refuses("ThrottlingException", "Rate exceeded");
 

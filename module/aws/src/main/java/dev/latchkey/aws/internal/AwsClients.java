@@ -2,6 +2,10 @@ package dev.latchkey.aws.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.property.internal.TlsLogging;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -15,7 +19,7 @@ import software.amazon.awssdk.awscore.client.builder.AwsClientBuilder;
 import software.amazon.awssdk.awscore.client.builder.AwsSyncClientBuilder;
 import software.amazon.awssdk.core.SdkClient;
 import software.amazon.awssdk.core.exception.SdkClientException;
-import software.amazon.awssdk.http.urlconnection.ProxyConfiguration;
+import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.retries.DefaultRetryStrategy;
@@ -50,9 +54,12 @@ public final class AwsClients {
     TlsLogging.refuse("what %s returns, in plaintext".formatted(service.name()));
     LoggingSystem logging = LoggingSystem.get(AwsClients.class.getClassLoader());
     TALKATIVE.forEach(logger -> logging.setLogLevel(logger, LogLevel.INFO));
-    builder
-        .httpClientBuilder(http())
-        .overrideConfiguration(it -> it.apiCallAttemptTimeout(ATTEMPT).apiCallTimeout(CALL));
+    if (endpoint.filter(address -> "http".equals(address.getScheme())).isPresent()) {
+      builder.httpClient(direct());
+    } else {
+      builder.httpClientBuilder(http());
+    }
+    builder.overrideConfiguration(it -> it.apiCallAttemptTimeout(ATTEMPT).apiCallTimeout(CALL));
     region.map(Region::of).ifPresent(builder::region);
     endpoint.ifPresent(address -> builder.endpointOverride(checked(address, service)));
     try {
@@ -83,19 +90,33 @@ public final class AwsClients {
   }
 
   /**
+   * A client for an emulator. It uses no proxy, which would see secrets in plaintext, and loads the
+   * certificates of the JVM only for a request that needs them.
+   */
+  private static SdkHttpClient direct() {
+    return UrlConnectionHttpClient.create(
+        uri -> {
+          try {
+            HttpURLConnection connection =
+                (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
+            connection.setConnectTimeout((int) ATTEMPT.toMillis());
+            connection.setReadTimeout((int) ATTEMPT.toMillis());
+            return connection;
+          } catch (IOException ex) {
+            throw new UncheckedIOException(ex);
+          }
+        });
+  }
+
+  /**
    * Loads the classes that a first request needs, which takes longer than the request. This one
    * does not leave the machine: nothing accepts connections to port 0.
    */
   public static <B extends AwsSyncClientBuilder<B, C> & AwsClientBuilder<B, C>, C extends SdkClient>
       void load(B builder, Consumer<C> request) {
-    ProxyConfiguration none =
-        ProxyConfiguration.builder()
-            .useSystemPropertyValues(false)
-            .useEnvironmentVariablesValues(false)
-            .build();
     try (C client =
         builder
-            .httpClientBuilder(http().proxyConfiguration(none))
+            .httpClient(direct())
             .region(Region.US_EAST_1)
             .endpointOverride(URI.create("https://127.0.0.1:0"))
             .credentialsProvider(
