@@ -57,7 +57,10 @@
     <maven.compiler.release>17</maven.compiler.release>
     <!-- Test processes live for seconds: the optimizing compiler would cost them more than it saves. -->
     <!-- With a parallelism of 1, Java 17 would avoid the common pool, unlike on most servers. -->
-    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djava.util.concurrent.ForkJoinPool.common.parallelism=2</argLine>
+    <!-- Without nodelay, the JDK's HTTP server delays each response on a reused connection by 40 ms. -->
+    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djava.util.concurrent.ForkJoinPool.common.parallelism=2 -Dsun.net.httpserver.nodelay=true</argLine>
+    <!-- Processes for the tests of one module, which mostly wait for servers. -->
+    <forkCount>2</forkCount>
     <!-- Seconds for the tests of one module. A deadlock then fails the build, and its threads are dumped. -->
     <surefire.timeout>1200</surefire.timeout>
     <failsafe.timeout>${surefire.timeout}</failsafe.timeout>
@@ -227,7 +230,6 @@
             </excludes>
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
-            <forkCount>2</forkCount> <!-- tests mostly wait for servers -->
           </configuration>
         </plugin>
         <plugin>
@@ -240,7 +242,6 @@
             </includes>
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
-            <forkCount>2</forkCount> <!-- tests mostly wait for servers -->
           </configuration>
           <executions>
             <execution>

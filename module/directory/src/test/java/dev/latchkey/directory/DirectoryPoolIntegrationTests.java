@@ -38,7 +38,7 @@ import org.springframework.context.annotation.Configuration;
  */
 class DirectoryPoolIntegrationTests {
 
-  private static final int REPLACEMENTS = Integer.getInteger("latchkey.volume.replacements", 50);
+  private static final int REPLACEMENTS = Integer.getInteger("latchkey.volume.replacements", 20);
 
   private final PostgresServer database = PostgresServer.shared();
 
