@@ -74,7 +74,7 @@ final class Imports {
   /**
    * Imports the fields that have a text. Others, such as a binary file, are left out.
    *
-   * @throws SecretLookupException if reading a field is denied: a default would take its place
+   * @throws SecretLookupException if reading a field is denied: a default would replace it
    */
   void take(SecretConfigDataResource resource, SecretValue data) {
     SecretImport imported = resource.imported();

@@ -182,21 +182,20 @@ public final class PropertyLookups implements ImportedFields {
       String override = properties.override(reference);
       return override != null ? override : quote(lookUp(reference));
     } catch (AbsentSecretException absent) {
-      ReferenceUses found = ReferenceUses.in(properties);
-      List<ReferenceUse> uses = found.all();
-      found.fallbacks().forEach(each -> fallbacks.noteIn(each, properties));
-      if (hasFallback || fallbacks.isNestedIn(uses, name)) {
+      ReferenceUses uses = ReferenceUses.in(properties);
+      uses.fallbacks().forEach(each -> fallbacks.noteIn(each, properties));
+      if (hasFallback || fallbacks.isNestedIn(uses.all(), name)) {
         return null;
       }
       if (properties.areOfTestSlice()) {
         return quote(
             lookUp(SecretReference.parse(name).withoutOptions().generating(GENERATED_LENGTH)));
       }
-      throw ReferenceUse.failureOf(name, uses, absent);
+      throw uses.failureOf(name, absent);
     } catch (SecretLookupException failure) {
       throw failure;
     } catch (LatchkeyException failure) {
-      throw ReferenceUse.failureOf(name, ReferenceUses.in(properties).all(), failure);
+      throw ReferenceUses.in(properties).failureOf(name, failure);
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.latchkey.env.internal;
 
+import dev.latchkey.LatchkeyException;
 import dev.latchkey.env.internal.imports.ImportedPropertySource;
 import dev.latchkey.env.internal.text.Placeholders;
 import dev.latchkey.env.internal.text.Placeholders.Placeholder;
@@ -67,6 +68,17 @@ final class ReferenceUses {
    */
   void refuseMistakes() {
     effective.forEach(this::refuseMistakes);
+  }
+
+  /**
+   * Returns the failure of a lookup, which shows its reference.
+   *
+   * @throws SecretLookupException if a property is mistaken: it may have put a secret into the
+   *     reference
+   */
+  SecretLookupException failureOf(String reference, LatchkeyException cause) {
+    refuseMistakes();
+    return ReferenceUse.failureOf(reference, all(), cause);
   }
 
   List<ReferenceUse> all() {

@@ -42,6 +42,7 @@ import org.springframework.context.annotation.PropertySource;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.context.support.PropertySourcesPlaceholderConfigurer;
 import org.springframework.core.NestedExceptionUtils;
+import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
@@ -68,6 +69,23 @@ class LookupsTests {
           .contains(SecretReference.parse("vault@secret/db#password"));
       assertThat(context.getEnvironment().resolvePlaceholders("${vault@secret/db#none:default}"))
           .isEqualTo("default");
+    }
+  }
+
+  @Test
+  void showsNoSecretWhenALaterPropertyPutsItIntoAReference() {
+    secrets.with("secret/db", "token", "hidden-text");
+    try (ConfigurableApplicationContext context = application().run()) {
+      ConfigurableEnvironment environment = context.getEnvironment();
+      environment
+          .getPropertySources()
+          .addFirst(
+              new MapPropertySource(
+                  "later", Map.of("app.later", "${vault@secret/${vault@secret/db#token}#x}")));
+
+      assertThatExceptionOfType(SecretLookupException.class)
+          .isThrownBy(() -> environment.getProperty("app.later"))
+          .withMessageNotContaining("hidden-text");
     }
   }
 
