@@ -9,12 +9,14 @@ import dev.latchkey.secret.LeaseExpiredException;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.secret.SecretStatus;
 import dev.latchkey.secret.SecretValue;
+import dev.latchkey.secret.SecretValue.Kind;
 import dev.latchkey.secret.internal.IssuedCredentials;
 import dev.latchkey.secret.rotating.internal.LiveSecret.Confirmation;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -32,12 +34,12 @@ final class SecretFollower implements Followed {
   private final SecretEvents events;
   private final LiveSecret live;
   private final Leases leases;
-  private final Replacements replacements;
   private volatile boolean anotherLogin;
   private volatile Instant previousLoginEndsAt = Instant.MAX;
   private volatile @Nullable Thread reader;
   private volatile @Nullable SecretValue held;
   private boolean ownLogin;
+  private boolean replaced;
   private boolean closed;
 
   SecretFollower(
@@ -54,7 +56,6 @@ final class SecretFollower implements Followed {
     this.clock = clock;
     this.events = events;
     this.leases = new Leases(source, events);
-    this.replacements = new Replacements(random);
     this.live = new LiveSecret(definition, clock, events, leases);
   }
 
@@ -96,9 +97,15 @@ final class SecretFollower implements Followed {
     return attempt(this::follow);
   }
 
+  /**
+   * The replacement of a rejected value is not news: if a server rejects both, they would otherwise
+   * alternate as fast as clients log in.
+   */
   @Override
   public synchronized Step refresh() {
-    return attempt(this::ask);
+    replaced = false;
+    Step step = attempt(this::ask);
+    return new Step(step.next(), step.changed() && !replaced);
   }
 
   /**
@@ -154,7 +161,7 @@ final class SecretFollower implements Followed {
       next = untilDue();
     } catch (LatchkeyException ex) {
       events.failed(ex);
-      next = schedule.afterFailure(held(), leases);
+      next = atMostTheCheckInterval(schedule.afterFailure(held(), leases));
     } finally {
       events.stale(live.isStale());
     }
@@ -186,16 +193,11 @@ final class SecretFollower implements Followed {
   /** Only if nothing newer was found: a rotation may have changed the server first. */
   private void replaceRejected() {
     SecretValue rejected = live.takeRejected();
-    Instant at = clock.instant();
-    if (rejected != null && rejected == live.held() && replacements.isAllowed(at)) {
-      source
-          .get()
-          .readInstead(definition.reference().path(), held())
-          .ifPresent(
-              next -> {
-                replacements.record(at);
-                use(next, at);
-              });
+    if (rejected != null && rejected == live.held()) {
+      Instant at = clock.instant();
+      Optional<SecretValue> other = source.get().readInstead(definition.reference().path(), held());
+      replaced = other.isPresent();
+      other.ifPresent(next -> use(next, at));
     }
   }
 
@@ -251,7 +253,12 @@ final class SecretFollower implements Followed {
 
   private void read() {
     Instant at = clock.instant();
-    use(readByThisLogin(), at);
+    SecretValue next = readByThisLogin();
+    SecretValue before = held;
+    if (before != null && next.kind() == Kind.KV && !live.isRejected()) {
+      requireIntact(next, before);
+    }
+    use(next, at);
   }
 
   private void use(SecretValue next, Instant at) {
@@ -273,9 +280,6 @@ final class SecretFollower implements Followed {
           live.confirm(Confirmation.at(at));
         }
         return;
-      }
-      if (!live.isRejected()) {
-        requireIntact(next, before);
       }
     }
     boolean leaseExpired = leases.term().filter(term -> term.isOver(at)).isPresent();
@@ -367,7 +371,11 @@ final class SecretFollower implements Followed {
   }
 
   private Duration untilDue() {
-    Duration next = schedule.afterSuccess(held(), leases, anotherLogin, clock.instant());
+    return atMostTheCheckInterval(
+        schedule.afterSuccess(held(), leases, anotherLogin, clock.instant()));
+  }
+
+  private Duration atMostTheCheckInterval(Duration next) {
     return source.get().checkInterval().filter(each -> each.compareTo(next) < 0).orElse(next);
   }
 

@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,7 +42,8 @@ final class FakeSecretSource implements SecretSource {
   @Nullable LatchkeyException renewFailure;
   @Nullable LatchkeyException revokeFailure;
   @Nullable SecretValue cached;
-  UnaryOperator<@Nullable SecretValue> instead = rejected -> null;
+  @Nullable SecretValue instead;
+  @Nullable Duration checkInterval;
   boolean logsInToRead;
   Runnable reading = () -> {};
   Runnable checking = () -> {};
@@ -75,7 +75,12 @@ final class FakeSecretSource implements SecretSource {
 
   @Override
   public Optional<SecretValue> readInstead(String path, SecretValue rejected) {
-    return Optional.ofNullable(instead.apply(rejected));
+    return Optional.ofNullable(instead);
+  }
+
+  @Override
+  public Optional<Duration> checkInterval() {
+    return Optional.ofNullable(checkInterval);
   }
 
   void holdsStatic(String password, Duration changesIn) {

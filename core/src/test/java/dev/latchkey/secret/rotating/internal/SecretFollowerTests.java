@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
+import dev.latchkey.follow.internal.Step;
 import dev.latchkey.secret.SecretEvent;
 import dev.latchkey.secret.SecretEvent.SecretConfirmed;
 import dev.latchkey.secret.SecretEvent.SecretExpired;
@@ -220,33 +221,30 @@ class SecretFollowerTests {
   }
 
   @Test
-  void alternatesLessAndLessOftenWhenAServerRejectsBothVersions() {
+  void reportsNoNewsWhenItReplacesARejectedValue() {
     SecretFollower follower = opened();
-    source.instead =
-        rejected -> {
-          source.holds("v1".equals(follower.live().get("password")) ? "v2" : "v1", 0);
-          return source.read("kv/payments", null).orElseThrow();
-        };
+    source.instead = SecretValue.keyValue("kv/payments", Map.of("password", "pending"), 2);
 
-    for (int login = 0; login < 600; login++) {
-      reject(follower);
-      clock.advance(Duration.ofMillis(100));
-    }
+    Step step = reject(follower);
 
-    assertThat(events).hasSizeBetween(9, 12);
-
-    events.clear();
-    clock.advance(Duration.ofMinutes(1));
-    reject(follower);
-    clock.advance(Duration.ofMillis(500));
-    reject(follower);
-
-    assertThat(events).as("in the next rotation").hasSize(2);
+    assertThat(follower.live().get("password")).isEqualTo("pending");
+    assertThat(step.changed()).as("so that callers wait a second for the next one").isFalse();
   }
 
-  private static void reject(SecretFollower follower) {
+  @Test
+  void keepsTheCheckIntervalOfItsSourceWhileReadsFail() {
+    source.checkInterval = Duration.ofSeconds(1);
+    SecretFollower follower = opened();
+    source.isCutOff();
+
+    for (int failure = 0; failure < 5; failure++) {
+      assertThat(step(follower)).isLessThanOrEqualTo(Duration.ofSeconds(1));
+    }
+  }
+
+  private static Step reject(SecretFollower follower) {
     follower.live().reject(follower.live().current(), Duration.ZERO);
-    follower.refresh();
+    return follower.refresh();
   }
 
   @Test
