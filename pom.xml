@@ -382,6 +382,7 @@
                 <latchkey.crash.kills>10000</latchkey.crash.kills>
                 <latchkey.volume.replacements>1000</latchkey.volume.replacements>
                 <latchkey.tokens.rotations>100</latchkey.tokens.rotations>
+                <latchkey.marks.writes>100</latchkey.marks.writes>
                 <latchkey.gap.seconds>60</latchkey.gap.seconds>
                 <latchkey.fleet.rotations>20</latchkey.fleet.rotations>
                 <latchkey.race.keysets>100</latchkey.race.keysets>

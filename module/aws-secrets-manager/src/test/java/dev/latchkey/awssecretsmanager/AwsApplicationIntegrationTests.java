@@ -30,7 +30,7 @@ class AwsApplicationIntegrationTests {
 
   /** How long a rotation function takes from the change in the database to the end. */
   private static final Duration GAP =
-      Duration.ofSeconds(Integer.getInteger("latchkey.gap.seconds", 3));
+      Duration.ofSeconds(Integer.getInteger("latchkey.gap.seconds", 2));
 
   private static MotoSecrets secrets;
 

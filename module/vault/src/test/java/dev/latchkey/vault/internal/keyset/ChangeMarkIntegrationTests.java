@@ -39,6 +39,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 @ExtendWith(OutputCaptureExtension.class)
 final class ChangeMarkIntegrationTests extends KeysetStoreContract {
 
+  private static final int WRITES = Integer.getInteger("latchkey.marks.writes", 20);
   private static final KeysetId ORDERS = new KeysetId("shop", "orders");
 
   private final BaoServer server = BaoServer.shared();
@@ -76,17 +77,19 @@ final class ChangeMarkIntegrationTests extends KeysetStoreContract {
     ExecutorService instances = Executors.newFixedThreadPool(5);
     try {
       List<Callable<Long>> writers =
-          IntStream.range(0, 5).<Callable<Long>>mapToObj(i -> () -> write("k" + i, 100)).toList();
+          IntStream.range(0, 5)
+              .<Callable<Long>>mapToObj(i -> () -> write("k" + i, WRITES))
+              .toList();
       for (Future<Long> last : instances.invokeAll(writers)) {
-        assertThat(last.get()).isEqualTo(100);
+        assertThat(last.get()).isEqualTo(WRITES);
       }
     } finally {
       instances.shutdownNow();
     }
 
     assertThat(server.get(mount + "/metadata/latchkey/shop/.changes").at("/data/current_version"))
-        .hasToString("500");
-    assertThat(proxy.requests()).filteredOn(it -> it.endsWith("/.changes")).hasSize(500);
+        .hasToString(String.valueOf(5 * WRITES));
+    assertThat(proxy.requests()).filteredOn(it -> it.endsWith("/.changes")).hasSize(5 * WRITES);
   }
 
   private long write(String keyset, int times) {
