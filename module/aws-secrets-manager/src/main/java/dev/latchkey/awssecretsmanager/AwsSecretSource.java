@@ -217,7 +217,7 @@ final class AwsSecretSource implements SecretSource, StorePolicies {
     String name = name(path);
     return Optional.of(
         isFirst
-            ? "Create it: `aws secretsmanager create-secret --region %s --name %s --secret-string ...`, or set latchkey.aws.region to its region."
+            ? "Check its name. If it is new, create it: `aws secretsmanager create-secret --region %s --name %s --secret-string ...`. If it is elsewhere, set latchkey.aws.region to its region."
                 .formatted(manager.region(), name)
             : "Or add '%s' to the JSON object: `%s --secret-string ...`."
                 .formatted(field, command("put-secret-value", name)));

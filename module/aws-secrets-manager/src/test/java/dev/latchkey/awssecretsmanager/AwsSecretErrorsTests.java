@@ -164,7 +164,10 @@ class AwsSecretErrorsTests {
     assertThat(source().read("prod/db", null)).isEmpty();
     assertThat(source().description()).isEqualTo("AWS Secrets Manager in eu-west-1");
     assertThat(source().howToWrite("prod/db", "password", true).orElseThrow())
-        .contains("--region eu-west-1 --name prod/db", "or set latchkey.aws.region to its region");
+        .contains(
+            "--region eu-west-1 --name prod/db",
+            "Check its name",
+            "set latchkey.aws.region to its region");
   }
 
   @Test

@@ -300,7 +300,7 @@ final class SecretFollower implements Followed {
   private static void requireIntact(SecretValue next, SecretValue before) {
     for (String field : before.fields()) {
       if (next.isText() || (isUnreadable(next, field) && !isUnreadable(before, field))) {
-        String ignored = next.get(field);
+        String ignored = next.get(field); // throws the reason
       }
     }
   }
