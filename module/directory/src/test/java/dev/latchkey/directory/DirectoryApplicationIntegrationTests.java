@@ -27,7 +27,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 
 @ExtendWith(OutputCaptureExtension.class)
-class DirectoryApplicationTests {
+class DirectoryApplicationIntegrationTests {
 
   /** With an active profile, an application without a configured store cannot open one. */
   @Test
