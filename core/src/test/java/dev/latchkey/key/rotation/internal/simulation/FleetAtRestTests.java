@@ -62,7 +62,7 @@ class FleetAtRestTests {
   @ParameterizedTest(name = "change marks: {0}")
   @ValueSource(booleans = {false, true})
   void sendsAtMost300RequestsPerSecondWhenTenThousandInstancesHaveTenKeysetsEach(boolean marks) {
-    int sample = Integer.getInteger("latchkey.simulation.fleet", 5);
+    int sample = Integer.getInteger("latchkey.simulation.fleet", 20);
     for (int instance = 0; instance < sample; instance++) {
       clock.advance(Duration.between(clock.instant(), START));
       run(marks ? new MarkingStore() : store);
