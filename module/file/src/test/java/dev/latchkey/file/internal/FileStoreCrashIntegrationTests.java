@@ -26,11 +26,14 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Repeatedly kills a process that writes to two stores, at any point of its startup or of a write.
  * {@code -Dlatchkey.crash.kills=} sets the number of kills per store; the profile {@code thorough}
- * sets it to 10,000.
+ * sets it to 10,000. How many of them interrupt a write depends on the disk and on chance, so the
+ * test continues until enough did.
  */
 class FileStoreCrashIntegrationTests {
 
   private static final int KILLS = Integer.getInteger("latchkey.crash.kills", 60);
+  private static final int HALF_WRITTEN = KILLS / 20 + 1;
+  private static final int MAX_KILLS = 20 * KILLS;
   private static final int LANES = 2;
   private static final int STORES = 2;
   private static final int KILLS_BEFORE_NEW_STORES = 10;
@@ -59,12 +62,19 @@ class FileStoreCrashIntegrationTests {
       executor.shutdownNow();
     }
     assertThat(kills).as("kills after the first write").hasValueGreaterThanOrEqualTo(KILLS);
-    assertThat(halfWritten).as("kills that left half a write").hasValueGreaterThan(KILLS / 20);
+    assertThat(halfWritten)
+        .as("kills that left half a write, of %s", kills)
+        .hasValueGreaterThanOrEqualTo(HALF_WRITTEN);
+    System.out.printf("MEASURED %s kills, of which %s left half a write%n", kills, halfWritten);
+  }
+
+  private boolean needsMoreKills() {
+    return kills.get() < (halfWritten.get() < HALF_WRITTEN ? MAX_KILLS : KILLS);
   }
 
   private @Nullable Void killAgainAndAgain(Path lane, Random random) throws Exception {
     List<Store> stores = List.of();
-    for (int kill = 0; kills.get() < KILLS; kill++) {
+    for (int kill = 0; needsMoreKills(); kill++) {
       if (kill % KILLS_BEFORE_NEW_STORES == 0) {
         stores = new ArrayList<>();
         for (int number = 0; number < STORES; number++) {
