@@ -4,8 +4,6 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.env.internal.imports.SecretConfigDataResource;
 import dev.latchkey.env.internal.imports.SecretImport;
-import dev.latchkey.env.internal.text.SecretLookupException;
-import dev.latchkey.env.internal.text.SecretLookupException.Place;
 import dev.latchkey.secret.AbsentSecretException;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretValue;
@@ -74,7 +72,7 @@ final class Imports {
   /**
    * Imports the fields that have a text. Others, such as a binary file, are left out.
    *
-   * @throws SecretLookupException if reading a field is denied: a default would replace it
+   * @throws LatchkeyException if reading a field is denied: a default would replace it
    */
   void take(SecretConfigDataResource resource, SecretValue data) {
     SecretImport imported = resource.imported();
@@ -83,7 +81,7 @@ final class Imports {
             (field, value) -> {
               if (value instanceof LatchkeyException unreadable) {
                 if (unreadable.getCause() instanceof AccessDeniedException) {
-                  throw failure(resource, unreadable);
+                  throw unreadable;
                 }
                 logger.warn(
                     "Import {}: ignored field '{}': {}", imported, field, unreadable.getMessage());
@@ -112,7 +110,7 @@ final class Imports {
   }
 
   /**
-   * @throws SecretLookupException if a field is a property that the import must not set
+   * @throws LatchkeyException if a field is a property that the import must not set
    */
   private void put(
       SecretConfigDataResource resource,
@@ -124,22 +122,14 @@ final class Imports {
     List<String> refused =
         properties.keySet().stream().filter(name -> !maySet(imported, name)).toList();
     if (!refused.isEmpty()) {
-      throw failure(
-          resource,
-          new LatchkeyException(
-              "The import must not decide how the application runs, but sets '%s'"
-                  .formatted(String.join("', '", refused)),
-              "Remove the field from the secret, or give the import a prefix such as"
-                  + " ?prefix=app. To import logging.*, management.* or spring.main.*, store them"
-                  + " in a secret of their own, and use that group as the prefix."));
+      throw new LatchkeyException(
+          "The import must not decide how the application runs, but sets '%s'"
+              .formatted(String.join("', '", refused)),
+          "Remove the field from the secret, or give the import a prefix such as"
+              + " ?prefix=app. To import logging.*, management.* or spring.main.*, store them"
+              + " in a secret of their own, and use that group as the prefix.");
     }
     known.put(imported, properties);
-  }
-
-  private static SecretLookupException failure(
-      SecretConfigDataResource resource, LatchkeyException cause) {
-    return new SecretLookupException(
-        resource.toString(), new Place(SecretImport.PROPERTY, resource.origin()), cause);
   }
 
   private static boolean maySet(SecretImport imported, String name) {

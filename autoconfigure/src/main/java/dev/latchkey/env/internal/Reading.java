@@ -13,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** Reads the imports and references of an environment, with paths in parallel. */
@@ -33,19 +34,27 @@ final class Reading {
 
   /** Reads imports, together with the references that are known before the imports are read. */
   void readImports(List<SecretConfigDataResource> unknown) {
-    List<SecretConfigDataResource> needed =
-        unknown.stream().filter(each -> !imports.takeOverridden(each, properties)).toList();
+    List<SecretConfigDataResource> needed = new ArrayList<>();
+    forEachImport(
+        unknown,
+        each -> {
+          if (!imports.takeOverridden(each, properties)) {
+            needed.add(each);
+          }
+        });
     Set<SecretReference> together = new LinkedHashSet<>();
     needed.forEach(each -> together.add(each.imported().path()));
     needed(new ArrayList<>()).keySet().forEach(each -> together.add(each.generating(null)));
     read(together);
-    for (SecretConfigDataResource each : needed) {
-      LatchkeyException failure = unread.get(each.imported().path());
-      if (failure == null) {
-        imports.take(each, lookups.getAll(each.imported().path()));
-      } else if (!imports.takeNothing(each, failure, properties.areOfTestSlice())) {
-        failures.add(failure(each, failure));
-      }
+    forEachImport(needed, this::take);
+  }
+
+  private void take(SecretConfigDataResource resource) {
+    LatchkeyException failure = unread.get(resource.imported().path());
+    if (failure == null) {
+      imports.take(resource, lookups.getAll(resource.imported().path()));
+    } else if (!imports.takeNothing(resource, failure, properties.areOfTestSlice())) {
+      throw failure;
     }
   }
 
@@ -61,11 +70,28 @@ final class Reading {
   }
 
   void refuseImports(List<SecretConfigDataResource> unknown) {
-    for (SecretConfigDataResource each : unknown) {
-      LatchkeyException reason =
-          new LatchkeyDisabledException(each.imported().path() + "#password");
-      if (!imports.takeOverridden(each, properties) && !imports.takeNothing(each, reason, false)) {
-        failures.add(failure(each, reason));
+    forEachImport(unknown, this::refuse);
+  }
+
+  private void refuse(SecretConfigDataResource resource) {
+    LatchkeyException reason =
+        new LatchkeyDisabledException(resource.imported().path() + "#password");
+    if (!imports.takeOverridden(resource, properties)
+        && !imports.takeNothing(resource, reason, false)) {
+      throw reason;
+    }
+  }
+
+  /** Collects the failures, so that one startup reports all of them. */
+  private void forEachImport(
+      List<SecretConfigDataResource> resources, Consumer<SecretConfigDataResource> action) {
+    for (SecretConfigDataResource each : resources) {
+      try {
+        action.accept(each);
+      } catch (SecretLookupException ex) {
+        failures.addAll(ex.failures());
+      } catch (LatchkeyException ex) {
+        failures.add(new Failure(each.toString(), SecretImport.PROPERTY, each.origin(), ex));
       }
     }
   }
@@ -143,9 +169,5 @@ final class Reading {
       }
     }
     return needed;
-  }
-
-  private static Failure failure(SecretConfigDataResource resource, LatchkeyException cause) {
-    return new Failure(resource.toString(), SecretImport.PROPERTY, resource.origin(), cause);
   }
 }

@@ -362,6 +362,21 @@ class ImportsTests {
   }
 
   @Test
+  void reportsEveryImportThatFails() throws Exception {
+    secrets.with("secret/evil", "spring.profiles.active", "prod");
+    file(
+        "application.properties", "spring.config.import=latchkey:secret/evil,latchkey:secret/none");
+
+    assertThatExceptionOfType(SecretLookupException.class)
+        .isThrownBy(() -> run(environment -> {}))
+        .satisfies(
+            ex ->
+                assertThat(ex.failures())
+                    .extracting(SecretLookupException.Failure::reference)
+                    .containsExactlyInAnyOrder("latchkey:secret/evil", "latchkey:secret/none"));
+  }
+
+  @Test
   void isNotReadWhenTestOverridesItsFields() throws Exception {
     file(
         "application.properties",
