@@ -36,12 +36,13 @@ public record ConfiguredReferences(
     Set<SecretReference> lookups = new LinkedHashSet<>();
     Set<SecretReference> required = new HashSet<>();
     ReferenceUses uses = ReferenceUses.in(properties);
-    if (PropertyLookups.in(environment).filter(PropertyLookups::isComplete).isEmpty()) {
+    boolean isStrict =
+        PropertyLookups.in(environment).filter(PropertyLookups::isComplete).isEmpty();
+    if (isStrict) {
       uses.refuseMistakes();
-      uses.all().forEach(use -> SecretReference.parse(use.reference()));
     }
     for (ReferenceUse use : uses.all()) {
-      SecretReference reference = use.parsed();
+      SecretReference reference = isStrict ? SecretReference.parse(use.reference()) : use.parsed();
       if (reference != null && properties.override(reference) == null) {
         lookups.add(reference);
         if (!use.hasFallback()) {

@@ -30,6 +30,15 @@ final class Fallbacks {
     return same;
   }
 
+  /** Notes the fallbacks inside the fallbacks of references. */
+  void noteIn(List<ReferenceUse> uses, RawProperties properties) {
+    for (ReferenceUse use : uses) {
+      if (use.fallback() != null) {
+        noteIn(use.fallback(), properties);
+      }
+    }
+  }
+
   /** Notes the fallbacks in a text whose references are not read at startup. */
   void noteIn(String text, RawProperties properties) {
     if (text.indexOf('@') < 0) {

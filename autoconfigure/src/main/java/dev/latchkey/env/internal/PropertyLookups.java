@@ -183,8 +183,9 @@ public final class PropertyLookups implements ImportedFields {
       return override != null ? override : quote(lookUp(reference));
     } catch (AbsentSecretException absent) {
       ReferenceUses uses = ReferenceUses.in(properties);
-      uses.fallbacks().forEach(each -> fallbacks.noteIn(each, properties));
-      if (hasFallback || fallbacks.isNestedIn(uses.all(), name)) {
+      List<ReferenceUse> all = uses.all();
+      fallbacks.noteIn(all, properties);
+      if (hasFallback || fallbacks.isNestedIn(all, name)) {
         return null;
       }
       if (properties.areOfTestSlice()) {

@@ -11,7 +11,11 @@ import org.springframework.boot.origin.Origin;
 
 /** One place in the environment that refers to a secret. */
 record ReferenceUse(
-    String reference, boolean hasFallback, String property, @Nullable Origin origin) {
+    String reference, @Nullable String fallback, String property, @Nullable Origin origin) {
+
+  boolean hasFallback() {
+    return fallback != null;
+  }
 
   Failure failure(LatchkeyException cause) {
     return new Failure(reference, property, origin, cause);
@@ -37,5 +41,11 @@ record ReferenceUse(
     } catch (LatchkeyException mistyped) {
       return null;
     }
+  }
+
+  /** Leaves out the fallback, which may be a password. */
+  @Override
+  public String toString() {
+    return "ReferenceUse[reference=%s, property=%s]".formatted(reference, property);
   }
 }

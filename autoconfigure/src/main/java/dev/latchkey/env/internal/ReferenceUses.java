@@ -9,8 +9,6 @@ import dev.latchkey.env.internal.text.SecretLookupException.Place;
 import dev.latchkey.secret.SecretReference;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiConsumer;
-import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
@@ -83,20 +81,8 @@ final class ReferenceUses {
 
   List<ReferenceUse> all() {
     List<ReferenceUse> uses = new ArrayList<>();
-    forEach((use, fallback) -> uses.add(use));
+    effective.forEach(each -> collect(each.getValue().toString(), each, uses));
     return uses;
-  }
-
-  /** Returns the fallbacks of references. What they refer to is read only if it is needed. */
-  List<String> fallbacks() {
-    List<String> fallbacks = new ArrayList<>();
-    forEach(
-        (use, fallback) -> {
-          if (fallback != null) {
-            fallbacks.add(fallback);
-          }
-        });
-    return fallbacks;
   }
 
   /** Returns the values that may be a path, as those of rotating secrets are. */
@@ -161,26 +147,16 @@ final class ReferenceUses {
     return source != null && source.getUnderlyingSource() instanceof ImportedPropertySource;
   }
 
-  private void forEach(BiConsumer<ReferenceUse, @Nullable String> action) {
-    for (ConfigurationProperty each : effective) {
-      forEachIn(each.getValue().toString(), each, action);
-    }
-  }
-
-  private void forEachIn(
-      String text,
-      ConfigurationProperty property,
-      BiConsumer<ReferenceUse, @Nullable String> action) {
+  /** What the fallback of a reference refers to is left out: it is read only if it is needed. */
+  private void collect(String text, ConfigurationProperty property, List<ReferenceUse> uses) {
     for (Placeholder placeholder : Placeholders.in(text)) {
       String name = properties.resolve(placeholder.name());
       String fallback = placeholder.fallback();
       if (SecretReference.isReference(name)) {
-        action.accept(
-            new ReferenceUse(
-                name, fallback != null, property.getName().toString(), property.getOrigin()),
-            fallback);
+        uses.add(
+            new ReferenceUse(name, fallback, property.getName().toString(), property.getOrigin()));
       } else if (fallback != null && properties.raw(name) == null) {
-        forEachIn(fallback, property, action);
+        collect(fallback, property, uses);
       }
     }
   }
