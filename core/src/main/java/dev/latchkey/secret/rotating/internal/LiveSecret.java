@@ -99,16 +99,16 @@ final class LiveSecret implements RotatingSecret {
     return refresh(atMost);
   }
 
-  /** Whether a server rejected the value in use since the last {@link #takeRejected}. */
+  /** Whether a server rejected the value in use since the last {@link #takeRejection}. */
   boolean isRejected() {
     return rejected != null && rejected == held();
   }
 
-  /** The value that a server rejected since this was last called, or null. */
-  @Nullable SecretValue takeRejected() {
-    SecretValue last = rejected;
+  /** As {@link #isRejected}, and forgets the rejection. */
+  boolean takeRejection() {
+    boolean isRejected = isRejected();
     rejected = null;
-    return last;
+    return isRejected;
   }
 
   @Override

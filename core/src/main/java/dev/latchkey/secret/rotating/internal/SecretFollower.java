@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +40,6 @@ final class SecretFollower implements Followed {
   private volatile @Nullable Thread reader;
   private volatile @Nullable SecretValue held;
   private boolean ownLogin;
-  private boolean replaced;
   private boolean closed;
 
   SecretFollower(
@@ -94,18 +94,16 @@ final class SecretFollower implements Followed {
 
   @Override
   public synchronized Step step() {
-    return attempt(this::follow);
+    return attempt(
+        () -> {
+          follow();
+          return true;
+        });
   }
 
-  /**
-   * The replacement of a rejected value is not news: if a server rejects both, they would otherwise
-   * alternate as fast as clients log in.
-   */
   @Override
   public synchronized Step refresh() {
-    replaced = false;
-    Step step = attempt(this::ask);
-    return new Step(step.next(), step.changed() && !replaced);
+    return attempt(this::ask);
   }
 
   /**
@@ -146,17 +144,21 @@ final class SecretFollower implements Followed {
     return !isOwnLogin && leases.term().isPresent();
   }
 
-  private Step attempt(Runnable task) {
+  /**
+   * @param task returns whether a value that it started using is news
+   */
+  private Step attempt(BooleanSupplier task) {
     if (closed) {
       return Step.last();
     }
     SecretValue before = live.held();
+    boolean isNews = true;
     Duration next;
     try {
       if (leases.revokeOverdue(clock.instant())) {
         live.dropPreviousLease();
       }
-      task.run();
+      isNews = task.getAsBoolean();
       events.succeeded();
       next = untilDue();
     } catch (LatchkeyException ex) {
@@ -165,7 +167,7 @@ final class SecretFollower implements Followed {
     } finally {
       events.stale(live.isStale());
     }
-    return new Step(next, live.held() != before);
+    return new Step(next, isNews && live.held() != before);
   }
 
   private void follow() {
@@ -176,29 +178,30 @@ final class SecretFollower implements Followed {
     }
   }
 
-  private void ask() {
+  /**
+   * Returns false if it replaced a rejected value, which is not news: if a server rejects both,
+   * they would otherwise alternate as fast as clients log in.
+   */
+  private boolean ask() {
     LeaseTerm term = leases.term().orElse(null);
     if (term == null) {
       follow();
-      replaceRejected();
-      return;
+      return !(live.takeRejection() && replaceRejected());
     }
     try {
       renew(term);
     } catch (StoreUnavailableException ex) {
       read(); // it cannot be renewed if what it gives access to is gone
     }
+    return true;
   }
 
-  /** Only if nothing newer was found: a rotation may have changed the server first. */
-  private void replaceRejected() {
-    SecretValue rejected = live.takeRejected();
-    if (rejected != null && rejected == live.held()) {
-      Instant at = clock.instant();
-      Optional<SecretValue> other = source.get().readInstead(definition.reference().path(), held());
-      replaced = other.isPresent();
-      other.ifPresent(next -> use(next, at));
-    }
+  /** A rotation may have changed the server first. Returns whether the source has another value. */
+  private boolean replaceRejected() {
+    Instant at = clock.instant();
+    Optional<SecretValue> other = source.get().readInstead(definition.reference().path(), held());
+    other.ifPresent(next -> use(next, at));
+    return other.isPresent();
   }
 
   private void followKeyValue() {
@@ -256,7 +259,7 @@ final class SecretFollower implements Followed {
     SecretValue next = readByThisLogin();
     SecretValue before = held;
     if (before != null && next.kind() == Kind.KV && !live.isRejected()) {
-      requireIntact(next, before);
+      new ValueChange(before, next).requireIntact();
     }
     use(next, at);
   }
@@ -271,10 +274,11 @@ final class SecretFollower implements Followed {
     }
     SecretValue before = held;
     if (before != null && next.lease().isEmpty() && before.kind() == next.kind()) {
-      if (!next.proved() && isOlder(next, before)) {
+      ValueChange change = new ValueChange(before, next);
+      if (!next.proved() && change.isOlder()) {
         return; // from a stale standby
       }
-      if (isSame(next, before)) {
+      if (change.isSame()) {
         held = next;
         if (next.proved()) {
           live.confirm(Confirmation.at(at));
@@ -289,39 +293,6 @@ final class SecretFollower implements Followed {
     }
     held = next;
     live.publish(numbered(next), at, !leaseExpired, next.proved() ? confirmation(at) : null);
-  }
-
-  /**
-   * A writer that fails midway leaves an empty file or half of a JSON object. That must not replace
-   * a value that works.
-   *
-   * @throws LatchkeyException if a field that had a text has become unreadable
-   */
-  private static void requireIntact(SecretValue next, SecretValue before) {
-    for (String field : before.fields()) {
-      if (next.isText() || (isUnreadable(next, field) && !isUnreadable(before, field))) {
-        String ignored = next.get(field); // throws the reason
-      }
-    }
-  }
-
-  private static boolean isUnreadable(SecretValue value, String field) {
-    return value.values().get(field) instanceof LatchkeyException;
-  }
-
-  /** Whether it is the same value, and not another one that happens to look alike. */
-  private static boolean isSame(SecretValue next, SecretValue before) {
-    return next.version() > 0
-        ? next.version() == before.version() && next.changedAt().equals(before.changedAt())
-        : next.values().equals(before.values());
-  }
-
-  /** Whether it is an earlier value, as far as versions and times show. */
-  private static boolean isOlder(SecretValue next, SecretValue before) {
-    return next.version() > 0
-        ? next.version() < before.version()
-        : next.changedAt().isPresent()
-            && before.changedAt().filter(next.changedAt().get()::isBefore).isPresent();
   }
 
   private SecretValue numbered(SecretValue next) {
