@@ -69,17 +69,18 @@ record MountedFiles(
     try {
       Path place = (Files.exists(link) ? link : secret).toRealPath();
       requireInside(place, secret, root);
-      boolean isDirectory = Files.isDirectory(place);
-      if (!isDirectory && Files.readAttributes(place, BasicFileAttributes.class).isOther()) {
+      BasicFileAttributes attributes = Files.readAttributes(place, BasicFileAttributes.class);
+      if (attributes.isOther()) {
         throw new LatchkeyException( // reading a pipe would wait for a writer
             "%s is not a regular file".formatted(secret), "Write the secret to a file.");
       }
       boolean replacedAtOnce =
           Stream.iterate(place, each -> !each.equals(root), Path::getParent)
               .anyMatch(each -> each.getFileName().toString().startsWith(HIDDEN));
-      List<MountedFile> files = isDirectory ? list(place) : List.of(MountedFile.at(place));
+      MountedFile itself = MountedFile.of(place, attributes);
+      List<MountedFile> files = attributes.isDirectory() ? list(place) : List.of(itself);
       return new MountedFiles(
-          root, place, isDirectory, replacedAtOnce, MountedFile.at(place).changed(), files);
+          root, place, attributes.isDirectory(), replacedAtOnce, itself.changed(), files);
     } catch (NoSuchFileException ex) {
       return Files.exists(secret) ? at(path, configuredRoot) : null; // replaced meanwhile
     }
@@ -212,10 +213,6 @@ record MountedFiles(
    * @param key identifies the file, so that another one in its place differs
    */
   record MountedFile(Path path, @Nullable Object key, long size, FileTime changed) {
-
-    static MountedFile at(Path path) throws IOException {
-      return of(path, Files.readAttributes(path, BasicFileAttributes.class));
-    }
 
     private static MountedFile of(Path path, BasicFileAttributes file) throws IOException {
       return new MountedFile(path, file.fileKey(), file.size(), changed(path, file));
