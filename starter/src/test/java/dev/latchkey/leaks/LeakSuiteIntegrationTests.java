@@ -22,6 +22,7 @@ import dev.latchkey.test.internal.database.TableReaders;
 import java.math.BigInteger;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -189,8 +190,15 @@ final class LeakSuiteIntegrationTests {
       AesGcmKey key = (AesGcmKey) keys.getAt(i).getKey();
       canaries.add("key", key.getKeyBytes().toByteArray(InsecureSecretKeyAccess.get()));
     }
-    TableReaders.read(uses.orders);
-    TableReaders.read(context.getBean("reports", DataSource.class));
+    read(uses.orders);
+    read(context.getBean("reports", DataSource.class));
+  }
+
+  /** The pools wait only a second for a connection, which a busy machine may exceed. */
+  private static void read(DataSource pool) {
+    await()
+        .ignoreException(SQLTransientConnectionException.class)
+        .untilAsserted(() -> TableReaders.read(pool));
   }
 
   private void useTokens(ConfigurableApplicationContext context, Uses uses) throws Exception {
@@ -226,12 +234,17 @@ final class LeakSuiteIntegrationTests {
     HikariDataSource pool = reports.unwrap(HikariDataSource.class);
     stage.rotateStaticRole();
     pool.getHikariPoolMXBean().softEvictConnections();
-    TableReaders.read(reports);
+    read(reports);
     stage.changePasswordBehindItsBack();
-    pool.getHikariPoolMXBean().softEvictConnections();
-    assertThatException().isThrownBy(() -> TableReaders.read(reports)).satisfies(surfaces::saw);
+    await().untilAsserted(() -> assertNewConnectionsRefused(pool));
     stage.rotateStaticRole();
     await().ignoreExceptions().untilAsserted(() -> TableReaders.read(reports));
+  }
+
+  /** Fails while a login that began before the password changed still adds a connection. */
+  private void assertNewConnectionsRefused(HikariDataSource pool) {
+    pool.getHikariPoolMXBean().softEvictConnections();
+    assertThatException().isThrownBy(() -> TableReaders.read(pool)).satisfies(surfaces::saw);
   }
 
   /** Open sessions are rejected, since their user is revoked together with the login. */

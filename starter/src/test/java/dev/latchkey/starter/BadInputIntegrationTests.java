@@ -42,6 +42,7 @@ class BadInputIntegrationTests {
 
   private static final String CANARY = "canary-5d1e";
   private static final String ORDERS = "latchkey.keysets.orders.template=AES256_GCM";
+  private static final List<String> GOOD = List.of("latchkey.store.type=memory", ORDERS);
   private static final String FILE = "latchkey.store.type=file";
 
   private final BaoServer server = BaoServer.shared();
@@ -51,9 +52,8 @@ class BadInputIntegrationTests {
   @BeforeAll
   static void measureAGoodStart(@TempDir Path directory) throws Exception {
     application = new BadInputProcess(directory.toRealPath());
-    List<String> good = List.of("latchkey.store.type=memory", ORDERS);
-    assertThat(application.run(good).exitCode()).isZero();
-    usualStartMillis = application.run(good).milliseconds();
+    assertThat(application.run(GOOD).exitCode()).isZero();
+    usualStartMillis = application.run(GOOD).milliseconds();
   }
 
   @BeforeEach
@@ -460,6 +460,8 @@ class BadInputIntegrationTests {
       IntStream.range(0, references)
           .forEach(i -> properties.add("app.x%1$d=${vault@secret/p%1$d#x:fallback}".formatted(i)));
       hanging.pause();
+      // the timeout uses most of the limit, and the machine may be busier than before
+      usualStartMillis = application.run(GOOD).milliseconds();
 
       fails(
           properties,

@@ -2,6 +2,7 @@ package dev.latchkey.starter;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.google.crypto.tink.Aead;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
@@ -130,7 +131,10 @@ class LoadOnServerIntegrationTests {
    * every ten minutes of real time.
    */
   private Map<String, Long> requestsIn(int minutes, RecordingProxy proxy, String... more) {
+    int earlier = proxy.requests().size();
     RotationService rotation = start(proxy.uri().toString(), "10d", more);
+    await("the uses that are shared in the background after startup")
+        .until(() -> countersReadSince(earlier, proxy) == KEYSETS);
     ApplicationTime time = instances.get(instances.size() - 1).getBean(ApplicationTime.class);
     shareUsage(rotation);
     shareUsage(rotation); // reads what was written
@@ -150,6 +154,14 @@ class LoadOnServerIntegrationTests {
     requests.merge("POST /v1/cubbyhole/latchkey", minutes / 10L, Long::sum);
     System.out.printf("%d requests in %d minutes: %s%n", sum(requests), minutes, requests);
     return requests;
+  }
+
+  private static long countersReadSince(int earlier, RecordingProxy proxy) {
+    return proxy.requests().stream()
+        .skip(earlier)
+        .filter(it -> it.matches("GET .*/data/.*\\.usage"))
+        .distinct()
+        .count();
   }
 
   private static long sum(Map<String, Long> requests) {

@@ -65,7 +65,7 @@ class AwsApplicationIntegrationTests {
       long changed = System.nanoTime();
       pool.getHikariPoolMXBean().softEvictConnections();
       TableReaders.read(pool);
-      await().until(() -> secret.get("password").equals("two"));
+      await().pollDelay(Duration.ZERO).until(() -> secret.get("password").equals("two"));
       Duration connected = Duration.ofNanos(System.nanoTime() - changed);
 
       await()

@@ -53,6 +53,8 @@ class PoolRotationIntegrationTests {
   private static final Duration OUTAGE_TTL = seconds(12, 30);
   private static final Duration TOKEN_TTL = seconds(9, 20);
   private static final Duration TRANSACTION = seconds(1, 5);
+  private static final Duration TRANSACTION_TTL = seconds(5, 5);
+  private static final Duration TRANSACTION_MAX_TTL = seconds(15, 20);
   private static final Duration DRAIN = seconds(2, 5);
   private static final Duration TROUBLE = seconds(4, 10);
   private static final Duration SEALED = seconds(4, 20);
@@ -136,7 +138,7 @@ class PoolRotationIntegrationTests {
   }
 
   private void transactions() {
-    String path = secrets.role(TTL, MAX_TTL);
+    String path = secrets.role(TRANSACTION_TTL, TRANSACTION_MAX_TTL);
     try (PoolApplication application =
             start(path, "latchkey.datasource.drain=" + DRAIN.toSeconds() + "s");
         Transactions transactions = Transactions.start(application.pool(), TRANSACTION)) {

@@ -1,5 +1,7 @@
 package dev.latchkey.kafka;
 
+import static org.awaitility.Awaitility.await;
+
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import dev.latchkey.test.BaoServer;
@@ -11,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import kafka.Kafka;
@@ -22,6 +25,7 @@ import org.apache.kafka.clients.admin.UserScramCredentialAlteration;
 import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.security.scram.ScramLoginModule;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -142,6 +146,30 @@ final class KafkaServer implements AutoCloseable {
     alter(
         new UserScramCredentialUpsertion(
             name, new ScramCredentialInfo(MECHANISM, ITERATIONS), password));
+  }
+
+  /** The broker learns of a password a moment after the controller has confirmed it. */
+  void awaitLogin(String name, String password) {
+    Map<String, Object> configuration =
+        Map.of(
+            "bootstrap.servers",
+            address,
+            "security.protocol",
+            "SASL_PLAINTEXT",
+            "sasl.mechanism",
+            MECHANISM.mechanismName(),
+            "sasl.jaas.config",
+            "%s required username=\"%s\" password=\"%s\";"
+                .formatted(ScramLoginModule.class.getName(), name, password));
+    await()
+        .atMost(Duration.ofSeconds(60))
+        .ignoreException(ExecutionException.class)
+        .until(
+            () -> {
+              try (Admin user = Admin.create(configuration)) {
+                return !user.describeCluster().nodes().get().isEmpty();
+              }
+            });
   }
 
   void deleteUser(String name) throws Exception {

@@ -36,7 +36,7 @@ final class LookedUpLeaseIntegrationTests {
   @Test
   void readsUsernameAndPasswordFromOneLeaseUntilTheApplicationStops(CapturedOutput output)
       throws Exception {
-    Duration ttl = Duration.ofSeconds(2);
+    Duration ttl = Duration.ofSeconds(6);
     String path = engine.role(ttl, Duration.ofHours(1));
     String user;
     String password;
@@ -61,7 +61,7 @@ final class LookedUpLeaseIntegrationTests {
     }
     assertThatThrownBy(() -> database.connect(user, password)).isInstanceOf(SQLException.class);
     assertThat(output)
-        .containsOnlyOnce(path + " returns leased credentials (2s), and was read once at startup")
+        .containsOnlyOnce(path + " returns leased credentials (6s), and was read once at startup")
         .contains("configure a rotating secret with the reference vault@" + path)
         .doesNotContain(password);
   }

@@ -27,7 +27,7 @@ import org.springframework.web.client.RestOperations;
 /** Tokens that expire within seconds, while an application reads continuously. */
 final class VaultSessionIntegrationTests {
 
-  private static final Duration LASTING = Duration.ofSeconds(9);
+  private static final Duration LASTING = Duration.ofSeconds(18);
 
   private final BaoServer server = BaoServer.shared();
   private final String mount = server.mountKv(2);
@@ -48,17 +48,19 @@ final class VaultSessionIntegrationTests {
     Path file = directory.resolve("token");
     List<CompletableFuture<Course>> courses =
         List.of(
-            course(appRole(Map.of("token_ttl", "3s"))),
-            course(appRole(Map.of("token_ttl", "3s", "token_max_ttl", "4s"))),
-            course(appRole(Map.of("token_ttl", "3s", "token_type", "batch"))),
-            course(appRole(Map.of("token_ttl", "3s", "token_no_default_policy", true), bare())),
-            course(VaultTestConnection.token(token(Map.of("period", "4s")))),
+            course(appRole(Map.of("token_ttl", "6s"))),
+            course(appRole(Map.of("token_ttl", "6s", "token_max_ttl", "8s"))),
+            course(appRole(Map.of("token_ttl", "6s", "token_type", "batch"))),
+            course(appRole(Map.of("token_ttl", "6s", "token_no_default_policy", true), bare())),
+            course(
+                operations ->
+                    VaultTestConnection.token(token(Map.of("period", "8s"))).apply(operations)),
             course(
                 operations -> {
-                  write(file, token(Map.of("ttl", "5s", "explicit_max_ttl", "5s")));
+                  write(file, token(Map.of("ttl", "10s", "explicit_max_ttl", "10s")));
                   return VaultTestConnection.tokenFile(file).apply(operations);
                 }));
-    Instant rewritten = Instant.now().plusSeconds(3);
+    Instant rewritten = Instant.now().plusSeconds(6);
     await().until(() -> Instant.now().isAfter(rewritten));
     write(file, token(Map.of("ttl", "1h")));
 

@@ -104,7 +104,7 @@ final class VaultTroubleIntegrationTests {
   @Test
   void continuesWhenTheTokenExpiresBeforeItsFileIsReplaced(@TempDir Path directory)
       throws Exception {
-    Path file = Files.writeString(directory.resolve("token"), shortToken());
+    Path file = Files.writeString(directory.resolve("token"), tokenThatEnds("1h"));
     survives(
         connection(server.uri(), VaultTestConnection.tokenFile(file)),
         () -> server.post("auth/token/revoke", Map.of("token", read(file))),
@@ -115,7 +115,7 @@ final class VaultTroubleIntegrationTests {
 
   @Test
   void readsTheFileAgainWhenANonRenewableTokenExpires(@TempDir Path directory) throws Exception {
-    Path file = Files.writeString(directory.resolve("token"), shortToken());
+    Path file = Files.writeString(directory.resolve("token"), tokenThatEnds("8s"));
     try (VaultInstance instance =
             instance(connection(server.uri(), VaultTestConnection.tokenFile(file)));
         Load load = new Load(instance.aead())) {
@@ -257,11 +257,11 @@ final class VaultTroubleIntegrationTests {
     return VaultTestConnection.token(token);
   }
 
-  private String shortToken() {
+  private String tokenThatEnds(String after) {
     return server
         .post(
             "auth/token/create",
-            Map.of("policies", List.of(policy()), "renewable", false, "explicit_max_ttl", "3s"))
+            Map.of("policies", List.of(policy()), "renewable", false, "explicit_max_ttl", after))
         .at("/auth/client_token")
         .stringValue();
   }

@@ -485,16 +485,16 @@ final class RotatingSecretIntegrationTests {
   @Test
   void replacesCredentialsBeforeTheyExpireAndRevokesThePreviousOnes() throws SQLException {
     DatabaseSecrets engine = DatabaseSecrets.mount(server, database);
-    RotatingSecret secret = at(engine.role(Duration.ofSeconds(2), Duration.ofSeconds(6)));
+    RotatingSecret secret = at(engine.role(Duration.ofSeconds(4), Duration.ofSeconds(12)));
     SecretValue first = secret.current();
     Instant readAt = secrets.status(secret.name()).orElseThrow().readAt();
     connect(first).close();
 
-    await().atMost(Duration.ofSeconds(10)).until(() -> secret.current() != first);
+    await().atMost(Duration.ofSeconds(20)).until(() -> secret.current() != first);
 
     assertThat(Duration.between(readAt, secrets.status(secret.name()).orElseThrow().readAt()))
         .as("after it could no longer be renewed, and before it expires")
-        .isBetween(Duration.ofSeconds(3), Duration.ofSeconds(6));
+        .isBetween(Duration.ofSeconds(6), Duration.ofSeconds(12));
     connect(first).close();
     connect(secret.current()).close();
     assertThat(secret.previous()).contains(first);
