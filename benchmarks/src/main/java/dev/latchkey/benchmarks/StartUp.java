@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -57,7 +58,8 @@ public final class StartUp {
 
   private StartUp() {}
 
-  public static void main(String[] arguments) throws IOException, InterruptedException {
+  public static void main(String[] arguments)
+      throws IOException, InterruptedException, GeneralSecurityException {
     StartUpRounds rounds =
         new StartUpRounds(
             arguments.length == 0 ? 9 : Integer.parseInt(arguments[0]),
@@ -76,10 +78,11 @@ public final class StartUp {
       rounds.through(distant).measure(vault(distant, server.rootToken(), paths, latencies));
     }
     try (PostgresServer database = PostgresServer.start();
-        MotoServer moto = MotoServer.start()) {
+        MotoServer moto = MotoServer.start();
+        DistantAws aws = DistantAws.before(moto.uri(), Collections.max(latencies))) {
       rounds.measure(databases(database.url(), moto.uri()));
       int secrets = Math.min(20, Collections.max(paths));
-      rounds.measure(otherSources(secrets, moto.uri()));
+      rounds.measure(otherSources(secrets, moto.uri(), aws));
     }
   }
 
@@ -202,12 +205,11 @@ public final class StartUp {
   }
 
   /** Applications with secrets in mounted files, and in an imitated AWS. */
-  private static List<Application> otherSources(int secrets, URI moto) throws IOException {
+  private static List<Application> otherSources(int secrets, URI moto, DistantAws distant)
+      throws IOException {
     Path root = Files.createTempDirectory("latchkey-secrets");
     List<String> files = new ArrayList<>(List.of("--latchkey.directory.root=" + root));
-    List<String> aws =
-        new ArrayList<>(
-            List.of("--latchkey.aws.region=eu-west-1", "--latchkey.aws.endpoint=" + moto));
+    List<String> aws = new ArrayList<>(List.of("--latchkey.aws.region=eu-west-1"));
     try (SecretsManagerClient manager =
         SecretsManagerClient.builder()
             .region(Region.EU_WEST_1)
@@ -223,6 +225,7 @@ public final class StartUp {
         aws.add("--app.value%d=${aws@%s#}".formatted(i, name));
       }
     }
+    List<String> notForAws = concat(UNUSED, DATABASE.subList(1, DATABASE.size()));
     return List.of(
         new Application("empty", concat(ALL, DATABASE), Duration.ZERO, List.of()),
         new Application(
@@ -237,9 +240,23 @@ public final class StartUp {
             List.of("--alone.endpoint=" + moto, "--alone.secrets=" + secrets)),
         new Application(
             "Latchkey, %d secrets in AWS".formatted(secrets),
-            concat(UNUSED, DATABASE.subList(1, DATABASE.size())),
+            notForAws,
             Duration.ZERO,
-            aws));
+            concat(aws, List.of("--latchkey.aws.endpoint=" + moto))),
+        new Application(
+            "AWS SDK alone, %d secrets, TLS".formatted(secrets),
+            concat(ALL, DATABASE),
+            distant.latency(),
+            List.of(
+                distant.trustOption(),
+                "--alone.endpoint=" + distant.uri(),
+                "--alone.secrets=" + secrets)),
+        new Application(
+            "Latchkey, %d secrets in AWS, TLS".formatted(secrets),
+            notForAws,
+            distant.latency(),
+            concat(
+                aws, List.of(distant.trustOption(), "--latchkey.aws.endpoint=" + distant.uri()))));
   }
 
   private static List<String> concat(List<String> one, List<String> two) {

@@ -71,10 +71,11 @@ record StartUpRounds(int rounds, Pattern selection, @Nullable DistantServer dist
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.add("-Duser.home=" + directory);
+    application.arguments().stream().filter(each -> each.startsWith("-D")).forEach(command::add);
     command.addAll(List.of("-cp", application.classPath()));
     command.add(StartUpApplication.class.getName());
     command.add("--server.port=0");
-    command.addAll(application.arguments());
+    application.arguments().stream().filter(each -> each.startsWith("--")).forEach(command::add);
     if (distant != null) {
       distant.answerAfter(application.latency());
     }
@@ -160,6 +161,7 @@ record StartUpRounds(int rounds, Pattern selection, @Nullable DistantServer dist
    *
    * @param without prefixes of files that are not on its class path
    * @param latency the latency added to each response of the server
+   * @param arguments options of the application, and system properties ({@code -D})
    */
   record Application(String name, List<String> without, Duration latency, List<String> arguments) {
 

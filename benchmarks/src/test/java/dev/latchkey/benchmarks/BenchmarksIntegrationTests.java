@@ -46,7 +46,7 @@ class BenchmarksIntegrationTests {
         .contains("| Latchkey, file store, 1 keyset |", "| Latchkey, 1 paths, 1 keyset |")
         .containsPattern("Latchkey, 1 paths \\|.*\\| 2, 0 \\|") // the mount and the path
         .contains("| Latchkey, 1 mounted files |")
-        .contains("| Latchkey, 1 secrets in AWS |")
+        .contains("| Latchkey, 1 secrets in AWS |", "| Latchkey, 1 secrets in AWS, TLS |")
         .contains("| Spring Cloud Vault, 1 paths |");
   }
 
