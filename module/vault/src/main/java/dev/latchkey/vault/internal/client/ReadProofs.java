@@ -153,8 +153,9 @@ public final class ReadProofs {
     }
   }
 
+  /** A proof may outlast the application, and then no read needs it. */
   private void unproven(String why, String action) {
-    if (!why.equals(problem)) {
+    if (!why.equals(problem) && !connection.isClosed()) {
       logger.warn("Reads from {} are unproven: {}. {}", connection, why, action);
     }
     problem = why;

@@ -174,6 +174,10 @@ public final class VaultConnection implements AutoCloseable {
         "cluster nodes that are cut off, until they have caught up");
   }
 
+  boolean isClosed() {
+    return session.isClosed();
+  }
+
   boolean hasAnswered() {
     return http.hasAnswered();
   }

@@ -384,6 +384,10 @@ final class VaultSession implements SessionManager {
     }
   }
 
+  boolean isClosed() {
+    return closed;
+  }
+
   private void revoke(VaultToken token) {
     if (token instanceof LoginToken login && login.isServiceToken()) {
       try {

@@ -20,7 +20,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.vault.authentication.ClientAuthentication;
 import org.springframework.web.client.RestOperations;
 
@@ -100,6 +103,18 @@ final class VaultSessionIntegrationTests {
       assertThat(proxy.requests()).filteredOn(it -> it.endsWith("/login")).hasSize(1);
       assertThat(proxy.requests()).last().isEqualTo("POST /v1/auth/token/revoke-self");
     }
+  }
+
+  /** The first proof runs in the background, and may outlast a startup that fails. */
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void doesNotWarnOfUnprovenReadsAfterClose(CapturedOutput output) {
+    VaultConnection connection = VaultTestConnection.to(server.uri(), server.rootToken());
+    assertThat(connection.get(mount + "/data/nothing").status()).isEqualTo(404);
+    connection.close();
+
+    assertThat(connection.proofs().prove().proves()).isFalse();
+    assertThat(output).doesNotContain("unproven");
   }
 
   @Test
