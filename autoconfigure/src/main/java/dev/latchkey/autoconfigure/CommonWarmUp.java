@@ -51,6 +51,7 @@ final class CommonWarmUp {
   private CommonWarmUp() {}
 
   static void run() {
+    SharedBinder.initialize();
     ConfigurableEnvironment environment =
         WarmUp.environmentWith("latchkey.refresh.interval", "60s");
     GenericApplicationContext context = new GenericApplicationContext();

@@ -33,7 +33,10 @@ final class WarmUpListener
       WarmUps.start(CommonWarmUp::run);
     }
 
+    /** Runs before the application binds its first property. */
     @Override
-    public void initialize(BootstrapRegistry registry) {}
+    public void initialize(BootstrapRegistry registry) {
+      SharedBinder.initialize();
+    }
   }
 }
