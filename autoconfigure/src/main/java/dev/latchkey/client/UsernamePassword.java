@@ -47,9 +47,7 @@ public final class UsernamePassword {
 
   /** Has the secret read again, unless another version is in use already. */
   void reject(RotatingSecret secret, Duration atMost) {
-    if (isOf(secret.current())) {
-      secret.reject(value, atMost);
-    }
+    secret.reject(value, atMost);
   }
 
   boolean isOf(SecretValue other) {

@@ -66,10 +66,13 @@ public interface RotatingSecret {
   /**
    * Refreshes the secret as {@link #refresh} does, because a server rejects a value of it. If there
    * is no newer one but a rotation is underway, this starts using the value that the server may
-   * already accept instead.
+   * already accept instead. If the value has already been replaced, the store is not asked.
+   *
+   * @param value what {@link #current} returned
+   * @return whether another value is in use now
    */
   default boolean reject(SecretValue value, Duration atMost) {
-    return refresh(atMost);
+    return value != current() || refresh(atMost);
   }
 
   /**

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -16,6 +17,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -97,6 +99,19 @@ public final class Following {
   /** Refreshes the subject, and waits until that is done, but not longer than {@code atMost}. */
   public void refresh(Duration atMost) {
     await(atMost, Stream.of(refresh()));
+  }
+
+  /**
+   * As {@link #refresh(Duration)}, unless the caller no longer needs it. A refresh that is running
+   * cannot finish while the condition is tested, so the caller either sees its result or shares it.
+   */
+  public void refreshIf(BooleanSupplier isNeeded, Duration atMost) {
+    await(atMost, refreshIf(isNeeded).stream());
+  }
+
+  private synchronized Optional<CompletableFuture<@Nullable Void>> refreshIf(
+      BooleanSupplier isNeeded) {
+    return isNeeded.getAsBoolean() ? Optional.of(refresh()) : Optional.empty();
   }
 
   /** Waits until all tasks are done, but not longer than {@code atMost}: then they continue. */

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -141,6 +142,35 @@ class FollowersTests {
 
     assertThat(steps.get()).isGreaterThanOrEqualTo(50);
     assertThat(overlapped).isFalse();
+  }
+
+  @Test
+  void sharesARefreshThatFindsItsResultWhileACallerDecidesToAsk() {
+    CountDownLatch release = new CountDownLatch(1);
+    List<Thread> refreshers = new CopyOnWriteArrayList<>();
+    Following following =
+        follow(
+            () -> {
+              refreshers.add(Thread.currentThread());
+              awaitUninterruptibly(release);
+              return new Step(Duration.ofHours(1), true);
+            });
+    CompletableFuture<?> running = following.refresh();
+    await().until(() -> !refreshers.isEmpty());
+
+    following.refreshIf(
+        () -> {
+          release.countDown();
+          await().until(() -> running.isDone() || refreshers.stream().anyMatch(this::isBlocked));
+          return true;
+        },
+        TIMEOUT);
+
+    assertThat(refreshers).hasSize(1);
+  }
+
+  private boolean isBlocked(Thread thread) {
+    return thread.getState() == Thread.State.BLOCKED;
   }
 
   @Test

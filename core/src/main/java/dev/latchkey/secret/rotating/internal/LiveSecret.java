@@ -11,6 +11,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -22,11 +25,11 @@ final class LiveSecret implements RotatingSecret {
   private final SecretEvents events;
   private final Leases leases;
   private final List<Consumer<SecretValue>> listeners = new CopyOnWriteArrayList<>();
+  private final AtomicReference<@Nullable SecretValue> rejected = new AtomicReference<>();
   private volatile @Nullable State state;
-  private volatile @Nullable SecretValue rejected;
   private volatile Duration wantedOverlap;
   private volatile Runnable opener = () -> {};
-  private volatile Consumer<Duration> refresher = atMost -> {};
+  private volatile BiConsumer<BooleanSupplier, Duration> refresher = (isNeeded, atMost) -> {};
 
   LiveSecret(RotatingSecretDefinition definition, Clock clock, SecretEvents events, Leases leases) {
     this.definition = definition;
@@ -40,9 +43,9 @@ final class LiveSecret implements RotatingSecret {
    * Connects this secret to the store.
    *
    * @param opener reads it for the first time
-   * @param refresher refreshes it, and waits for that at most as long as requested
+   * @param refresher refreshes it if a condition holds, and waits at most as long as requested
    */
-  void connect(Runnable opener, Consumer<Duration> refresher) {
+  void connect(Runnable opener, BiConsumer<BooleanSupplier, Duration> refresher) {
     this.opener = opener;
     this.refresher = refresher;
   }
@@ -89,26 +92,30 @@ final class LiveSecret implements RotatingSecret {
   @Override
   public boolean refresh(Duration atMost) {
     SecretValue before = state().current;
-    refresher.accept(atMost);
+    refresher.accept(() -> true, atMost);
     return state().current != before;
   }
 
   @Override
   public boolean reject(SecretValue value, Duration atMost) {
-    rejected = value;
-    return refresh(atMost);
+    // a late rejection of an older value must not replace that of the value in use
+    rejected.updateAndGet(last -> isInUse(value) ? value : last);
+    refresher.accept(() -> isInUse(value), atMost);
+    return state().current != value;
   }
 
   /** Whether a server rejected the value in use since the last {@link #takeRejection}. */
   boolean isRejected() {
-    return rejected != null && rejected == held();
+    return isInUse(rejected.get());
   }
 
   /** As {@link #isRejected}, and forgets the rejection. */
   boolean takeRejection() {
-    boolean isRejected = isRejected();
-    rejected = null;
-    return isRejected;
+    return isInUse(rejected.getAndSet(null));
+  }
+
+  private boolean isInUse(@Nullable SecretValue value) {
+    return value != null && value == held();
   }
 
   @Override

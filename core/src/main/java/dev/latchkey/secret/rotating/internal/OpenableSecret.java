@@ -18,7 +18,7 @@ final class OpenableSecret {
     this.follower = follower;
     this.following = followers.follow(follower);
     this.onOpen = onOpen;
-    follower.live().connect(this::open, following::refresh);
+    follower.live().connect(this::open, following::refreshIf);
   }
 
   String name() {

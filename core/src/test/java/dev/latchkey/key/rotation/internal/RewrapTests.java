@@ -110,7 +110,7 @@ class RewrapTests {
   }
 
   @Test
-  void rewrapsAlthoughNobodyCanTellWhetherDocumentsFromBeforeACompromiseOpen() {
+  void rewrapsWhenItIsUnknownWhetherDocumentsFromBeforeACompromiseOpen() {
     TestInstance instance = instance();
     keys.closingFailure = new LatchkeyException("Permission to read the key is denied", "Ask.");
     instance.perform(KeyAction.COMPROMISE, null);

@@ -9,6 +9,7 @@ import dev.latchkey.follow.internal.Followers;
 import dev.latchkey.memory.internal.MemorySecretSource;
 import dev.latchkey.secret.RotatingSecret;
 import dev.latchkey.secret.SecretReference;
+import dev.latchkey.secret.SecretValue;
 import dev.latchkey.test.MutableClock;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class RotatingSecretsTests {
 
   private static final Duration INTERVAL = Duration.ofHours(1);
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private final MutableClock clock = new MutableClock(Instant.parse("2026-01-01T00:00:00Z"));
   private final FakeSecretSource source = new FakeSecretSource(clock);
@@ -172,7 +173,7 @@ class RotatingSecretsTests {
 
     List<CompletableFuture<Boolean>> asking = new ArrayList<>();
     for (int i = 0; i < 8; i++) {
-      asking.add(CompletableFuture.supplyAsync(() -> payments.refresh(PATIENCE), pool));
+      asking.add(CompletableFuture.supplyAsync(() -> payments.refresh(TIMEOUT), pool));
     }
     // all wait for the one refresh that has begun
     await()
@@ -190,13 +191,26 @@ class RotatingSecretsTests {
   }
 
   @Test
+  void doesNotAskWhenTheRejectedValueHasBeenReplaced() {
+    RotatingSecret payments = opened();
+    SecretValue first = payments.current();
+    source.holds("v2", 2);
+    payments.refresh(TIMEOUT);
+    source.requests.clear();
+
+    assertThat(payments.reject(first, TIMEOUT)).isTrue();
+
+    assertThat(source.requests).isEmpty();
+  }
+
+  @Test
   void doesNotAskAgainForASecondWhenNothingWasNew() {
     RotatingSecret payments = opened();
-    assertThat(payments.refresh(PATIENCE)).isFalse();
+    assertThat(payments.refresh(TIMEOUT)).isFalse();
     source.holds("v2", 2);
 
     long start = System.nanoTime();
-    assertThat(payments.refresh(PATIENCE)).isTrue();
+    assertThat(payments.refresh(TIMEOUT)).isTrue();
 
     assertThat(Duration.ofNanos(System.nanoTime() - start))
         .isGreaterThanOrEqualTo(Duration.ofSeconds(1));
@@ -273,7 +287,7 @@ class RotatingSecretsTests {
     source.logsInToRead = true;
 
     RotatingSecret payments = opened();
-    payments.refresh(PATIENCE);
+    payments.refresh(TIMEOUT);
 
     assertThat(source.requests).containsExactly("read", "renew 3600");
   }

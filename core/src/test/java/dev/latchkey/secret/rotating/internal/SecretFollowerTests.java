@@ -221,6 +221,21 @@ class SecretFollowerTests {
   }
 
   @Test
+  void replacesARejectedValueWhenAnOlderOneIsRejectedAfterIt() {
+    SecretFollower follower = opened();
+    SecretValue first = follower.live().current();
+    source.holds("v2", 2);
+    follower.step();
+    source.instead = SecretValue.keyValue("kv/payments", Map.of("password", "pending"), 3);
+
+    follower.live().reject(follower.live().current(), Duration.ZERO);
+    follower.live().reject(first, Duration.ZERO);
+    follower.refresh();
+
+    assertThat(follower.live().get("password")).isEqualTo("pending");
+  }
+
+  @Test
   void reportsNoNewsWhenItReplacesARejectedValue() {
     SecretFollower follower = opened();
     source.instead = SecretValue.keyValue("kv/payments", Map.of("password", "pending"), 2);
