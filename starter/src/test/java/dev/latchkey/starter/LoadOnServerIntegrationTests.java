@@ -57,7 +57,7 @@ class LoadOnServerIntegrationTests {
   @Test
   void receivesAtMostAHundredRequestsAnHourWhileNothingChanges() {
     try (RecordingProxy proxy = RecordingProxy.before(server)) {
-      Map<String, Long> requests = requestsIn(60, proxy);
+      Map<String, Long> requests = requestsInAnHour(proxy);
 
       assertThat(requests)
           .containsEntry("GET /v1/KV/detailed-metadata/latchkey/shop?list=true", 60L)
@@ -70,7 +70,7 @@ class LoadOnServerIntegrationTests {
   @Test
   void receivesAtMostTwoHundredRequestsAnHourWhenItIsHashiCorpVault() {
     try (RecordingProxy proxy = RecordingProxy.before(server).likeHashiCorpVault()) {
-      Map<String, Long> requests = requestsIn(60, proxy);
+      Map<String, Long> requests = requestsInAnHour(proxy);
 
       assertThat(requests)
           .containsEntry("GET /v1/KV/data/latchkey/shop/.changes", 60L)
@@ -85,7 +85,7 @@ class LoadOnServerIntegrationTests {
   void receivesOneRequestForEachKeysetWhenTheTokenMayNotListVersions(CapturedOutput output) {
     start(server.uri().toString(), "1h"); // creates the keysets
     try (RecordingProxy proxy = RecordingProxy.before(server)) {
-      Map<String, Long> requests = requestsIn(60, proxy, tokenThatMayNotPoll());
+      Map<String, Long> requests = requestsInAnHour(proxy, tokenThatMayNotPoll());
 
       assertThat(requests)
           .containsEntry("GET /v1/KV/data/latchkey/shop/KEYSET", 60L * KEYSETS)
@@ -101,11 +101,11 @@ class LoadOnServerIntegrationTests {
       start(proxy.uri().toString(), "1h"); // creates the keysets and the mark
       instances.remove(0).close();
 
-      Map<String, Long> requests = requestsIn(5, proxy, tokenThatMayNotPoll());
+      Map<String, Long> requests = requestsInAnHour(proxy, tokenThatMayNotPoll());
 
       assertThat(requests)
-          .containsEntry("GET /v1/KV/data/latchkey/shop/KEYSET", 5L * KEYSETS)
-          .doesNotContainKey("GET /v1/KV/data/latchkey/shop/.changes");
+          .containsEntry("GET /v1/KV/data/latchkey/shop/KEYSET", 60L * KEYSETS)
+          .containsEntry("GET /v1/KV/data/latchkey/shop/.changes", 2L);
       assertThat(output).containsOnlyOnce(missingLine(kv + "/data/latchkey/shop/.changes", "read"));
     }
   }
@@ -130,7 +130,7 @@ class LoadOnServerIntegrationTests {
    * Counts the requests of an instance at rest, and adds the proofs that reads are current: one
    * every ten minutes of real time.
    */
-  private Map<String, Long> requestsIn(int minutes, RecordingProxy proxy, String... more) {
+  private Map<String, Long> requestsInAnHour(RecordingProxy proxy, String... more) {
     int earlier = proxy.requests().size();
     RotationService rotation = start(proxy.uri().toString(), "10d", more);
     await("the uses that are shared in the background after startup")
@@ -141,7 +141,7 @@ class LoadOnServerIntegrationTests {
     rotation.refresh();
     rotation.refresh();
     int before = proxy.requests().size();
-    for (int minute = 0; minute < minutes; minute++) {
+    for (int minute = 0; minute < 60; minute++) {
       time.advance(Duration.ofMinutes(1));
       rotation.refresh();
     }
@@ -151,8 +151,8 @@ class LoadOnServerIntegrationTests {
             .map(it -> it.replace(kv, "KV").replace(transit, "TRANSIT"))
             .map(it -> it.replaceAll("\\bk\\d+\\b", "KEYSET"))
             .collect(Collectors.groupingBy(it -> it, TreeMap::new, Collectors.counting()));
-    requests.merge("POST /v1/cubbyhole/latchkey", minutes / 10L, Long::sum);
-    System.out.printf("%d requests in %d minutes: %s%n", sum(requests), minutes, requests);
+    requests.merge("POST /v1/cubbyhole/latchkey", 6L, Long::sum);
+    System.out.printf("%d requests in an hour: %s%n", sum(requests), requests);
     return requests;
   }
 
