@@ -88,8 +88,6 @@ final class Reading {
     for (SecretConfigDataResource each : resources) {
       try {
         action.accept(each);
-      } catch (SecretLookupException ex) {
-        failures.addAll(ex.failures());
       } catch (LatchkeyException ex) {
         failures.add(new Failure(each.toString(), SecretImport.PROPERTY, each.origin(), ex));
       }
