@@ -80,23 +80,28 @@ final class DistantAws implements AutoCloseable {
   private static KeyStore generateKey(Path file)
       throws IOException, InterruptedException, GeneralSecurityException {
     String keytool = Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
-    new ProcessBuilder(
-            keytool,
-            "-genkeypair",
-            "-alias",
-            ALIAS,
-            "-keyalg",
-            "RSA",
-            "-keysize",
-            "2048",
-            "-dname",
-            "CN=localhost",
-            "-keystore",
-            file.toString(),
-            "-storepass",
-            PASSWORD)
-        .start()
-        .waitFor();
+    Process process =
+        new ProcessBuilder(
+                keytool,
+                "-genkeypair",
+                "-alias",
+                ALIAS,
+                "-keyalg",
+                "RSA",
+                "-keysize",
+                "2048",
+                "-dname",
+                "CN=localhost",
+                "-keystore",
+                file.toString(),
+                "-storepass",
+                PASSWORD)
+            .redirectErrorStream(true)
+            .start();
+    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+    if (process.waitFor() != 0) {
+      throw new IOException("keytool failed to generate a certificate: " + output);
+    }
     return KeyStore.getInstance(file.toFile(), PASSWORD.toCharArray());
   }
 

@@ -247,16 +247,14 @@ public final class StartUp {
             "AWS SDK alone, %d secrets, TLS".formatted(secrets),
             concat(ALL, DATABASE),
             distant.latency(),
-            List.of(
-                distant.trustOption(),
-                "--alone.endpoint=" + distant.uri(),
-                "--alone.secrets=" + secrets)),
+            List.of("--alone.endpoint=" + distant.uri(), "--alone.secrets=" + secrets),
+            List.of(distant.trustOption())),
         new Application(
             "Latchkey, %d secrets in AWS, TLS".formatted(secrets),
             notForAws,
             distant.latency(),
-            concat(
-                aws, List.of(distant.trustOption(), "--latchkey.aws.endpoint=" + distant.uri()))));
+            concat(aws, List.of("--latchkey.aws.endpoint=" + distant.uri())),
+            List.of(distant.trustOption())));
   }
 
   private static List<String> concat(List<String> one, List<String> two) {

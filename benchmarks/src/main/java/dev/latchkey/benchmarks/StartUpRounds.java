@@ -71,11 +71,11 @@ record StartUpRounds(int rounds, Pattern selection, @Nullable DistantServer dist
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.add("-Duser.home=" + directory);
-    application.arguments().stream().filter(each -> each.startsWith("-D")).forEach(command::add);
+    command.addAll(application.jvmOptions());
     command.addAll(List.of("-cp", application.classPath()));
     command.add(StartUpApplication.class.getName());
     command.add("--server.port=0");
-    application.arguments().stream().filter(each -> each.startsWith("--")).forEach(command::add);
+    command.addAll(application.arguments());
     if (distant != null) {
       distant.answerAfter(application.latency());
     }
@@ -161,9 +161,19 @@ record StartUpRounds(int rounds, Pattern selection, @Nullable DistantServer dist
    *
    * @param without prefixes of files that are not on its class path
    * @param latency the latency added to each response of the server
-   * @param arguments options of the application, and system properties ({@code -D})
+   * @param arguments the arguments of its main method
+   * @param jvmOptions the options of its JVM
    */
-  record Application(String name, List<String> without, Duration latency, List<String> arguments) {
+  record Application(
+      String name,
+      List<String> without,
+      Duration latency,
+      List<String> arguments,
+      List<String> jvmOptions) {
+
+    Application(String name, List<String> without, Duration latency, List<String> arguments) {
+      this(name, without, latency, arguments, List.of());
+    }
 
     private String classPath() {
       return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
