@@ -53,7 +53,7 @@ class PoolRotationIntegrationTests {
   private static final Duration OUTAGE_TTL = seconds(12, 30);
   private static final Duration TOKEN_TTL = seconds(9, 20);
   private static final Duration TRANSACTION = seconds(1, 5);
-  private static final Duration TRANSACTION_TTL = seconds(5, 5);
+  private static final Duration TRANSACTION_TTL = Duration.ofSeconds(5);
   private static final Duration TRANSACTION_MAX_TTL = seconds(15, 20);
   private static final Duration DRAIN = seconds(2, 5);
   private static final Duration TROUBLE = seconds(4, 10);

@@ -1,4 +1,4 @@
-package dev.latchkey.file;
+package dev.latchkey.test.internal;
 
 import java.io.File;
 import java.io.IOException;
@@ -10,17 +10,17 @@ import java.util.Arrays;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 
-/** Loads every class itself instead of delegating, and records the classes of Latchkey. */
-final class RecordingClassLoader extends URLClassLoader {
+/** Loads every class itself instead of delegating, as a new process would, and records them. */
+public final class RecordingClassLoader extends URLClassLoader {
 
   private final Set<String> loaded = new ConcurrentSkipListSet<>();
 
-  RecordingClassLoader() {
+  public RecordingClassLoader() {
     super(classPath(), ClassLoader.getPlatformClassLoader());
   }
 
   private static URL[] classPath() {
-    return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
+    return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator, -1))
         .map(RecordingClassLoader::url)
         .toArray(URL[]::new);
   }
@@ -36,18 +36,18 @@ final class RecordingClassLoader extends URLClassLoader {
   @Override
   protected Class<?> findClass(String name) throws ClassNotFoundException {
     Class<?> found = super.findClass(name);
-    if (name.startsWith("dev.latchkey.")) {
-      loaded.add(name);
-    }
+    loaded.add(name);
     return found;
   }
 
-  Set<String> loaded() {
+  /** The names of the classes loaded so far, without those of the JDK. */
+  public Set<String> loaded() {
     return loaded;
   }
 
   /** Runs a program with this class loader. */
-  void run(Class<?> program, String... arguments) throws ReflectiveOperationException, IOException {
+  public void run(Class<?> program, String... arguments)
+      throws ReflectiveOperationException, IOException {
     Thread thread = Thread.currentThread();
     ClassLoader before = thread.getContextClassLoader();
     thread.setContextClassLoader(this);
