@@ -249,7 +249,8 @@ final class VaultSession implements SessionManager {
       if (renewed != null && renewed.isAsLongAs(term)) {
         follow(renewed);
       } else {
-        replace(term);
+        // Vault counts in whole seconds, so a renewal near the maximum TTL can shorten a token
+        replace(renewed != null && renewed.endsBefore(term) ? renewed : term);
       }
     } catch (RuntimeException ex) {
       postpone(term, ex);
@@ -418,6 +419,10 @@ final class VaultSession implements SessionManager {
 
     Instant expiresAt() {
       return since.plus(ttl);
+    }
+
+    boolean endsBefore(Term other) {
+      return expiresAt().isBefore(other.expiresAt());
     }
 
     /** Near its maximum TTL, a token is renewed for less than before. */

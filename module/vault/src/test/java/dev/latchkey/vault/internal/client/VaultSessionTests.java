@@ -106,6 +106,18 @@ final class VaultSessionTests {
     }
 
     @Test
+    void reportsTheEarlierExpiryWhenRenewalShortensTheToken() {
+      logins.add(token("first", "90m", true));
+      logins.add(token("second", "90m", true));
+      responses.put(RENEW, renewed("29m"));
+      session.getSessionToken();
+
+      scheduler.advance("60m");
+
+      assertThat(previousExpiries).containsExactly(START.plus(Duration.ofMinutes(89)));
+    }
+
+    @Test
     void logsInAgainWhenRenewalIsDenied() {
       logins.add(token("first", "90m", true));
       logins.add(token("second", "90m", true));
