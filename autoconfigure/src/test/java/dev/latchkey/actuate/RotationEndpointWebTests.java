@@ -49,6 +49,7 @@ import org.springframework.boot.actuate.audit.listener.AuditListener;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -497,6 +498,8 @@ class RotationEndpointWebTests {
     application =
         SpringApplication.run(
             Application.class, arguments.stream().map("--"::concat).toArray(String[]::new));
+    // its first poll comes at a random time, and could take a step in the middle of a test
+    application.getBean("latchkeyRefreshSchedule", SmartLifecycle.class).stop();
   }
 
   private ConfigurableApplicationContext application() {

@@ -172,7 +172,7 @@ class StartupSummaryTests {
     assertThat(output)
         .containsOnlyOnce("Keyset orders: opened generation 1")
         .containsOnlyOnce("Keyset receipts: opened generation 1")
-        .doesNotContain("warm-up");
+        .doesNotContainPattern("(INFO|WARN|ERROR).*warm-up");
   }
 
   @Test

@@ -180,13 +180,13 @@ class DirectorySecretSourceTests {
     Path file = Files.createDirectory(root.resolve("db")).resolve("password");
     Files.writeString(file, "old");
     SecretValue held = read("db");
-    Files.writeString(file, "new");
+    Files.writeString(file, "newer"); // the file system's clock may not have ticked
 
     SecretSource source =
         source(Duration.ofMillis(50), Clock.offset(Clock.systemUTC(), Duration.ofHours(-1)));
 
     assertThat(source.check("db", held)).isEqualTo(News.CHANGED);
-    assertThat(source.read("db", null).orElseThrow().get("password")).isEqualTo("new");
+    assertThat(source.read("db", null).orElseThrow().get("password")).isEqualTo("newer");
   }
 
   @ParameterizedTest

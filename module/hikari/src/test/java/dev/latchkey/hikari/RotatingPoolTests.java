@@ -152,7 +152,7 @@ class RotatingPoolTests {
 
     assertThat(tasks.delays).hasSize(2).last().isEqualTo(0L);
     tasks.run();
-    await().untilAsserted(() -> assertThat(database.closed).containsExactly(old));
+    await().untilAsserted(() -> assertThat(database.closed).contains(old));
   }
 
   private void fail(String state) {

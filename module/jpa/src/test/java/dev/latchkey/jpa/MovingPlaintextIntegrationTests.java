@@ -26,6 +26,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -98,6 +100,7 @@ class MovingPlaintextIntegrationTests {
   /** How often each name has changed, since names would fill the heap. */
   private final int[] changes = new int[ROWS + 1];
 
+  private final Set<Integer> hasWritten = ConcurrentHashMap.newKeySet();
   private final List<Long> heap = new ArrayList<>();
   private volatile boolean indexed;
   private volatile boolean done;
@@ -128,7 +131,10 @@ class MovingPlaintextIntegrationTests {
               working.add(users.submit(() -> work(thread, surviving)));
             }
             startAndKill(surviving, url, database.user, directory.toString());
-            await("patients", surviving, status -> "rows of patient.name".equals(status.data()));
+            await(
+                "patients",
+                surviving,
+                status -> status.complete() || "rows of patient.name".equals(status.data()));
             indexed = true;
             await("patients", surviving, KeysetStatus.Reencryption::complete);
             assertThat(heap).allMatch(used -> used < heap.get(0) + 50);
@@ -141,6 +147,7 @@ class MovingPlaintextIntegrationTests {
             Rotator index = keyset("patients-index", surviving);
             long old = index.status().metadata().active().id();
             index.perform(KeyAction.ROTATE, null, true);
+            awaitWritesInProgress(working);
             reencrypt("patients-index", surviving);
             index.perform(KeyAction.DISABLE, old, false);
 
@@ -160,6 +167,14 @@ class MovingPlaintextIntegrationTests {
         });
     jdbc.sql("drop table patient").update();
     jdbc.sql("drop table latchkey_keysets").update();
+  }
+
+  /** A forced rotation does not wait for them, and they may still use the previous key. */
+  private void awaitWritesInProgress(List<Future<?>> working) {
+    hasWritten.clear();
+    Awaitility.await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> hasWritten.size() == THREADS || working.stream().anyMatch(Future::isDone));
   }
 
   /** Kills another instance that cannot complete, since the last row is locked. */
@@ -269,6 +284,7 @@ class MovingPlaintextIntegrationTests {
             patient.name = name(id);
           });
       assertThat(find(name(id), factory, index)).containsExactly((long) id);
+      hasWritten.add(thread);
       LockSupport.parkNanos(5_000_000); // leaves the re-encryption some processor time
     }
   }

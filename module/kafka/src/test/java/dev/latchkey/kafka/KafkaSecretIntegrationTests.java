@@ -112,7 +112,6 @@ final class KafkaSecretIntegrationTests {
     server.putUser("user1", "first");
     try (ConfigurableApplicationContext application = application(Sender.class)) {
       server.putUser("user1", "changed meanwhile");
-      server.awaitLogin("user1", "changed meanwhile");
       write(application, "user1", "changed meanwhile");
 
       send(application);

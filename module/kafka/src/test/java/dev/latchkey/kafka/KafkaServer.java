@@ -146,10 +146,11 @@ final class KafkaServer implements AutoCloseable {
     alter(
         new UserScramCredentialUpsertion(
             name, new ScramCredentialInfo(MECHANISM, ITERATIONS), password));
+    awaitLogin(name, password);
   }
 
   /** The broker learns of a password a moment after the controller has confirmed it. */
-  void awaitLogin(String name, String password) {
+  private void awaitLogin(String name, String password) {
     Map<String, Object> configuration =
         Map.of(
             "bootstrap.servers",

@@ -275,6 +275,9 @@ final class RedisSecretIntegrationTests {
 
       assertThatThrownBy(() -> whoAmI(redis)).isInstanceOf(RedisConnectionFailureException.class);
 
+      // Lettuce may fail the command before Latchkey has seen the response
+      RotatingSecret secret = application.getBean(RotatingSecrets.class).get("cache");
+      await().until(() -> secret.get("password").equals("changed"));
       assertThat(whoAmI(redis)).isEqualTo("user1");
     }
   }

@@ -72,7 +72,7 @@ class AuthorizationServerIntegrationTests {
         System.out.printf("%d tokens accepted, %d refused%n", accepted.get(), refused.size());
 
         publishesWhatSigns(one);
-        refusesTokensOfACompromisedKey(one, both.port());
+        refusesTokensOfACompromisedKey(one);
       }
     }
   }
@@ -148,10 +148,10 @@ class AuthorizationServerIntegrationTests {
         .readTree(client.get(server.port, path, "Accept", "application/json").body());
   }
 
-  private void refusesTokensOfACompromisedKey(Instance server, int issuer) throws Exception {
+  private void refusesTokensOfACompromisedKey(Instance server) throws Exception {
     Cache published = new ConcurrentMapCache("jwks");
     JwtDecoder decoder =
-        NimbusJwtDecoder.withJwkSetUri("http://localhost:%d/oauth2/jwks".formatted(issuer))
+        NimbusJwtDecoder.withJwkSetUri("http://localhost:%d/oauth2/jwks".formatted(server.port))
             .jwsAlgorithm(SignatureAlgorithm.ES256)
             .cache(published)
             .build();

@@ -11,10 +11,10 @@ import dev.latchkey.secret.SecretValue.Kind;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -30,8 +30,8 @@ final class FakeSecretSource implements SecretSource {
   private final Clock clock;
 
   final List<String> requests = new CopyOnWriteArrayList<>();
-  final Map<String, Instant> leases = new HashMap<>();
-  private final Map<String, Instant> longest = new HashMap<>();
+  final Map<String, Instant> leases = new ConcurrentHashMap<>();
+  private final Map<String, Instant> longest = new ConcurrentHashMap<>();
   Duration standard = Duration.ofSeconds(60);
   Duration greatest = Duration.ofSeconds(600);
   boolean renewable = true;

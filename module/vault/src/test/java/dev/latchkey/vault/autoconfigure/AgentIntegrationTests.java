@@ -11,7 +11,11 @@ import dev.latchkey.test.BaoServer;
 import dev.latchkey.test.internal.database.DatabaseSecrets;
 import dev.latchkey.test.internal.database.PostgresServer;
 import java.io.IOException;
-import java.net.Socket;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -51,7 +55,7 @@ class AgentIntegrationTests {
     int port = BaoServer.freePort();
     Process agent = start(command, port, token, directory);
     try {
-      await().atMost(30, TimeUnit.SECONDS).until(() -> accepts(port));
+      awaitLogin(port);
 
       try (ConfigurableApplicationContext context = run(port)) {
         Application application = context.getBean(Application.class);
@@ -86,7 +90,7 @@ class AgentIntegrationTests {
     int port = BaoServer.freePort();
     Process agent = start(command, port, token, directory);
     try {
-      await().atMost(30, TimeUnit.SECONDS).until(() -> accepts(port));
+      awaitLogin(port);
 
       try (ConfigurableApplicationContext context =
           behind(port, Leasing.class)
@@ -140,12 +144,18 @@ class AgentIntegrationTests {
         .start();
   }
 
-  private static boolean accepts(int port) {
-    try (Socket socket = new Socket("127.0.0.1", port)) {
-      return socket.isConnected();
-    } catch (IOException ex) {
-      return false;
-    }
+  /** An agent listens before it has a token. */
+  private static void awaitLogin(int port) {
+    HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    HttpRequest lookup =
+        HttpRequest.newBuilder(
+                URI.create("http://127.0.0.1:%d/v1/auth/token/lookup-self".formatted(port)))
+            .header("X-Vault-Request", "true")
+            .build();
+    await()
+        .atMost(30, TimeUnit.SECONDS)
+        .ignoreException(ConnectException.class)
+        .until(() -> client.send(lookup, BodyHandlers.discarding()).statusCode() == 200);
   }
 
   private static SpringApplicationBuilder behind(int port, Class<?> application) {
