@@ -8,6 +8,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -15,6 +16,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -47,6 +49,9 @@ public final class Database implements dev.latchkey.store.Connection {
   /** Ends waiting for a server that is gone. */
   private static final int NETWORK_MILLIS = 10_000;
 
+  private static final int HEADER_CHECKS = 30;
+  private static final Duration HEADER_INTERVAL = Duration.ofMillis(100);
+
   private final @Nullable String dataSource;
   private final String table;
   private final DatabaseInitializationMode initialization;
@@ -59,6 +64,12 @@ public final class Database implements dev.latchkey.store.Connection {
    * @param inProcess whether the database runs in this process, and has no clock of its own
    */
   private record Opened(DataSource dataSource, Dialect dialect, boolean inProcess) {}
+
+  private enum Table {
+    MISSING,
+    WITHOUT_HEADER,
+    COMPLETE
+  }
 
   /** What is done with a connection. */
   interface Work<T> {
@@ -118,11 +129,17 @@ public final class Database implements dev.latchkey.store.Connection {
     } catch (SQLException ex) {
       throw DatabaseErrors.unavailable(ex);
     }
-    if (initialization == DatabaseInitializationMode.NEVER || hasTable()) {
+    if (initialization == DatabaseInitializationMode.NEVER || state() == Table.COMPLETE) {
       return;
     }
     boolean embedded = EmbeddedDatabaseConnection.isEmbedded(dataSource);
     if (embedded || initialization == DatabaseInitializationMode.ALWAYS) {
+      initialize(embedded);
+    }
+  }
+
+  private void initialize(boolean embedded) {
+    if (state() == Table.MISSING) {
       createTable();
       if (!embedded) {
         logger.warn(
@@ -131,6 +148,17 @@ public final class Database implements dev.latchkey.store.Connection {
             table,
             dialect());
       }
+    }
+    awaitHeader();
+  }
+
+  /**
+   * H2 and Oracle show a table that another instance is creating before they show its header row.
+   * If the row does not appear, the table was truncated, which the first read reports.
+   */
+  private void awaitHeader() {
+    for (int left = HEADER_CHECKS; left > 0 && state() != Table.COMPLETE; left--) {
+      LockSupport.parkNanos(HEADER_INTERVAL.toNanos());
     }
   }
 
@@ -144,20 +172,21 @@ public final class Database implements dev.latchkey.store.Connection {
             return true;
           });
     } catch (ScriptException ex) {
-      if (!hasTable()) {
+      if (state() == Table.MISSING) {
         throw ex.getCause() instanceof SQLException cause ? errors().of(cause) : ex;
       }
     }
   }
 
-  private boolean hasTable() {
+  private Table state() {
     return read(
         connection -> {
-          try (PreparedStatement select = prepare(connection, "SELECT 1 FROM {table}")) {
-            return select.execute();
+          try (PreparedStatement select =
+              prepare(connection, "SELECT 1 FROM {table} WHERE name = 'latchkey'")) {
+            return select.executeQuery().next() ? Table.COMPLETE : Table.WITHOUT_HEADER;
           } catch (SQLException ex) {
             if (DatabaseErrors.isMissing(ex)) {
-              return false;
+              return Table.MISSING;
             }
             throw ex;
           }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.ValueTooLargeException;
 import dev.latchkey.key.KeysetId;
@@ -43,6 +44,39 @@ class H2KeysetStoreTests extends JdbcContracts {
   @Test
   void hasNoClockOfItsOwnInThisProcess() {
     assertThat(STORE.hasOwnClock()).isFalse();
+  }
+
+  @Test
+  void waitsForTheHeaderWhenAnotherInstanceIsCreatingTheTable() {
+    JdbcTemplate other = new JdbcTemplate(Databases.h2());
+    other.execute("CREATE TABLE unfinished AS SELECT * FROM latchkey_keysets WHERE FALSE");
+    AtomicInteger connections = new AtomicInteger();
+    DataSource finishedLate =
+        new DelegatingDataSource(Databases.h2()) {
+          @Override
+          public Connection getConnection() throws SQLException {
+            if (connections.incrementAndGet() == 10) {
+              other.execute("INSERT INTO unfinished VALUES ('latchkey', 0, NULL, NOW())");
+            }
+            return super.getConnection();
+          }
+        };
+
+    KeysetStore store = new JdbcKeysetStore(Databases.database(finishedLate, "unfinished"));
+
+    assertThat(store.load(new KeysetId("shop", "orders"))).isEmpty();
+  }
+
+  @Test
+  void reportsATruncatedTableAlthoughItMayCreateOne() {
+    new JdbcTemplate(Databases.h2())
+        .execute("CREATE TABLE truncated AS SELECT * FROM latchkey_keysets WHERE FALSE");
+
+    KeysetStore store = new JdbcKeysetStore(Databases.database(Databases.h2(), "truncated"));
+
+    assertThatExceptionOfType(LatchkeyException.class)
+        .isThrownBy(() -> store.load(new KeysetId("shop", "orders")))
+        .withMessageContaining("lost its rows");
   }
 
   /** A pool only says that it has no connection. The cause says why. */
