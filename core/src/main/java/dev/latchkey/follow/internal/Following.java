@@ -96,14 +96,10 @@ public final class Following {
     return asked;
   }
 
-  /** Refreshes the subject, and waits until that is done, but not longer than {@code atMost}. */
-  public void refresh(Duration atMost) {
-    await(atMost, Stream.of(refresh()));
-  }
-
   /**
-   * As {@link #refresh(Duration)}, unless the caller no longer needs it. A refresh that is running
-   * cannot finish while the condition is tested, so the caller either sees its result or shares it.
+   * Refreshes the subject if a condition holds, and waits for that, but not longer than {@code
+   * atMost}. A refresh that is running cannot finish while the condition is tested, so the caller
+   * either sees its result or shares it.
    */
   public void refreshIf(BooleanSupplier isNeeded, Duration atMost) {
     await(atMost, refreshIf(isNeeded).stream());

@@ -136,7 +136,7 @@ class FollowersTests {
 
     following.start(Duration.ZERO);
     for (int i = 0; i < 50; i++) {
-      following.refresh(TIMEOUT);
+      following.refreshIf(() -> true, TIMEOUT);
     }
     following.stop(() -> {}).join();
 
@@ -205,7 +205,7 @@ class FollowersTests {
               return IN_AN_HOUR;
             });
 
-    following.refresh(Duration.ofMillis(1));
+    following.refreshIf(() -> true, Duration.ofMillis(1));
 
     assertThat(following.refresh()).isNotDone();
     release.countDown();
