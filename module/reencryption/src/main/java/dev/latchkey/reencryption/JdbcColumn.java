@@ -1,5 +1,7 @@
 package dev.latchkey.reencryption;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.reencryption.Ciphertexts.Replacement;
 import java.sql.Connection;
@@ -13,6 +15,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -34,13 +37,16 @@ public final class JdbcColumn<I> implements Ciphertexts<I> {
   private final IdColumns<I> id;
   private final CiphertextEncoding encoding;
   private final RowData associatedData;
+  private final Supplier<@Nullable Tenants> tenants;
 
   private JdbcColumn(
       DataSource dataSource,
       JdbcColumnSql sql,
       IdColumns<I> id,
       CiphertextEncoding encoding,
-      RowData associatedData) {
+      RowData associatedData,
+      Supplier<@Nullable Tenants> tenants) {
+    this.tenants = tenants;
     this.dataSource = dataSource;
     this.sql = sql;
     this.id = id;
@@ -69,7 +75,8 @@ public final class JdbcColumn<I> implements Ciphertexts<I> {
         JdbcColumnSql.of(table, id, column),
         id,
         CiphertextEncoding.NONE,
-        row -> new byte[0]);
+        row -> new byte[0],
+        () -> null);
   }
 
   /**
@@ -78,7 +85,8 @@ public final class JdbcColumn<I> implements Ciphertexts<I> {
    */
   public JdbcColumn<List<Object>> withIdColumn(String name, Class<?> type) {
     IdColumns<List<Object>> more = id.and(name, type);
-    return new JdbcColumn<>(dataSource, sql.identifiedBy(more), more, encoding, associatedData);
+    return new JdbcColumn<>(
+        dataSource, sql.identifiedBy(more), more, encoding, associatedData, tenants);
   }
 
   /**
@@ -90,7 +98,7 @@ public final class JdbcColumn<I> implements Ciphertexts<I> {
    */
   public JdbcColumn<I> asText(Function<String, byte[]> decode, Function<byte[], String> encode) {
     return new JdbcColumn<>(
-        dataSource, sql, id, CiphertextEncoding.text(decode, encode), associatedData);
+        dataSource, sql, id, CiphertextEncoding.text(decode, encode), associatedData, tenants);
   }
 
   /**
@@ -100,7 +108,50 @@ public final class JdbcColumn<I> implements Ciphertexts<I> {
    * @param source the other column; rows where it is null are skipped
    */
   public JdbcColumn<I> computedFrom(String source) {
-    return new JdbcColumn<>(dataSource, sql.computedFrom(source), id, encoding, associatedData);
+    return new JdbcColumn<>(
+        dataSource, sql.computedFrom(source), id, encoding, associatedData, tenants);
+  }
+
+  /**
+   * A column of text whose ciphertexts are a marker followed by standard Base64, and which may also
+   * contain other text. The {@code Reencryptor} receives and returns the whole text in UTF-8.
+   */
+  public JdbcColumn<I> asMarkedText(String marker) {
+    return asText(text -> text.getBytes(UTF_8), bytes -> new String(bytes, UTF_8));
+  }
+
+  /** Visits the rows of these tenants. Takes precedence over a {@link Tenants} bean. */
+  public JdbcColumn<I> withTenants(Tenants declared) {
+    return new JdbcColumn<>(dataSource, sql, id, encoding, associatedData, () -> declared);
+  }
+
+  JdbcColumn<I> withDefaultTenants(Supplier<@Nullable Tenants> others) {
+    return tenants.get() != null
+        ? this
+        : new JdbcColumn<>(dataSource, sql, id, encoding, associatedData, others);
+  }
+
+  boolean hasUniqueConstraint() {
+    String[] name = sql.table().replaceAll("[\"`]", "").split("\\.", -1);
+    try (Connection connection = dataSource.getConnection()) {
+      java.sql.DatabaseMetaData database = connection.getMetaData();
+      String table = name[name.length - 1];
+      if (database.storesUpperCaseIdentifiers() && !sql.table().endsWith("\"")) {
+        table = table.toUpperCase(java.util.Locale.ROOT);
+      }
+      try (ResultSet index = database.getIndexInfo(null, null, table, true, true)) {
+        while (index.next()) {
+          if (sql.column()
+              .replaceAll("[\"`]", "")
+              .equalsIgnoreCase(index.getString("COLUMN_NAME"))) {
+            return true;
+          }
+        }
+        return false;
+      }
+    } catch (SQLException ex) {
+      throw failed("inspected", ex);
+    }
   }
 
   /** Derives associated data from the ID. */
@@ -115,7 +166,7 @@ public final class JdbcColumn<I> implements Ciphertexts<I> {
    * @param columns further columns to read from each row
    */
   public JdbcColumn<I> withAssociatedDataFrom(RowData ofRow, String... columns) {
-    return new JdbcColumn<>(dataSource, sql.with(columns), id, encoding, ofRow);
+    return new JdbcColumn<>(dataSource, sql.with(columns), id, encoding, ofRow, tenants);
   }
 
   /** Reads bytes from a row. */

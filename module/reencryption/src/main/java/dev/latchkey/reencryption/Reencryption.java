@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -94,6 +95,28 @@ public final class Reencryption<I> implements KeyReferences {
    */
   public Reencryption<I> after(Reencryption<?> other) {
     return new Reencryption<>(reencryptor, ciphertexts, batch, position, listener, other);
+  }
+
+  /** The same data with the application's tenants, unless its column declares its own. */
+  Reencryption<I> withDefaultTenants(Supplier<@Nullable Tenants> tenants) {
+    return new Reencryption<>(
+        reencryptor,
+        ciphertexts instanceof JdbcColumn<I> column
+            ? column.withDefaultTenants(tenants)
+            : ciphertexts,
+        batch,
+        position,
+        listener,
+        first == null ? null : first.withDefaultTenants(tenants));
+  }
+
+  /**
+   * Whether a unique constraint or index covers the column, also with other columns or in part.
+   *
+   * @throws dev.latchkey.LatchkeyException if the database does not tell
+   */
+  boolean hasUniqueConstraint() {
+    return ciphertexts instanceof JdbcColumn<I> column && column.hasUniqueConstraint();
   }
 
   /** This, and before it what it waits for. */

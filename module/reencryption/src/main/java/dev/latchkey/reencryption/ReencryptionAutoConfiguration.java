@@ -21,19 +21,28 @@ import org.springframework.context.annotation.Bean;
 public final class ReencryptionAutoConfiguration {
 
   @Bean
+  static TenantsPostProcessor latchkeyTenantsPostProcessor(ObjectProvider<Tenants> tenants) {
+    return new TenantsPostProcessor(tenants);
+  }
+
+  @Bean
   ReencryptionJobs latchkeyReencryptionJobs(
       RotationService rotation,
       Followers followers,
       RefreshProperties refresh,
       ObjectProvider<Backend> backend,
       @SuppressWarnings("rawtypes") ObjectProvider<Reencryption> beans,
-      ObjectProvider<ReencryptionSource> sources) {
+      ObjectProvider<ReencryptionSource> sources,
+      ObjectProvider<Tenants> tenants) {
     return new ReencryptionJobs(
         rotation,
         followers,
         refresh.interval(),
         () -> backend.getObject().keysets(),
         () -> beans.stream().<Reencryption<?>>map(each -> each),
-        () -> sources.stream().flatMap(source -> source.reencryptions().stream()));
+        () ->
+            sources.stream()
+                .flatMap(source -> source.reencryptions().stream())
+                .map(each -> each.withDefaultTenants(tenants::getIfAvailable)));
   }
 }

@@ -4,6 +4,7 @@ import dev.latchkey.key.live.Reencryptor;
 import dev.latchkey.reencryption.Ciphertexts.Replacement;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,9 +56,10 @@ final class Run<I> {
 
   private void reencrypt(Ciphertext<I> ciphertext) {
     try {
-      pending.add(
-          new Replacement<>(
-              ciphertext, reencryptor.reencrypt(ciphertext.bytes(), ciphertext.associatedData())));
+      byte[] bytes = reencryptor.reencrypt(ciphertext.bytes(), ciphertext.associatedData());
+      if (!Arrays.equals(bytes, ciphertext.bytes())) {
+        pending.add(new Replacement<>(ciphertext, bytes));
+      }
     } catch (GeneralSecurityException ex) {
       failed++;
       if (failed <= LOGGED_FAILURES) {

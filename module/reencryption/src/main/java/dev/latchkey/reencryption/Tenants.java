@@ -1,0 +1,94 @@
+package dev.latchkey.reencryption;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Collection;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Declares the tenants whose rows counting and re-encryption visit. Latchkey needs it where one
+ * connection does not show all rows: behind a routing data source, with Hibernate's multi-tenancy,
+ * or under row-level security. As a bean, it applies to the {@link JdbcColumn} of every {@link
+ * Reencryption} bean and to all encrypted attributes.
+ *
+ * <pre class="code">
+ * &#064;Bean
+ * Tenants tenants(TenantRepository repository) {
+ *   return Tenants.of(repository::findAllNames, TenantContext::runAs);
+ * }
+ * </pre>
+ *
+ * @since 0.1
+ */
+public final class Tenants {
+
+  private final @Nullable Supplier<? extends Collection<String>> names;
+  private final BiConsumer<String, Runnable> runAs;
+  private final @Nullable TransactionSetup setup;
+
+  private Tenants(
+      @Nullable Supplier<? extends Collection<String>> names,
+      BiConsumer<String, Runnable> runAs,
+      @Nullable TransactionSetup setup) {
+    this.names = names;
+    this.runAs = runAs;
+    this.setup = setup;
+  }
+
+  /**
+   * Tenants that the data source tells apart by the state of the thread.
+   *
+   * @param names all tenants that have rows, including inactive ones; called for each count and run
+   * @param runAs runs a task as a tenant before it returns, such as with a {@code ThreadLocal} set
+   */
+  public static Tenants of(
+      Supplier<? extends Collection<String>> names, BiConsumer<String, Runnable> runAs) {
+    return new Tenants(names, runAs, null);
+  }
+
+  /**
+   * Tenants that a statement selects at the start of each transaction, such as {@code select
+   * set_config('app.tenant', ?, true)}.
+   *
+   * @param names all tenants that have rows, including inactive ones; called for each count and run
+   */
+  public static Tenants perTransaction(
+      Supplier<? extends Collection<String>> names, TransactionSetup setup) {
+    return new Tenants(names, (tenant, task) -> task.run(), setup);
+  }
+
+  /**
+   * Declares that all routes of the data source hold the same rows, such as a primary and its
+   * replicas. Latchkey uses the default route, which must accept writes.
+   */
+  public static Tenants sameRows() {
+    return new Tenants(null, (tenant, task) -> task.run(), null);
+  }
+
+  /** Selects a tenant for one transaction. */
+  @FunctionalInterface
+  public interface TransactionSetup {
+
+    /** Prepares the transaction. Its effect must end with the transaction. */
+    void select(String tenant, Connection connection) throws SQLException;
+  }
+
+  /** Null if all routes hold the same rows. */
+  @Nullable Collection<String> names() {
+    return names == null ? null : names.get();
+  }
+
+  boolean isSameRows() {
+    return names == null;
+  }
+
+  BiConsumer<String, Runnable> runAs() {
+    return runAs;
+  }
+
+  @Nullable TransactionSetup setup() {
+    return setup;
+  }
+}

@@ -1,0 +1,15 @@
+package dev.latchkey.reencryption.internal;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import javax.sql.DataSource;
+
+/**
+ * A data source that must be told the tenant. Its rows are counted only if the application declares
+ * its tenants. Until then, {@link #getConnection()} provides those that can be re-encrypted.
+ */
+public interface TenantDataSource extends DataSource {
+
+  /** Opens a connection to the rows of a tenant. Closing it releases it. */
+  Connection getConnection(String tenant) throws SQLException;
+}
