@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.sql.SQLInvalidAuthorizationSpecException;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,25 @@ public final class AuthenticationErrors {
   /** Oracle: ORA-01017. SQL Server: 18456. Both have states of their own. */
   private static final Set<Integer> LOGIN_FAILED = Set.of(1017, 18456);
 
+  /**
+   * An account that is locked, as some rotations leave the former user, or a password that has
+   * expired. MySQL: 3118, 3955, 1862. MariaDB: 4151.
+   */
+  private static final Set<Integer> MYSQL_ACCOUNT_UNUSABLE = Set.of(3118, 3955, 1862, 4151);
+
+  /** The same in Oracle (ORA-28000, ORA-28001) and SQL Server (18470, 18486 to 18488). */
+  private static final Set<Integer> ACCOUNT_UNUSABLE =
+      Set.of(28000, 28001, 18470, 18486, 18487, 18488);
+
+  /** Connector/J reports an expired password with the older of these states. */
+  private static final Set<String> GENERAL_ERROR = Set.of("HY000", "S1000");
+
+  /** PgBouncer reports all its errors with this state: only the text tells them apart. */
+  private static final String PROTOCOL_VIOLATION = "08P01";
+
+  private static final Pattern REJECTED_BY_POOLER =
+      Pattern.compile("authentication failed|no such user");
+
   private AuthenticationErrors() {}
 
   /** Whether the database rejected username and password. */
@@ -32,7 +52,20 @@ public final class AuthenticationErrors {
         each ->
             each instanceof SQLInvalidAuthorizationSpecException
                 || startsWith(each.getSQLState(), INVALID_AUTHORIZATION)
-                || LOGIN_FAILED.contains(each.getErrorCode()));
+                || LOGIN_FAILED.contains(each.getErrorCode())
+                || isAccountUnusable(each)
+                || isRejectedByPooler(each));
+  }
+
+  private static boolean isAccountUnusable(SQLException failure) {
+    return ACCOUNT_UNUSABLE.contains(failure.getErrorCode())
+        || (GENERAL_ERROR.contains(String.valueOf(failure.getSQLState()))
+            && MYSQL_ACCOUNT_UNUSABLE.contains(failure.getErrorCode()));
+  }
+
+  private static boolean isRejectedByPooler(SQLException failure) {
+    return PROTOCOL_VIOLATION.equals(failure.getSQLState())
+        && REJECTED_BY_POOLER.matcher(String.valueOf(failure.getMessage())).find();
   }
 
   /** Whether the user of an open session may no longer exist. */

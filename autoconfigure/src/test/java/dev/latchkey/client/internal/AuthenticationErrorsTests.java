@@ -17,6 +17,13 @@ class AuthenticationErrorsTests {
     "28000, 0, PostgreSQL: the role does not exist",
     "28000, 1045, MySQL and MariaDB",
     "28000, -4214, Db2",
+    "HY000, 3118, MySQL: the account is locked",
+    "HY000, 4151, MariaDB: the account is locked",
+    "S1000, 1862, MySQL: the password has expired",
+    "99999, 28000, Oracle: the account is locked",
+    "S0001, 18470, SQL Server: the account is disabled",
+    "08P01, 0, FATAL: SASL authentication failed",
+    "08P01, 0, FATAL: password authentication failed",
     "72000, 1017, Oracle",
     "S0001, 18456, SQL Server"
   })
@@ -56,7 +63,7 @@ class AuthenticationErrorsTests {
   }
 
   @ParameterizedTest
-  @CsvSource({"08001, 0", "23505, 0", "57P03, 0", ", 0"})
+  @CsvSource({"08001, 0", "08P01, 0", "72000, 1862", "23505, 0", "57P03, 0", ", 0"})
   void ignoresOtherFailures(String state, int code) {
     SQLException failure = new SQLException("other", state, code);
 

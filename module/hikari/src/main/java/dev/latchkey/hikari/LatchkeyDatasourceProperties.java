@@ -27,7 +27,8 @@ record LatchkeyDatasourceProperties(
    *     field, the username is spring.datasource.username.
    * @param passwordField Field of the secret that holds the password.
    * @param role Role that each new connection takes with SET ROLE, as the database writes its name.
-   *     Flyway and Liquibase then create objects that belong to the role.
+   *     Flyway and Liquibase then create objects that belong to the role. Unsafe behind a pooler in
+   *     transaction mode, such as PgBouncer.
    * @param drain How long a transaction on any data source may continue after the credentials that
    *     it began with rotate. At most a third of the credentials' maximum lifetime.
    */

@@ -2,51 +2,46 @@ package dev.latchkey.jdbc.internal;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 
 /**
- * Settings of a connection that are restored when it is returned: not every pool does so.
+ * Settings of a connection that are restored when it is returned: not every pool does so. The
+ * isolation level is not among them. It belongs to the server's session, and a pooler such as
+ * PgBouncer would restore it in another session than the one in which it was changed.
  *
  * @param autoCommit its former setting
- * @param isolation its former level
+ * @param queryTimeout its former value, in seconds: H2 has one for all statements of a connection
  * @param networkTimeout its former value, in milliseconds
  */
 record ConnectionSettings(
-    Connection connection, boolean autoCommit, int isolation, int networkTimeout)
+    Connection connection, boolean autoCommit, int queryTimeout, int networkTimeout)
     implements AutoCloseable {
 
-  /**
-   * Sets the timeout of responses first, since all other settings may need one.
-   *
-   * @param transaction whether several statements will be one transaction: the level makes no
-   *     difference to a single one, and asking for it can cost a request
-   */
-  static ConnectionSettings apply(Connection connection, boolean transaction, int networkTimeout)
-      throws SQLException {
+  /** Sets the timeout of responses first, since all other settings may need one. */
+  static ConnectionSettings apply(Connection connection, int networkTimeout) throws SQLException {
     int formerTimeout = connection.getNetworkTimeout();
     connection.setNetworkTimeout(Runnable::run, networkTimeout);
     boolean autoCommit = connection.getAutoCommit();
-    connection.setAutoCommit(true); // the level can't be changed within a transaction
-    ConnectionSettings former =
-        new ConnectionSettings(
-            connection,
-            autoCommit,
-            transaction
-                ? connection.getTransactionIsolation()
-                : Connection.TRANSACTION_READ_COMMITTED,
-            formerTimeout);
-    if (former.isolation != Connection.TRANSACTION_READ_COMMITTED) {
-      connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
+    setAutoCommit(connection, true); // ends an open transaction, whose snapshot would be old
+    try (Statement statement = connection.createStatement()) {
+      return new ConnectionSettings(
+          connection, autoCommit, statement.getQueryTimeout(), formerTimeout);
     }
-    return former;
   }
 
   @Override
   public void close() throws SQLException {
-    connection.setAutoCommit(true);
-    if (isolation != Connection.TRANSACTION_READ_COMMITTED) {
-      connection.setTransactionIsolation(isolation);
+    try (Statement statement = connection.createStatement()) {
+      statement.setQueryTimeout(queryTimeout);
     }
-    connection.setAutoCommit(autoCommit);
+    setAutoCommit(connection, autoCommit);
     connection.setNetworkTimeout(Runnable::run, networkTimeout);
+  }
+
+  /** MySQL's driver sends a statement even if nothing changes. */
+  private static void setAutoCommit(Connection connection, boolean wanted) throws SQLException {
+    if (connection.getAutoCommit() != wanted) {
+      connection.setAutoCommit(wanted);
+    }
   }
 }

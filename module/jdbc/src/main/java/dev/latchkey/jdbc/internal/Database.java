@@ -217,7 +217,7 @@ public final class Database implements dev.latchkey.store.Connection {
   }
 
   DatabaseErrors errors() {
-    return new DatabaseErrors(dialect().toString(), table, dialect().schema(table));
+    return new DatabaseErrors(dialect(), table, dialect().schema(table));
   }
 
   private Opened opened() {
@@ -244,16 +244,16 @@ public final class Database implements dev.latchkey.store.Connection {
 
   /** Runs one statement in a transaction of its own, so that it sees the newest rows. */
   <T> T read(Work<T> work) {
-    return run(false, work);
+    return run(work);
   }
 
   /** Runs statements in a transaction of their own, which an exception rolls back. */
   <T> T write(Work<T> work) {
     return run(
-        true,
         connection -> {
           connection.setAutoCommit(false);
           try {
+            isolate(connection);
             T result = work.with(connection);
             connection.commit();
             return result;
@@ -264,6 +264,15 @@ public final class Database implements dev.latchkey.store.Connection {
         });
   }
 
+  private void isolate(Connection connection) throws SQLException {
+    if (dialect().isolatesOneTransaction()) {
+      try (PreparedStatement set =
+          prepare(connection, "SET TRANSACTION ISOLATION LEVEL READ COMMITTED")) {
+        set.execute();
+      }
+    }
+  }
+
   private static void rollBack(Connection connection, Exception failure) {
     try {
       connection.rollback();
@@ -272,10 +281,9 @@ public final class Database implements dev.latchkey.store.Connection {
     }
   }
 
-  private <T> T run(boolean transaction, Work<T> work) {
+  private <T> T run(Work<T> work) {
     try (Connection connection = connect(opened().dataSource());
-        ConnectionSettings ignored =
-            ConnectionSettings.apply(connection, transaction, NETWORK_MILLIS)) {
+        ConnectionSettings ignored = ConnectionSettings.apply(connection, NETWORK_MILLIS)) {
       return work.with(connection);
     } catch (SQLException ex) {
       throw errors().of(ex);

@@ -17,10 +17,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Turns the errors of a database into ones that name the fix.
  *
- * @param database its name, such as PostgreSQL
  * @param schema the statements that create the table
  */
-record DatabaseErrors(String database, String table, String schema) {
+record DatabaseErrors(Dialect database, String table, String schema) {
 
   /** SQL states, and the codes of databases that use a general state. */
   private static final Set<String> MISSING =
@@ -38,6 +37,17 @@ record DatabaseErrors(String database, String table, String schema) {
   /** Lost connections, deadlocks, and servers that stop or have no resources left. */
   private static final Set<String> TRANSIENT = Set.of("08", "40", "53", "57", "58", "HY", "55");
 
+  /**
+   * Failovers, throttling, and resource limits of Azure SQL and SQL Server, whose SQL states say
+   * nothing.
+   */
+  private static final Set<Integer> TRANSIENT_IN_SQL_SERVER =
+      Set.of(
+          615, 926, 1204, 1222, 4060, 4221, 10928, 10929, 40197, 40501, 40613, 49918, 49919, 49920);
+
+  /** A statement that was prepared in one session of PostgreSQL is used in another one. */
+  private static final Set<String> OTHER_SESSION = Set.of("26000", "42P05");
+
   /** The URL of a database, which may contain a password. */
   private static final Pattern URL = Pattern.compile("(jdbc:\\w+):\\S*");
 
@@ -51,6 +61,22 @@ record DatabaseErrors(String database, String table, String schema) {
 
   static boolean isDuplicate(SQLException ex) {
     return state(ex).startsWith("23");
+  }
+
+  /** Whether a snapshot is older than the row that its transaction changes. */
+  boolean isConcurrentWrite(SQLException ex) {
+    return switch (database) {
+      case H2 -> state(ex).equals("40001");
+      case MARIADB -> ex.getErrorCode() == 1020;
+      case SQL_SERVER -> ex.getErrorCode() == 3960;
+      case POSTGRESQL, ORACLE, MYSQL -> false;
+    };
+  }
+
+  private boolean isTransient(SQLException ex) {
+    return ex instanceof SQLTimeoutException
+        || TRANSIENT.stream().anyMatch(state(ex)::startsWith)
+        || (database == Dialect.SQL_SERVER && TRANSIENT_IN_SQL_SERVER.contains(ex.getErrorCode()));
   }
 
   private static boolean is(Set<String> codes, SQLException ex) {
@@ -88,6 +114,12 @@ record DatabaseErrors(String database, String table, String schema) {
               .formatted(database, table),
           USE_PRIMARY);
     }
+    if (database == Dialect.POSTGRESQL && is(OTHER_SESSION, ex)) {
+      return new StoreUnavailableException(
+          "PostgreSQL is behind a pooler that does not keep prepared statements (SQL state %s)"
+              .formatted(state(ex)),
+          "Add prepareThreshold=0 to the JDBC URL, or set max_prepared_statements in PgBouncer 1.21 or later.");
+    }
     if (is(TOO_LARGE, ex)) {
       return tooLarge();
     }
@@ -98,7 +130,7 @@ record DatabaseErrors(String database, String table, String schema) {
       return unavailable(ex);
     }
     String code = "SQL state %s, error %s".formatted(state(ex), ex.getErrorCode());
-    return ex instanceof SQLTimeoutException || TRANSIENT.stream().anyMatch(state(ex)::startsWith)
+    return isTransient(ex)
         ? unavailable(code, null)
         : new LatchkeyException(
             "%s refuses a statement on table %s: %s".formatted(database, table, code),
@@ -129,7 +161,7 @@ record DatabaseErrors(String database, String table, String schema) {
   private static StoreUnavailableException unavailable(String why, @Nullable SQLException ex) {
     return new StoreUnavailableException(
         "The database of the keysets is unavailable: " + why,
-        "Latchkey tries again with the next refresh. If it persists, check the DataSource.",
+        "If it persists, check the database and the DataSource.",
         ex);
   }
 

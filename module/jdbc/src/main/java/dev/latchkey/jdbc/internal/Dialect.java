@@ -94,6 +94,15 @@ enum Dialect {
     return DatabaseDriver.fromProductName(productName);
   }
 
+  /**
+   * Whether a write lowers the isolation level of its own transaction. At a higher level, these
+   * databases reject concurrent writes of different rows, too. The others lock the row, or report a
+   * {@link DatabaseErrors#isConcurrentWrite conflict}.
+   */
+  boolean isolatesOneTransaction() {
+    return this == POSTGRESQL || this == ORACLE;
+  }
+
   /** The statements that create the table. */
   String schema(String table) {
     try {

@@ -91,13 +91,16 @@ public final class JdbcKeysetStore implements KeysetStore {
   public Optional<DocumentVersions> versions(String owner) {
     return database.read(
         connection -> {
+          if (connection.isReadOnly()) { // costs a statement with MySQL's driver
+            return Optional.empty();
+          }
           try (PreparedStatement select = database.prepare(connection, VERSIONS)) {
             select.setString(1, owner.replace("_", "!_") + "/%");
             ResultSet row = select.executeQuery();
             Map<KeysetId, Version> newest = new HashMap<>();
             Instant readAt = null;
             while (row.next()) {
-              if (row.getBoolean(2) || connection.isReadOnly()) {
+              if (row.getBoolean(2)) {
                 return Optional.empty();
               }
               readAt = database.dialect().instant(row, 1);
@@ -172,7 +175,7 @@ public final class JdbcKeysetStore implements KeysetStore {
       write.setLong(3, expectedGeneration);
       return write.executeUpdate() == 1;
     } catch (SQLException ex) {
-      if (first && DatabaseErrors.isDuplicate(ex)) {
+      if ((first && DatabaseErrors.isDuplicate(ex)) || database.errors().isConcurrentWrite(ex)) {
         return false;
       }
       throw ex;

@@ -2,6 +2,11 @@ package dev.latchkey.jdbc.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.mockito.AdditionalAnswers.delegatesTo;
+import static org.mockito.ArgumentMatchers.anyBoolean;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.never;
+import static org.mockito.Mockito.verify;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.latchkey.LatchkeyException;
@@ -26,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 class H2KeysetStoreTests extends JdbcContracts {
 
@@ -128,6 +134,25 @@ class H2KeysetStoreTests extends JdbcContracts {
     store.load(new KeysetId("shop", "limited"));
 
     assertThat(unlimited).containsExactly("close", "close");
+  }
+
+  /** MySQL's driver sends a statement for each of these calls. */
+  @Test
+  void pollsWithoutACallPerKeyset() throws SQLException {
+    STORE.save(new KeysetId("polled", "orders"), "A", 0);
+    STORE.save(new KeysetId("polled", "tokens"), "A", 0);
+    try (Connection real = Databases.h2().getConnection()) {
+      Connection connection = mock(Connection.class, delegatesTo(real));
+      KeysetStore store =
+          new JdbcKeysetStore(
+              Databases.database(
+                  new SingleConnectionDataSource(connection, true), "latchkey_keysets"));
+
+      assertThat(store.versions("polled").orElseThrow().newest()).hasSize(2);
+
+      verify(connection).isReadOnly();
+      verify(connection, never()).setAutoCommit(anyBoolean());
+    }
   }
 
   private static Connection watched(Connection connection, List<String> unlimited) {

@@ -2,10 +2,12 @@ package dev.latchkey.jdbc.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
+import dev.latchkey.WriteConflictException;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.KeysetStore;
@@ -23,9 +25,11 @@ import java.util.Optional;
 import java.util.TimeZone;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.sql.init.DatabaseInitializationMode;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
@@ -35,6 +39,11 @@ abstract class JdbcContracts {
   abstract KeysetStore store();
 
   abstract DriverManagerDataSource dataSource();
+
+  /** Whether a connection keeps its session from one transaction to the next. */
+  boolean hasSessions() {
+    return true;
+  }
 
   @Test
   void showsTheSameTimeInEveryTimeZone() {
@@ -60,7 +69,11 @@ abstract class JdbcContracts {
     KeysetId keyset = new KeysetId("shop", "settings-" + System.nanoTime());
     store().save(keyset, "first", 0);
     try (Connection connection = dataSource().getConnection()) {
-      connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
+      if (hasSessions()) {
+        connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
+      }
+      int isolation = connection.getTransactionIsolation();
+      assertThat(isolation).isGreaterThanOrEqualTo(Connection.TRANSACTION_REPEATABLE_READ);
       connection.setAutoCommit(false);
       KeysetStore pooled =
           new JdbcKeysetStore(
@@ -73,8 +86,44 @@ abstract class JdbcContracts {
       pooled.save(keyset, "third", 2);
 
       assertThat(connection.getAutoCommit()).isFalse();
-      assertThat(connection.getTransactionIsolation())
-          .isEqualTo(Connection.TRANSACTION_REPEATABLE_READ);
+      assertThat(connection.getTransactionIsolation()).isEqualTo(isolation);
+      try (Statement statement = connection.createStatement()) {
+        assertThat(statement.getQueryTimeout()).isZero();
+      }
+    }
+  }
+
+  @Test
+  void reportsAConflictToEachLoserWhenConnectionsAreSerializable() {
+    DataSource serializable =
+        new DelegatingDataSource(dataSource()) {
+          @Override
+          public Connection getConnection() throws SQLException {
+            Connection connection = super.getConnection();
+            if (hasSessions()) {
+              connection.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
+            }
+            return connection;
+          }
+        };
+    KeysetStore racing = new JdbcKeysetStore(Databases.database(serializable, "latchkey_keysets"));
+    KeysetId keyset = new KeysetId("shop", "serializable-" + System.nanoTime());
+    for (int round = 0; round < 4; round++) {
+      long generation = round;
+      List<CompletableFuture<Optional<Throwable>>> writers =
+          Stream.generate(
+                  () ->
+                      CompletableFuture.supplyAsync(
+                          () ->
+                              Optional.ofNullable(
+                                  catchThrowable(() -> racing.save(keyset, "text", generation))),
+                          task -> new Thread(task).start()))
+              .limit(4)
+              .toList();
+
+      assertThat(writers.stream().flatMap(each -> each.join().stream()))
+          .hasSize(3)
+          .hasOnlyElementsOfType(WriteConflictException.class);
     }
   }
 
