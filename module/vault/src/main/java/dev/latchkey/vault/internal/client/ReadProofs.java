@@ -5,20 +5,23 @@ import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.internal.DaemonThreads;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Proves that reads are current. A standby that serves reads returns stale data while it is cut off
  * from the active node. Latchkey therefore writes to the token's cubbyhole, which only the active
  * node can do, and sends the replication index of that write with every read: a standby that has
- * not reached it forwards the request. One write serves all reads for an interval and proves them
- * as of its own time.
+ * not reached it forwards the request, or refuses it. One write serves all reads for an interval
+ * and proves them as of its own time.
  *
  * <p>If a server reports no index, reads are current if only the active node serves requests.
+ *
+ * <p>Nothing is proven on a performance secondary: its cubbyhole is its own, so that the write
+ * succeeds while the cluster is cut off from the primary.
  */
 public final class ReadProofs {
 
@@ -29,6 +32,8 @@ public final class ReadProofs {
   /** Allows the write, which Vault's {@code default} policy also allows. */
   public static final PolicyLine POLICY = PolicyLine.allowing(CUBBYHOLE, "create", "update");
 
+  private static final String HEALTH = "sys/health?standbyok=true&perfstandbyok=true";
+
   private final VaultConnection connection;
   private final long interval;
   private final long retry;
@@ -36,6 +41,12 @@ public final class ReadProofs {
   private volatile ReadProof newest = ReadProof.none(null);
   private @Nullable Long due;
   private @Nullable String problem;
+
+  /** Whether the server may be a performance secondary, or become one. */
+  private boolean mayReplicate = true;
+
+  /** An index that a node did not reach. After a restore from backup, none may ever reach it. */
+  private volatile @Nullable String unreached;
 
   /** Set while the server has never responded, so that reads fail without waiting again. */
   private @Nullable StoreUnavailableException silence;
@@ -58,7 +69,7 @@ public final class ReadProofs {
    * @throws StoreUnavailableException if the server has never responded
    */
   public synchronized ReadProof current() {
-    return due != null && nanoTime.getAsLong() - due < 0 ? known() : prove();
+    return due != null && nanoTime.getAsLong() - due < 0 && !isUnreached() ? known() : prove();
   }
 
   /** Writes the first proof in the background, so that the first keyset need not wait for it. */
@@ -81,9 +92,23 @@ public final class ReadProofs {
    * @throws StoreUnavailableException if the server has never responded
    */
   public synchronized ReadProof prove() {
+    if (isUnreached()) {
+      newest = ReadProof.none(null);
+    }
+    unreached = null;
     newest = proof();
     due = nanoTime.getAsLong() + (newest.proves() ? interval : retry);
     return known();
+  }
+
+  /** Lets the next read begin with a new proof, whose write does not require this index. */
+  void notReached(String index) {
+    unreached = index;
+  }
+
+  private boolean isUnreached() {
+    String index = newest.index();
+    return index != null && index.equals(unreached);
   }
 
   private ReadProof known() {
@@ -102,6 +127,12 @@ public final class ReadProofs {
     silence = null;
     try {
       VaultAnswer written = connection.post(CUBBYHOLE, Map.of("purpose", "proves reads"));
+      if (written.index() != null && isPerformanceSecondary()) {
+        unproven(
+            "it is a performance secondary, which may lag behind its primary",
+            "To create and rotate keys, set latchkey.vault.uri to the primary cluster.");
+        return ReadProof.none(written.index());
+      }
       if (written.isSuccess() && written.index() != null && written.date() != null) {
         proven();
         return ReadProof.by(written.index(), written.date());
@@ -125,13 +156,24 @@ public final class ReadProofs {
 
   /** Standbys of Vault serve reads in the Enterprise edition only. */
   private boolean isServedByActiveNodeOnly() {
-    Optional<Boolean> several = connection.ask("sys/leader", "ha_enabled");
-    if (several.isPresent() && !several.get()) {
-      return true;
+    JsonNode several = connection.ask("sys/leader").path("ha_enabled");
+    return several.isBoolean()
+        && (!several.booleanValue()
+            || !connection.ask(HEALTH).path("enterprise").booleanValue(true));
+  }
+
+  private boolean isPerformanceSecondary() {
+    if (!mayReplicate) {
+      return false;
     }
-    Optional<Boolean> enterprise =
-        connection.ask("sys/health?standbyok=true&perfstandbyok=true", "enterprise");
-    return several.isPresent() && enterprise.isPresent() && !enterprise.get();
+    JsonNode health = connection.ask(HEALTH);
+    String mode = health.path("replication_performance_mode").asString("");
+    mayReplicate =
+        !health.has("initialized")
+            || health.path("enterprise").booleanValue(false)
+            || mode.equals("primary")
+            || mode.equals("secondary");
+    return mode.equals("secondary");
   }
 
   private void unproven(VaultAnswer written) {

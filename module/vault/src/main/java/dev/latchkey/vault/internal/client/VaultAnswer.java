@@ -117,15 +117,20 @@ public record VaultAnswer(
   /** Whether the server cannot serve any request at the moment. */
   public boolean isOutage() {
     return status == 429
-        || status == 412
+        || isBehind()
         || (status >= 500 && !isTooLarge())
         || says("Waiting for the primary")
         || isDeniedByAnother();
   }
 
-  /** Whether the request is refused because of its size, by Vault's storage or by a proxy. */
+  /** Whether the node has not reached the replication index that the request or its token needs. */
+  public boolean isBehind() {
+    return status == 412;
+  }
+
+  /** Whether the request is refused because of its size, by Vault or by a proxy. */
   public boolean isTooLarge() {
-    return status == 413 || says("too large");
+    return status == 413 || says("too large") || (says("JSON") && says("exceeds allowed"));
   }
 
   /** Whether Vault denies permission: only its own response says anything about a token. */

@@ -121,14 +121,9 @@ public final class VaultConnection implements AutoCloseable {
     }
   }
 
-  /** A boolean that an unauthenticated endpoint reports; empty if it reports none. */
-  Optional<Boolean> ask(String path, String field) {
-    JsonNode value =
-        startupRetry
-            .execute(() -> http.exchange(HttpMethod.GET, path, null, null, null))
-            .body()
-            .path(field);
-    return value.isBoolean() ? Optional.of(value.booleanValue()) : Optional.empty();
+  /** What an unauthenticated endpoint reports; a missing node if it reports nothing. */
+  JsonNode ask(String path) {
+    return startupRetry.execute(() -> http.exchange(HttpMethod.GET, path, null, null, null)).body();
   }
 
   /** Errors for one attempt at a path. */
@@ -214,6 +209,9 @@ public final class VaultConnection implements AutoCloseable {
     VaultAnswer answer = http.exchange(method, path, body, index, token, limit);
     if (answer.isDenied() && hasAnotherTokenThan(token)) {
       answer = http.exchange(method, path, body, proofs.index(), login(), limit);
+    }
+    if (answer.isBehind() && index != null) {
+      proofs.notReached(index);
     }
     return answer;
   }

@@ -34,7 +34,7 @@ public record VaultErrors(
       return new ValueTooLargeException(
           "%s: %s refuses it because of its size (status %s)".formatted(failure(), server, status),
           "Write less, or raise the limit: max_entry_size of the server's storage,"
-              + " max_request_size of its listener, or the one of a proxy in front of it.");
+              + " max_request_size or max_json_* of its listener, or the one of a proxy in front of it.");
     }
     if (answer.says("no handler for route")) {
       return new LatchkeyException(
@@ -57,7 +57,12 @@ public record VaultErrors(
       return unavailable(
           "rate limit exceeded", "Raise the quota: `vault list sys/quotas/rate-limit`.");
     }
-    if (status == 412 || status >= 500) {
+    if (answer.isBehind()) {
+      return unavailable(
+          "status 412, " + answer.words(),
+          "The node lags behind the active node. Check the replication, or set allow_forwarding_via_header in the server's replication stanza.");
+    }
+    if (status >= 500) {
       return unavailable(
           "status %s, %s".formatted(status, answer.words()),
           "Check the logs of the server and of any proxy in front of it.");

@@ -58,6 +58,7 @@ final class VaultHttp {
   private final VaultAddress address;
   private final VaultEndpoint endpoint;
   private final ClientHttpRequestFactory requests;
+  private final Consistency consistency = new Consistency();
   private volatile boolean answered;
 
   VaultHttp(VaultAddress address, VaultSettings settings) {
@@ -148,7 +149,9 @@ final class VaultHttp {
       ResponseLimit limit) {
     URI target = endpoint.createUri(path);
     for (int redirects = 0; ; redirects++) {
-      VaultAnswer answer = send(method, target, body, index, token, limit);
+      URI uri = target;
+      VaultAnswer answer =
+          consistency.of(forward -> send(method, uri, body, index, forward, token, limit));
       if (answer.location() == null || !REDIRECTS.contains(answer.status())) {
         return answer;
       }
@@ -203,6 +206,7 @@ final class VaultHttp {
       URI uri,
       byte @Nullable [] body,
       @Nullable String index,
+      boolean forward,
       @Nullable VaultToken token,
       ResponseLimit limit) {
     try {
@@ -210,12 +214,17 @@ final class VaultHttp {
       HttpHeaders headers = request.getHeaders();
       headers.setAll(defaultHeaders());
       headers.set(NONCE, Long.toHexString(ThreadLocalRandom.current().nextLong()));
-      if (token != null && token != VaultSettings.TOKEN_OF_AGENT) {
+      if (token == null) {
+        headers.remove(
+            VaultHttpHeaders.VAULT_NAMESPACE); // a node's status is in the root namespace
+      } else if (token != VaultSettings.TOKEN_OF_AGENT) {
         headers.set(VaultHttpHeaders.VAULT_TOKEN, token.getToken());
       }
       if (index != null) {
         headers.set(VaultAnswer.INDEX, index);
-        headers.set("X-Vault-Inconsistent", "forward-active-node");
+        if (forward) {
+          headers.set("X-Vault-Inconsistent", "forward-active-node");
+        }
       }
       if (body != null) {
         headers.setContentType(MediaType.APPLICATION_JSON);

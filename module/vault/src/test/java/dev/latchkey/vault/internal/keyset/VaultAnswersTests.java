@@ -89,6 +89,14 @@ final class VaultAnswersTests {
         .isInstanceOf(StoreUnavailableException.class);
   }
 
+  @Test
+  void isNotUnavailableWhenAStringIsTooLongForVault() {
+    vault.answers(DOCUMENT, 500, "{\"errors\":[\"JSON string value exceeds allowed length\"]}");
+
+    assertThatThrownBy(() -> store.save(ORDERS, "text", 0))
+        .isInstanceOf(ValueTooLargeException.class);
+  }
+
   /** As a proxy answers. */
   @Test
   void isNotUnavailableWhenTheRequestIsTooLarge() {

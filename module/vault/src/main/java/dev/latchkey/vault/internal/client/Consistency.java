@@ -1,0 +1,58 @@
+package dev.latchkey.vault.internal.client;
+
+import java.time.Duration;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gets a response from a node that may lag behind the active one. Such a node forwards the request
+ * if it is asked to. Vault Enterprise refuses to be asked unless {@code
+ * allow_forwarding_via_header} is set, and then responds with status 412 until it has caught up.
+ * Neither response has an effect, so that writes are repeated, too.
+ */
+final class Consistency {
+
+  private static final Logger logger = LoggerFactory.getLogger(Consistency.class);
+
+  private static final Duration FIRST_DELAY = Duration.ofMillis(50);
+
+  /** Each delay doubles, so that they add up to three seconds. */
+  private static final int RETRIES = 6;
+
+  private volatile boolean forwards = true;
+
+  /**
+   * Sends a request as often as necessary.
+   *
+   * @param request sends it once; the argument says whether to ask for forwarding
+   */
+  VaultAnswer of(Function<Boolean, VaultAnswer> request) {
+    VaultAnswer answer = accepted(request);
+    for (int retry = 0; retry < RETRIES && answer.isBehind() && pause(retry); retry++) {
+      answer = accepted(request);
+    }
+    return answer;
+  }
+
+  private VaultAnswer accepted(Function<Boolean, VaultAnswer> request) {
+    VaultAnswer answer = request.apply(forwards);
+    if (answer.status() != 400 || !answer.says("forwarding via header")) {
+      return answer;
+    }
+    logger.debug("Vault does not forward on request: waiting for standbys that lag instead");
+    forwards = false;
+    return request.apply(false);
+  }
+
+  /** Returns false if the thread is interrupted. */
+  private static boolean pause(int retry) {
+    try {
+      Thread.sleep(FIRST_DELAY.toMillis() << retry);
+      return true;
+    } catch (InterruptedException ex) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+}
