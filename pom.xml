@@ -357,6 +357,47 @@
 
   <profiles>
     <profile>
+      <!-- Error Prone's default checks, for the files that .mvn/lint-exempt.txt does not name. They get a
+           compilation of their own: excluding paths from the regular one would turn off NullAway for them. -->
+      <id>lint</id>
+      <activation>
+        <property>
+          <name>maven.test.skip</name>
+          <value>!true</value>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <version>3.2.0</version>
+            <dependencies>
+              <dependency>
+                <groupId>com.google.errorprone</groupId>
+                <artifactId>error_prone_core</artifactId>
+                <version>${errorprone.version}</version>
+              </dependency>
+            </dependencies>
+            <executions>
+              <execution>
+                <id>lint</id>
+                <phase>test-compile</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <ant antfile="${maven.multiModuleProjectDirectory}/.mvn/lint.xml" inheritRefs="true"/>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- These tests also run by default, with fewer iterations, but for a fleet on a database. -->
       <id>thorough</id>
       <properties>

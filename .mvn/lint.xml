@@ -1,0 +1,40 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!-- Runs Error Prone's default checks on the main and test sources of one module, except for exempt files. -->
+<project name="lint" default="lint">
+  <dirname property="lint.settings" file="${ant.file.lint}"/>
+  <dirname property="lint.root" file="${lint.settings}"/>
+
+  <target name="lint">
+    <!-- A listed file that is no longer at its path has moved, and is recognized by its name. -->
+    <pathconvert property="lint.moved" pathsep=",">
+      <restrict>
+        <resourcelist basedir="${lint.root}">
+          <file file="${lint.settings}/lint-exempt.txt"/>
+        </resourcelist>
+        <not>
+          <exists/>
+        </not>
+      </restrict>
+      <chainedmapper>
+        <flattenmapper/>
+        <globmapper from="*" to="**/*"/>
+      </chainedmapper>
+    </pathconvert>
+    <property name="lint.module" location="${basedir}" basedir="${lint.root}" relative="true"/>
+    <mkdir dir="${project.build.directory}/lint"/>
+    <!-- A package can have a package-info.java among both kinds of sources, which javac warns of. -->
+    <javac srcdir="${lint.root}" sourcepath="" destdir="${project.build.directory}/lint"
+           excludesfile="${lint.settings}/lint-exempt.txt" excludes="**/package-info.java,${lint.moved}"
+           classpathref="maven.test.classpath" includeDestClasses="false" includeAntRuntime="false"
+           release="${maven.compiler.release}" encoding="UTF-8" debug="true" taskname="lint">
+      <include name="${lint.module}/src/main/java/**/*.java"/>
+      <include name="${lint.module}/src/test/java/**/*.java"/>
+      <compilerarg line="-Werror -Xlint:-removal,-options -parameters -proc:none"/>
+      <compilerarg line="-XDcompilePolicy=simple --should-stop=ifError=FLOW -XDaddTypeAnnotationsToSymbol=true"/>
+      <compilerarg value="-processorpath"/>
+      <compilerarg pathref="maven.plugin.classpath"/>
+      <!-- As warnings, all findings are reported, and not only those of the first file with an error. -->
+      <compilerarg value="-Xplugin:ErrorProne -XepAllErrorsAsWarnings"/>
+    </javac>
+  </target>
+</project>
