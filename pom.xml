@@ -49,6 +49,7 @@
     <module>samples/database</module>
     <module>samples/kotlin</module>
     <module>compatibility</module>
+    <module>compatibility/releases</module>
     <module>docs</module>
     <module>benchmarks</module>
   </modules>

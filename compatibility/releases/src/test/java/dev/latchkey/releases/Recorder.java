@@ -1,0 +1,115 @@
+package dev.latchkey.releases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.latchkey.releases.fields.FieldRecording;
+import dev.latchkey.releases.keysets.KeysetRecording;
+import dev.latchkey.releases.keysets.ShiftedVault;
+import dev.latchkey.releases.stores.Store;
+import dev.latchkey.test.internal.software.Software;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Runs the jars of a release, and saves what they store below {@code recorded}. The build does not
+ * run it: CONTRIBUTING.md has the command.
+ */
+class Recorder {
+
+  private static final String KINDS = "embedded,vault,jdbc,jdbc-aws,jdbc-pkcs11,fields";
+
+  /** Modules that the recorded applications do not use. */
+  private static final Pattern UNUSED =
+      Pattern.compile(
+          "latchkey-(test|command|maven|jwks|security|aws-secrets|sample|bench|docs|compat).*|.*-tests.jar");
+
+  private final String release = Objects.requireNonNull(System.getProperty("release"), "-Drelease");
+
+  private final Path checkout =
+      Path.of(Objects.requireNonNull(System.getProperty("checkout"), "-Dcheckout"));
+
+  @Test
+  void record(@TempDir Path work) throws Exception {
+    for (String kind : System.getProperty("kinds", KINDS).split(",", -1)) {
+      Path recording = Files.createDirectories(Recording.ROOT.resolve(release).resolve(kind));
+      assertThat(recording).as("A recording never changes").isEmptyDirectory();
+      try (Store store = Store.of(kind, release, Files.createDirectory(work.resolve(kind)))) {
+        if (kind.equals("fields")) {
+          run(FieldRecording.class, "all", recording, store, Map.of());
+        } else {
+          run(KeysetRecording.class, "begin", recording, store, clockSetBack());
+          run(KeysetRecording.class, "end", recording, store, Map.of());
+          run(KeysetRecording.class, "describe", recording, store, Map.of());
+        }
+        store.save(recording);
+      }
+    }
+  }
+
+  private static Map<String, String> clockSetBack() throws IOException {
+    try (Stream<Path> files = Files.walk(Software.fromDebian("faketime", "libfaketime"))) {
+      return Map.of(
+          "LD_PRELOAD",
+          files
+              .filter(file -> file.endsWith("libfaketime.so.1"))
+              .findAny()
+              .orElseThrow()
+              .toString(),
+          "FAKETIME",
+          "-" + ShiftedVault.SHIFT.toDays() + "d",
+          "FAKETIME_DONT_FAKE_MONOTONIC",
+          "1",
+          "FAKETIME_FORCE_MONOTONIC_FIX",
+          "0");
+    }
+  }
+
+  private void run(
+      Class<?> main, String step, Path recording, Store store, Map<String, String> environment)
+      throws Exception {
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(List.of("-Daws.accessKeyId=test", "-Daws.secretAccessKey=test"));
+    command.addAll(List.of("-cp", classPath(), main.getName(), step, recording.toString()));
+    command.addAll(List.of(store.arguments()));
+    Path log = Path.of("target/recorder.log");
+    ProcessBuilder builder =
+        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
+    builder.environment().putAll(environment);
+    int exitCode = builder.start().waitFor();
+    assertThat(exitCode).as("%s of %s:%n%s", step, recording, Files.readString(log)).isZero();
+  }
+
+  /** These classes, the libraries of this build, and the jars of the release. */
+  private String classPath() throws Exception {
+    Path project = Path.of("../..").toRealPath();
+    List<Path> entries = new ArrayList<>();
+    entries.add(
+        Path.of(Recorder.class.getProtectionDomain().getCodeSource().getLocation().toURI()));
+    Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+        .map(entry -> Path.of(entry).toAbsolutePath())
+        .filter(
+            entry ->
+                !entry.startsWith(project)
+                    && !entry.getFileName().toString().startsWith("latchkey-"))
+        .forEach(entries::add);
+    try (Stream<Path> files = Files.walk(checkout, 4)) {
+      files
+          .filter(file -> file.toString().matches(".*/target/latchkey-[^/]*\\.jar"))
+          .filter(file -> !UNUSED.matcher(file.getFileName().toString()).matches())
+          .forEach(entries::add);
+    }
+    return entries.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+  }
+}

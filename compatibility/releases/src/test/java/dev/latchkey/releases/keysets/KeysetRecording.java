@@ -1,0 +1,103 @@
+package dev.latchkey.releases.keysets;
+
+import com.google.crypto.tink.Aead;
+import dev.latchkey.actuate.RotationEndpoint;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Takes keys through their life with a release. On a shared store, a key waits for a week before it
+ * can be destroyed, so the step {@code begin} runs with a clock that is set back, and {@code end}
+ * with the real one.
+ */
+public final class KeysetRecording {
+
+  /** More uses than an instance counts ahead, so that a lost counter shows. */
+  public static final int USES = 3_000_000;
+
+  private final ApplicationContext application;
+  private final Path recording;
+
+  private KeysetRecording(ApplicationContext application, Path recording) {
+    this.application = application;
+    this.recording = recording;
+  }
+
+  /** Takes the step, the directory of the recording, and the properties of the store. */
+  public static void main(String[] arguments) throws Exception {
+    String step = arguments[0];
+    try (ShiftedVault vault = new ShiftedVault();
+        ConfigurableApplicationContext application =
+            KeysetApplication.start(
+                step.equals("begin") ? vault.inFrontOf(arguments) : arguments)) {
+      KeysetRecording recording = new KeysetRecording(application, Path.of(arguments[1]));
+      switch (step) {
+        case "begin" -> recording.begin();
+        case "end" -> recording.end();
+        default -> recording.describe();
+      }
+    }
+  }
+
+  private void begin() throws Exception {
+    Primitives primitives = application.getBean(Primitives.class);
+    List<String> lines = new ArrayList<>();
+    for (String keyset : Primitives.KEYSETS) {
+      for (int generation = 1; generation <= (keyset.equals("orders") ? 4 : 2); generation++) {
+        lines.add(primitives.protect(keyset, "gen" + generation));
+        perform(keyset, "rotate", null);
+      }
+      lines.add(primitives.protect(keyset, "active"));
+    }
+    perform("orders", "schedule-destroy", 0);
+    perform("orders", "schedule-destroy", 1);
+    perform("orders", "disable", 2);
+    perform("receipts", "compromise", 0);
+    Files.write(recording.resolve("ciphertexts.txt"), lines);
+  }
+
+  private void end() throws GeneralSecurityException {
+    perform("orders", "destroy", 0);
+    Aead orders = application.getBean(Primitives.class).orders();
+    for (int use = 0; use < USES; use++) {
+      orders.encrypt(new byte[0], new byte[0]);
+    }
+  }
+
+  /** Notes what the release itself reads after a restart. */
+  private void describe() throws IOException {
+    ObjectNode keysets = JsonMapper.shared().createObjectNode();
+    Primitives.KEYSETS.forEach(
+        name -> keysets.set(name, KeysetApplication.status(application, name)));
+    JsonMapper.shared()
+        .writerWithDefaultPrettyPrinter()
+        .writeValue(recording.resolve("endpoint.json"), keysets);
+    Primitives primitives = application.getBean(Primitives.class);
+    Path ciphertexts = recording.resolve("ciphertexts.txt");
+    Files.write(
+        ciphertexts,
+        Files.readAllLines(ciphertexts).stream()
+            .map(line -> line + " " + primitives.check(line))
+            .toList());
+    Files.write(recording.resolve("monitoring.txt"), KeysetApplication.monitoring(application));
+  }
+
+  private void perform(String keyset, String action, @Nullable Integer position) {
+    String key =
+        position == null
+            ? null
+            : KeysetApplication.status(application, keyset)
+                .at("/keys/" + position + "/id")
+                .asString();
+    application.getBean(RotationEndpoint.class).perform(keyset, action, key, true);
+  }
+}
