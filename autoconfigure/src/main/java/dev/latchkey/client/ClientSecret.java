@@ -1,6 +1,7 @@
 package dev.latchkey.client;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.Printable;
 import dev.latchkey.secret.SecretValue;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +42,7 @@ record ClientSecret(
               .formatted(
                   describe(),
                   field,
-                  value.fields().isEmpty() ? "no fields" : String.join(", ", value.fields())),
+                  value.fields().isEmpty() ? "no fields" : Printable.names(value.fields())),
           "Set %s.%s to the name of the field, or add '%s' to the secret."
               .formatted(prefix, setting, field));
     }

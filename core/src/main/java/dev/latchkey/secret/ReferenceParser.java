@@ -2,6 +2,7 @@ package dev.latchkey.secret;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.PercentEncoding;
+import dev.latchkey.internal.Printable;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -241,7 +242,7 @@ final class ReferenceParser {
   }
 
   private LatchkeyException refused(String what, String action) {
-    return new LatchkeyException("Reference '%s' %s".formatted(text, what), action);
+    return new LatchkeyException("Reference '%s' %s".formatted(Printable.name(text), what), action);
   }
 
   private static String display(int character) {

@@ -2,6 +2,7 @@ package dev.latchkey.secret;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.NearestName;
+import dev.latchkey.internal.Printable;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -152,9 +153,9 @@ public final class SecretValue {
       }
       throw new LatchkeyException(
           "%s has no field '%s' (found %s)"
-              .formatted(
-                  path, field, fields().isEmpty() ? "no fields" : String.join(", ", fields())),
+              .formatted(path, field, fields().isEmpty() ? "no fields" : Printable.names(fields())),
           NearestName.of(field, fields())
+              .map(Printable::name)
               .map("Did you mean '%s'?"::formatted)
               .orElse("Use one of its fields."));
     }

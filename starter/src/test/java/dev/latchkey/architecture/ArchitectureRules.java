@@ -46,7 +46,7 @@ record ArchitectureRules(String root) {
             .whereLayer(BASE)
             .mayNotAccessAnyLayer();
     house = room(house, "internal");
-    house = room(house, "property");
+    house = room(house, "property", "internal");
     house = room(house, "warmup", "internal", "property");
     house = room(house, "follow", "internal");
     house = room(house, "key", "internal", "follow");
@@ -73,16 +73,26 @@ record ArchitectureRules(String root) {
             "client",
             "actuate",
             "warmup");
-    house = room(house, "file", "key", "secret", "store", "autoconfigure", "property", "warmup");
+    house =
+        room(
+            house,
+            "file",
+            "key",
+            "secret",
+            "store",
+            "autoconfigure",
+            "internal",
+            "property",
+            "warmup");
     house = room(house, "directory", "secret", "store", "internal");
     house = room(house, "vault", "key", "secret", "store", "autoconfigure", "internal", "property");
     house = room(house, "jdbc", "key", "store", "internal");
     house = room(house, "aws", "store", "property");
-    house = room(house, "awskms", "key", "store", "aws", "property", "warmup");
+    house = room(house, "awskms", "key", "store", "aws", "internal", "property", "warmup");
     house =
         room(
             house, "awssecretsmanager", "secret", "store", "aws", "internal", "property", "warmup");
-    house = room(house, "pkcs11", "key", "store", "property");
+    house = room(house, "pkcs11", "key", "store", "internal", "property");
     for (String client : CLIENTS) {
       house = room(house, client, "client", "secret", "autoconfigure", "internal", "property");
     }

@@ -1,5 +1,6 @@
 package dev.latchkey.autoconfigure.diagnostics;
 
+import dev.latchkey.internal.Printable;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
 /** The page of the documentation that explains every failure. */
@@ -14,6 +15,7 @@ final class ErrorsPage {
 
   /** Returns an analysis whose action ends with a link to the page. */
   static FailureAnalysis analysis(String page, String description, String action, Throwable cause) {
-    return new FailureAnalysis(description, "%s%n%nSee %s".formatted(action, page), cause);
+    return new FailureAnalysis(
+        Printable.text(description), "%s%n%nSee %s".formatted(Printable.text(action), page), cause);
   }
 }

@@ -2,6 +2,7 @@ package dev.latchkey.autoconfigure.diagnostics;
 
 import dev.latchkey.env.internal.text.SecretLookupException;
 import dev.latchkey.env.internal.text.SecretLookupException.Failure;
+import dev.latchkey.internal.Printable;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -44,12 +45,12 @@ final class SecretLookupFailureAnalyzer extends AbstractFailureAnalyzer<SecretLo
       Failure failure, @Nullable String usedIn, StringBuilder description) {
     description.append(System.lineSeparator());
     if (failure.property() != null) {
-      line("Property", failure.property(), description);
+      line("Property", Printable.name(failure.property()), description);
       line("Origin", failure.origin() != null ? failure.origin() : "unknown", description);
     } else if (usedIn != null) {
       line("Used in", usedIn, description);
     }
-    line("Reference", failure.reference(), description);
+    line("Reference", Printable.name(failure.reference()), description);
     line("Reason", failure.cause().getMessage(), description);
   }
 

@@ -1,5 +1,6 @@
 package dev.latchkey.property.internal;
 
+import dev.latchkey.internal.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +35,7 @@ public final class CredentialFile {
           "Other users of this machine can read the {} file {}. Restrict it: chmod 0400 {}",
           kind,
           file,
-          file);
+          Shell.quote(file));
     }
   }
 

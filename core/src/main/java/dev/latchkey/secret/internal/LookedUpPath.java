@@ -4,6 +4,7 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.WriteConflictException;
 import dev.latchkey.internal.NearestName;
+import dev.latchkey.internal.Printable;
 import dev.latchkey.secret.AbsentSecretException;
 import dev.latchkey.secret.LookupStatus;
 import dev.latchkey.secret.SecretReference;
@@ -264,7 +265,7 @@ final class LookedUpPath {
     if (field.isEmpty() && !held.isEmpty()) {
       return new LatchkeyException(
           "%s in %s is not one text, but has fields (%s)"
-              .formatted(name, source.description(), String.join(", ", held)),
+              .formatted(name, source.description(), Printable.names(held)),
           "Name one of them: ${%s}".formatted(reference.at(held.iterator().next())));
     }
     String description =
@@ -274,13 +275,14 @@ final class LookedUpPath {
                 version != null ? " version " + version : "",
                 source.description(),
                 field,
-                held.isEmpty() ? "no fields" : String.join(", ", held));
+                held.isEmpty() ? "no fields" : Printable.names(held));
     if (version != null) {
       return new LatchkeyException(
           description, "Use a field that this version has, or another version.");
     }
     String correction =
         NearestName.of(field, held)
+            .map(Printable::name)
             .map("Did you mean '%s'?"::formatted)
             .orElse("Use one of its fields.");
     return new AbsentSecretException(description, correction + " " + howToCreate(field, false));

@@ -4,6 +4,7 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.aws.internal.AwsErrors;
 import dev.latchkey.aws.internal.IamDocument;
 import dev.latchkey.internal.PercentEncoding;
+import dev.latchkey.internal.Shell;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.secret.SecretValue;
 import dev.latchkey.store.StoreContext;
@@ -203,8 +204,8 @@ final class AwsSecretSource implements SecretSource, StorePolicies {
   }
 
   private String command(String name, String secret) {
-    return "aws secretsmanager %s --region %s --secret-id %s"
-        .formatted(name, manager.region(), secret);
+    return Shell.command(
+        "aws secretsmanager %s --region %s --secret-id %s", name, manager.region(), secret);
   }
 
   @Override
@@ -218,7 +219,7 @@ final class AwsSecretSource implements SecretSource, StorePolicies {
     return Optional.of(
         isFirst
             ? "Check its name. If it is new, create it: `aws secretsmanager create-secret --region %s --name %s --secret-string ...`. If it is elsewhere, set latchkey.aws.region to its region."
-                .formatted(manager.region(), name)
+                .formatted(Shell.quote(manager.region()), Shell.quote(name))
             : "Or add '%s' to the JSON object: `%s --secret-string ...`."
                 .formatted(field, command("put-secret-value", name)));
   }

@@ -1,6 +1,7 @@
 package dev.latchkey.secret.rotating.internal;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.Printable;
 import dev.latchkey.secret.RotatingSecret;
 import dev.latchkey.secret.RotatingValue;
 import dev.latchkey.secret.SecretValue;
@@ -33,7 +34,7 @@ record FieldOfSecret(RotatingSecret secret, @Nullable String field) implements R
           "A RotatingValue is one field, but secret '%s' has %s and none is configured"
               .formatted(secret.name(), fields.size()),
           "Set the property 'field' of secret '%s' to one of %s, or use a RotatingSecret."
-              .formatted(secret.name(), String.join(", ", fields)));
+              .formatted(secret.name(), Printable.names(fields)));
     }
     return fields.iterator().next();
   }

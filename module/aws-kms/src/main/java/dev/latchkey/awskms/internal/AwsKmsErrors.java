@@ -2,6 +2,7 @@ package dev.latchkey.awskms.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.aws.internal.AwsErrors;
+import dev.latchkey.internal.Shell;
 import dev.latchkey.key.KeysetId;
 import java.util.List;
 import software.amazon.awssdk.core.exception.SdkException;
@@ -119,9 +120,9 @@ record AwsKmsErrors(
   private String createKey() {
     return """
     key=$(aws kms create-key --region %s --query KeyMetadata.KeyId --output text \\
-        --description 'Latchkey keyset %s' %s)\
+        --description %s %s)\
     """
-        .formatted(policy.region(), keyset, tags());
+        .formatted(Shell.quote(policy.region()), Shell.quote("Latchkey keyset " + keyset), tags());
   }
 
   private String tag() {
@@ -129,12 +130,13 @@ record AwsKmsErrors(
   }
 
   private String tags() {
-    return "--tags TagKey=%s,TagValue=%s".formatted(IamPolicy.TAG, keyset.owner());
+    return Shell.command("--tags TagKey=%s,TagValue=%s", IamPolicy.TAG, keyset.owner());
   }
 
   private String alias(String command) {
-    return "aws kms %s --region %s --alias-name %s --target-key-id $key"
-        .formatted(command, policy.region(), key.resource());
+    return Shell.command(
+        "aws kms %s --region %s --alias-name %s --target-key-id $key",
+        command, policy.region(), key.resource());
   }
 
   /** A command for the key. What changes a key accepts its ID only, not an alias. */
@@ -142,8 +144,8 @@ record AwsKmsErrors(
     String id =
         key.isAlias() && !name.equals(DESCRIBE)
             ? "$(%s --query KeyMetadata.KeyId --output text)".formatted(command(DESCRIBE))
-            : key.text();
-    return "aws kms %s --region %s --key-id %s".formatted(name, policy.region(), id);
+            : Shell.quote(key.text());
+    return Shell.command("aws kms %s --region %s --key-id ", name, policy.region()) + id;
   }
 
   private LatchkeyException refusal(String what, String action) {

@@ -14,6 +14,7 @@ import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.migrate.internal.Jasypt;
 import dev.latchkey.command.migrate.internal.Migration;
 import dev.latchkey.command.migrate.internal.Plan;
+import dev.latchkey.internal.Shell;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.store.Backend;
 import java.io.IOException;
@@ -163,11 +164,12 @@ public final class MigrateCommand implements Callable<Integer> {
       console.print("\nPolicy of the application:\n\n");
       console.print(ConfiguredPolicies.of("application", changed));
       List<String> commands = new ArrayList<>();
-      commands.add("    latchkey policy | vault policy write %s -".formatted(name));
+      commands.add(Shell.command("    latchkey policy | vault policy write %s -", name));
       for (String profile : plan.profiles()) {
         commands.add(
-            "    latchkey policy --profiles %2$s | vault policy write %1$s-%2$s -"
-                .formatted(name, profile));
+            Shell.command(
+                "    latchkey policy --profiles %2$s | vault policy write %1$s-%2$s -",
+                name, profile));
       }
       print("To write the policies, an operator runs:\n", commands);
     }

@@ -4,6 +4,7 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.WriteConflictException;
 import dev.latchkey.file.internal.StoreContents.Secret;
 import dev.latchkey.file.internal.StoreFile.Change;
+import dev.latchkey.internal.Shell;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.secret.SecretValue;
 import dev.latchkey.secret.internal.IssuedCredentials;
@@ -72,7 +73,7 @@ final class FileSecretSource implements SecretSource {
   public Optional<String> howToWrite(String path, String field, boolean isFirst) {
     return IssuedCredentials.howToGet(path).isPresent()
         ? Optional.empty()
-        : Optional.of("Write it: `latchkey secret put %s %s`.".formatted(path, field));
+        : Optional.of(Shell.command("Write it: `latchkey secret put %s %s`.", path, field));
   }
 
   @Override

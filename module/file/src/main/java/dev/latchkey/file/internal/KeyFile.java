@@ -4,6 +4,7 @@ import static java.nio.file.attribute.PosixFilePermission.OTHERS_READ;
 import static java.nio.file.attribute.PosixFilePermission.OTHERS_WRITE;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.Shell;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.FileAlreadyExistsException;
@@ -52,13 +53,13 @@ record KeyFile(Path path, Set<PosixFilePermission> forbidden, boolean inHome) {
             "Key file %s belongs to another user (%s)"
                 .formatted(path, Files.getOwner(path).getName()),
             "Change its owner to the application's user:%n%n    chown \"$(id -u)\" %s"
-                .formatted(path));
+                .formatted(Shell.quote(path)));
       }
       if (OwnerOnly.grantsAnyOf(path, forbidden) && !OwnerOnly.isMountedForGroup(path)) {
         throw new LatchkeyException(
             "Key file %s is accessible to other users (mode %s)"
                 .formatted(path, OwnerOnly.mode(path)),
-            "Restrict it to its owner:%n%n    chmod 600 %s".formatted(path));
+            "Restrict it to its owner:%n%n    chmod 600 %s".formatted(Shell.quote(path)));
       }
       StoreKey key =
           StoreKey.parse(stream.readNBytes(MAX_BYTES))
@@ -69,7 +70,7 @@ record KeyFile(Path path, Set<PosixFilePermission> forbidden, boolean inHome) {
                           "It must contain one line: the Base64 encoding of 32 random bytes. Restore"
                               + " the key that the store was created with. Only if there is no store"
                               + " yet, create one:%n%n    (umask 077; openssl rand -base64 32 > %s)"
-                                  .formatted(path)));
+                                  .formatted(Shell.quote(path))));
       return Optional.of(key);
     } catch (IOException ex) {
       throw new LatchkeyException(

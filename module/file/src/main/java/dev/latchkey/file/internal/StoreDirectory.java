@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.ValueTooLargeException;
+import dev.latchkey.internal.Shell;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
@@ -135,7 +136,7 @@ record StoreDirectory(Path path) {
           "The embedded store's directory %s belongs to another user (%s)"
               .formatted(path, Files.getOwner(path).getName()),
           "Run the application as that user, or change the owner:%n%n    chown -R \"$(id -u)\" %s"
-              .formatted(path));
+              .formatted(Shell.quote(path)));
     }
   }
 
@@ -144,7 +145,7 @@ record StoreDirectory(Path path) {
       throw new LatchkeyException(
           "The embedded store at %s is accessible to other users: %s has mode %s"
               .formatted(path, file, OwnerOnly.mode(file)),
-          "Restrict it to its owner:%n%n    chmod -R go-rwx %s".formatted(path));
+          "Restrict it to its owner:%n%n    chmod -R go-rwx %s".formatted(Shell.quote(path)));
     }
   }
 

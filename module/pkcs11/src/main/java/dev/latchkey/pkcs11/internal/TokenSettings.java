@@ -2,6 +2,7 @@ package dev.latchkey.pkcs11.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.latchkey.internal.Shell;
 import java.nio.file.Path;
 import java.util.HexFormat;
 
@@ -43,7 +44,7 @@ public record TokenSettings(Path library, String slot, Pin pin) {
    * no token in which two keys have the same one.
    */
   String commandToCreate(String label) {
-    return command("--keygen --key-type AES:32 --sensitive", label + ".$(date +%s)");
+    return command("--keygen --key-type AES:32 --sensitive", label) + ".$(date +%s)";
   }
 
   /** The command with which an operator deletes a key. */
@@ -54,7 +55,7 @@ public record TokenSettings(Path library, String slot, Pin pin) {
   private String command(String operation, String label) {
     String chosen = slot.replace("slotListIndex = ", "--slot-index ").replace("slot = ", "--slot ");
     return "pkcs11-tool --module %s %s --login %s --label %s"
-        .formatted(library, chosen, operation, label);
+        .formatted(Shell.quote(library), chosen, operation, Shell.quote(label));
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.latchkey.autoconfigure.key.internal.imports;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.Shell;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -61,7 +62,7 @@ record ImportedResource(ImportFrom from) {
       throw new LatchkeyException(
           "%s contains a cleartext keyset and is accessible to other users (mode %s)"
               .formatted(file, PosixFilePermissions.toString(mode)),
-          "Restrict it to its owner:%n%n    chmod 600 %s".formatted(file));
+          "Restrict it to its owner:%n%n    chmod 600 %s".formatted(Shell.quote(file)));
     }
   }
 }

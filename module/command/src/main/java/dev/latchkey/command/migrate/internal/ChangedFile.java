@@ -3,6 +3,7 @@ package dev.latchkey.command.migrate.internal;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.audit.internal.file.Setting;
 import dev.latchkey.command.audit.internal.file.TextFile;
+import dev.latchkey.internal.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,7 +69,8 @@ record ChangedFile(TextFile file, String text, List<String> diff) {
     if (isPosix() && !Files.getPosixFilePermissions(path).contains(PosixFilePermission.OWNER_WRITE)
         || !Files.isWritable(path)) {
       throw new LatchkeyException(
-          "%s is read-only".formatted(file), "Make it writable: `chmod u+w %s`.".formatted(file));
+          "%s is read-only".formatted(file),
+          Shell.command("Make it writable: `chmod u+w %s`.", file));
     }
     if (!TextFile.read(path, file.name()).text().equals(file.text())) {
       throw new LatchkeyException(

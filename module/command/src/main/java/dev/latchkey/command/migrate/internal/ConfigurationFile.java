@@ -2,6 +2,7 @@ package dev.latchkey.command.migrate.internal;
 
 import dev.latchkey.command.audit.internal.file.Setting;
 import dev.latchkey.command.audit.internal.file.TextFile;
+import dev.latchkey.internal.Shell;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -92,7 +93,8 @@ record ConfigurationFile(
   }
 
   private Optional<String> instead(String text, String path) {
-    String write = "write its secrets with `latchkey secret put %s NAME`, and ".formatted(path);
+    String write =
+        Shell.command("write its secrets with `latchkey secret put %s NAME`, and ", path);
     if (text.matches("(?:optional:)?(?:configtree|env):.*")) {
       return Optional.of(write + "import latchkey:%s instead".formatted(path));
     }

@@ -1,8 +1,11 @@
 package dev.latchkey.vault.internal.client;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.PercentEncoding;
+import dev.latchkey.internal.Shell;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.util.Arrays;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +28,8 @@ public record VaultAddress(URI uri, @Nullable String namespace) {
 
   /** Characters that are valid in a header. */
   private static final Pattern NAMESPACE = Pattern.compile("[\\x21-\\x7e]+");
+
+  private static final Pattern ENCODED = Pattern.compile("(?:[^%+]|%\\p{XDigit}{2})*+");
 
   static VaultAddress parse(String text, boolean allowPlainHttp, @Nullable String namespace) {
     URI uri = parse(text.strip());
@@ -110,10 +115,25 @@ public record VaultAddress(URI uri, @Nullable String namespace) {
     return "https".equalsIgnoreCase(uri.getScheme()) ? 443 : 80;
   }
 
-  /** A Vault CLI command for this server's namespace, ready to paste into a shell. */
-  public String command(String verb, String arguments) {
+  /**
+   * A Vault CLI command for this server's namespace, ready to paste into a shell.
+   *
+   * @param template what follows the verb, with {@code %s} for each argument
+   * @param arguments names as in a path of the API, percent-encoded: the CLI encodes them itself
+   */
+  public String command(String verb, String template, Object... arguments) {
+    Object[] decoded =
+        Arrays.stream(arguments).map(String::valueOf).map(VaultAddress::decoded).toArray();
     return "vault %s %s%s"
-        .formatted(verb, namespace == null ? "" : "-namespace=" + namespace + " ", arguments);
+        .formatted(
+            verb,
+            namespace == null ? "" : Shell.command("-namespace=%s ", namespace),
+            Shell.command(template, decoded));
+  }
+
+  /** A configured path may be invalid, which the request for it reports. */
+  private static String decoded(String name) {
+    return ENCODED.matcher(name).matches() ? PercentEncoding.decode(name) : name;
   }
 
   @Override

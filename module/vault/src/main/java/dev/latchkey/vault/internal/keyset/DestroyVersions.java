@@ -66,7 +66,7 @@ final class DestroyVersions implements OperatorStep {
   public String command() {
     return connection
         .address()
-        .command("kv destroy", "-mount=%s -versions=%s %s".formatted(mount, joined(left()), path));
+        .command("kv destroy", "-mount=%s -versions=%s %s", mount, joined(left()), path);
   }
 
   @Override

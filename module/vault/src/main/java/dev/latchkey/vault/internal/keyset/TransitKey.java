@@ -108,7 +108,7 @@ final class TransitKey {
 
   /** The command with which an operator creates the key. */
   String commandToCreate() {
-    return "vault write -f " + path("keys");
+    return connection.address().command("write", "-f %s", path("keys"));
   }
 
   VaultAnswer read() {
@@ -179,15 +179,21 @@ final class TransitKey {
       return new LatchkeyException(
           "The Transit key %s in %s no longer encrypts with its older versions"
               .formatted(this, connection),
-          "Lower the minimum for now: `vault write %s/config min_encryption_version=0`."
-              .formatted(path("keys")));
+          "Lower the minimum for now: `%s`."
+              .formatted(
+                  connection
+                      .address()
+                      .command("write", "%s/config min_encryption_version=0", path("keys"))));
     }
     if (answer.says("too old")) {
       return new LatchkeyException(
           "The Transit key %s in %s no longer decrypts what its older versions encrypted"
               .formatted(this, connection),
-          "Lower the minimum: `vault write %s/config min_decryption_version=1`."
-              .formatted(path("keys")));
+          "Lower the minimum: `%s`."
+              .formatted(
+                  connection
+                      .address()
+                      .command("write", "%s/config min_decryption_version=1", path("keys"))));
     }
     if (answer.says("key derivation") || answer.says("non-AEAD")) {
       return new LatchkeyException(
@@ -202,7 +208,9 @@ final class TransitKey {
                 + " the Transit key "
                 + this,
             path(operation),
-            "Mount one (`vault secrets enable -path=%s transit`), or correct".formatted(mount)
+            "Mount one (`%s`), or correct"
+                    .formatted(
+                        connection.address().command("secrets enable", "-path=%s transit", mount))
                 + " latchkey.store.vault.transit-mount.",
             "update")
         .of(answer);

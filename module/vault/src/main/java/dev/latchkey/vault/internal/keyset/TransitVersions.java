@@ -121,7 +121,7 @@ final class TransitVersions {
   }
 
   String commandToRotate() {
-    return connection.address().command("write", "-f " + path + "/rotate");
+    return connection.address().command("write", "-f %s/rotate", path);
   }
 
   String commandToRaiseMinimum(int first) {
@@ -136,7 +136,7 @@ final class TransitVersions {
 
   /** The command with which an operator changes the key. */
   String command(String change) {
-    return connection.address().command("write", path + change);
+    return connection.address().command("write", "%s" + change, path);
   }
 
   private boolean change(String operation, Object body) {

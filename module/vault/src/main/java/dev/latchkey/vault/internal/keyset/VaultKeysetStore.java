@@ -42,12 +42,11 @@ public final class VaultKeysetStore implements KeysetStore {
   private static final Map<String, String> REPLACEMENTS =
       Map.of(
           ".usage",
-          "Delete it, and counting starts again: `vault kv metadata delete -mount=%s %s`.",
+          "Delete it, and counting starts again: `%1$s`.",
           ".receipts",
-          "Delete it to start a new list: `vault kv metadata delete -mount=%s %s`.",
+          "Delete it to start a new list: `%1$s`.",
           ".public",
-          "Let its owner replace it, whatever its text: `vault kv put -mount=%s %s"
-              + " document=reset`.");
+          "Let its owner replace it, whatever its text: `%2$s`.");
 
   /** Higher than any generation, until the next read: a write failed, or its response was lost. */
   private static final long UNKNOWN = Long.MAX_VALUE;
@@ -113,9 +112,13 @@ public final class VaultKeysetStore implements KeysetStore {
 
   /** How to replace a document; empty for a keyset, which only a backup can replace. */
   private Optional<String> howToReplace(KeysetId keyset) {
+    String delete =
+        connection.address().command("kv metadata delete", "-mount=%s %s", mount, path(keyset));
+    String put =
+        connection.address().command("kv put", "-mount=%s %s document=reset", mount, path(keyset));
     return REPLACEMENTS.entrySet().stream()
         .filter(each -> keyset.name().endsWith(each.getKey()))
-        .map(each -> each.getValue().formatted(mount, path(keyset)))
+        .map(each -> each.getValue().formatted(delete, put))
         .findFirst();
   }
 
@@ -194,7 +197,7 @@ public final class VaultKeysetStore implements KeysetStore {
   }
 
   private StoredDocument document(KeysetId keyset, Version version) {
-    version.failIfItExpires(location(keyset), mount, path(keyset));
+    values.failIfItExpires(version, path(keyset));
     if (version.data().size() != 1 || !version.data().path(FIELD).isString()) {
       throw new LatchkeyException(
           "%s in %s is not a keyset document: expected one text field '%s'"

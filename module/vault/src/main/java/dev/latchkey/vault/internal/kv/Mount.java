@@ -53,8 +53,8 @@ public record Mount(String path, String type, int version) {
         connection.errors(
             "find the mount of " + path,
             path,
-            "Mount a KV engine (`vault secrets enable -path=%s -version=2 kv`), or correct the path."
-                .formatted(firstSegment(path)),
+            "Mount a KV engine (`%s`), or correct the path."
+                .formatted(commandToMountKeyValue(connection, firstSegment(path))),
             "read");
     VaultAnswer answer = connection.get("sys/internal/ui/mounts/" + path);
     if (answer.says("preflight capability check")) {
@@ -62,8 +62,8 @@ public record Mount(String path, String type, int version) {
           "%s has no secrets engine at %s, or the token's policies allow nothing in it"
               .formatted(connection, path),
           "Correct the mount, which is the first part of the path: `vault secrets list` lists the"
-              + " mounts. Or mount an engine: `vault secrets enable -path=%s -version=2 kv`. Or allow"
-                  .formatted(firstSegment(path))
+              + " mounts. Or mount an engine: `%s`. Or allow"
+                  .formatted(commandToMountKeyValue(connection, firstSegment(path)))
               + " access to it."
               + ifMountIsLonger(path)
               + "\n\n"
@@ -82,6 +82,10 @@ public record Mount(String path, String type, int version) {
         PercentEncoding.encode(mount.substring(0, mount.length() - 1)),
         isAuthMethod ? "auth" : answer.body().at("/data/type").asString(""),
         answer.body().at("/data/options/version").asInt(1));
+  }
+
+  static String commandToMountKeyValue(VaultConnection connection, String mount) {
+    return connection.address().command("secrets enable", "-path=%s -version=2 kv", mount);
   }
 
   /** The policy to add presumes a mount with one segment. */
@@ -104,7 +108,9 @@ public record Mount(String path, String type, int version) {
     if (answer.isDenied()) {
       throw new LatchkeyException(
           "%s has no secrets engine at %s".formatted(connection, path),
-          "Mount it: `vault secrets enable -path=%s %s`.".formatted(path, enable));
+          "Mount it: `%s`."
+              .formatted(
+                  connection.address().command("secrets enable", "-path=%s " + enable, path)));
     }
     if (answer.status() == 200 && !found.equals(type)) {
       throw new LatchkeyException(

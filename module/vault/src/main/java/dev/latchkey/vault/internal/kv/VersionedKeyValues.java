@@ -27,10 +27,6 @@ public final class VersionedKeyValues {
   private static final String CONFLICT =
       "check-and-set parameter did not match the current version";
 
-  private static final String HOW_TO_KEEP =
-      "Remove it: `vault write %1$s/config delete_version_after=-1s`, `vault kv metadata put"
-          + " -mount=%1$s -delete-version-after=0s %2$s`.";
-
   private final VaultConnection connection;
   private final String mount;
   private final ResponseLimit limit;
@@ -119,7 +115,7 @@ public final class VersionedKeyValues {
               .formatted(errors.failure(), connection, written.number(), expected + 1),
           "Check that only Latchkey writes to this path, and that the server is a single cluster.");
     }
-    written.failIfItExpires(location(path), mount, path);
+    failIfItExpires(written, path);
     return written;
   }
 
@@ -170,9 +166,34 @@ public final class VersionedKeyValues {
             "%s would be deleted %s after it is written: delete_version_after is set for the mount or"
                     .formatted(location(path), after)
                 + " the path",
-            HOW_TO_KEEP.formatted(mount, path));
+            howToKeep(path));
       }
     }
+  }
+
+  public void failIfItExpires(Version version, String path) {
+    if (!version.expires().isEmpty()) {
+      throw new LatchkeyException(
+          "%s will be deleted at %s: delete_version_after is set for the mount or the path"
+              .formatted(location(path), version.expires()),
+          "%s Then keep this version: `%s`."
+              .formatted(howToKeep(path), commandToUndelete(path, version.number())));
+    }
+  }
+
+  private String howToKeep(String path) {
+    return "Remove it: `%s`, `%s`."
+        .formatted(
+            connection.address().command("write", "%s/config delete_version_after=-1s", mount),
+            connection
+                .address()
+                .command("kv metadata put", "-mount=%s -delete-version-after=0s %s", mount, path));
+  }
+
+  private String commandToUndelete(String path, long version) {
+    return connection
+        .address()
+        .command("kv undelete", "-mount=%s -versions=%s %s", mount, version, path);
   }
 
   private String deletedAfter(String api) {
@@ -195,8 +216,8 @@ public final class VersionedKeyValues {
     return connection.errors(
         attempt,
         apiPath(path),
-        "Mount one (`vault secrets enable -path=%s -version=2 kv`), or correct the mount."
-            .formatted(mount),
+        "Mount one (`%s`), or correct the mount."
+            .formatted(Mount.commandToMountKeyValue(connection, mount)),
         capabilities);
   }
 
@@ -208,8 +229,11 @@ public final class VersionedKeyValues {
               throw new LatchkeyException(
                   "%s has no version %s in %s: the newest is %s"
                       .formatted(location(path), version, connection, newest.number()),
-                  "Use an existing version: `vault kv metadata get -mount=%s %s` lists them."
-                      .formatted(mount, path));
+                  "Use an existing version: `%s` lists them."
+                      .formatted(
+                          connection
+                              .address()
+                              .command("kv metadata get", "-mount=%s %s", mount, path)));
             });
   }
 
@@ -223,16 +247,16 @@ public final class VersionedKeyValues {
     }
     return new GoneVersionException(
         "Version %s of %s is deleted in %s".formatted(version, location(path), connection),
-        "Undelete it: `vault kv undelete -mount=%s -versions=%s %s`. Latchkey does not replace it."
-            .formatted(mount, version, path));
+        "Undelete it: `%s`. Latchkey does not replace it."
+            .formatted(commandToUndelete(path, version)));
   }
 
   private LatchkeyException unversioned(VaultErrors errors) {
     return new LatchkeyException(
         "%s: the engine at %s in %s is KV version 1, which has no check-and-set"
             .formatted(errors.failure(), mount, connection),
-        "Enable versioning (`vault kv enable-versioning %s/`), or use a KV version 2 mount."
-            .formatted(mount));
+        "Enable versioning (`%s`), or use a KV version 2 mount."
+            .formatted(connection.address().command("kv enable-versioning", "%s/", mount)));
   }
 
   public LatchkeyException unversioned(String path) {
@@ -296,18 +320,6 @@ public final class VersionedKeyValues {
 
     Version provedBy(ReadProof proof) {
       return new Version(data, number, createdAt, readAt, proof.provedAt(readAt), expires);
-    }
-
-    public void failIfItExpires(String location, String mount, String path) {
-      if (!expires.isEmpty()) {
-        throw new LatchkeyException(
-            "%s will be deleted at %s: delete_version_after is set for the mount or the path"
-                .formatted(location, expires),
-            (HOW_TO_KEEP
-                    + " Then keep this version: `vault kv undelete -mount=%1$s -versions=%3$s"
-                    + " %2$s`.")
-                .formatted(mount, path, number));
-      }
     }
 
     @Override

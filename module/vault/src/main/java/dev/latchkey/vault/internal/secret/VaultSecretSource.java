@@ -134,8 +134,9 @@ public final class VaultSecretSource implements SecretSource {
                   connection,
                   mount.isKeyValue() ? "KV version 1" : "of type '%s'".formatted(mount.type())),
           mount.isKeyValue()
-              ? "Remove ?version, or enable versioning: `vault kv enable-versioning %s/`."
-                  .formatted(mount.path())
+              ? "Remove ?version, or enable versioning: `%s`."
+                  .formatted(
+                      connection.address().command("kv enable-versioning", "%s/", mount.path()))
               : "Remove ?version.");
     }
     Optional<SecretValue> read =
@@ -200,8 +201,8 @@ public final class VaultSecretSource implements SecretSource {
     if (answer.says("unknown role")) {
       throw new LatchkeyException(
           String.valueOf(errors.of(answer).getMessage()),
-          "Check the path, or create the role: `vault list %s/roles` lists the roles."
-              .formatted(mount.path()));
+          "Check the path, or create the role: `%s` lists the roles."
+              .formatted(connection.address().command("list", "%s/roles", mount.path())));
     }
     Map<String, @Nullable Object> fields = data(answer, errors);
     Optional<Lease> lease = leases.of(answer);
@@ -406,8 +407,15 @@ public final class VaultSecretSource implements SecretSource {
       return withoutData;
     }
     return Optional.of(
-        "Write it: `vault kv %s %s %s=...`."
-            .formatted(isFirst ? "put" : "patch", argument(path), argument(field)));
+        "Write it: `%s`."
+            .formatted(
+                connection
+                    .address()
+                    .command(
+                        isFirst ? "kv put" : "kv patch",
+                        "%s %s=...",
+                        path,
+                        PercentEncoding.encode(field))));
   }
 
   /** What to do if a path is that of Vault's API, such as {@code secret/data/db}. */
@@ -417,11 +425,6 @@ public final class VaultSecretSource implements SecretSource {
             "Leave 'data/' out of the path: %s/%s."
                 .formatted(mount.path(), mount.rest(path).substring("data/".length())))
         : Optional.empty();
-  }
-
-  private static String argument(String encoded) {
-    String decoded = PercentEncoding.decode(encoded);
-    return decoded.equals(encoded) ? decoded : "'" + decoded.replace("'", "'\\''") + "'";
   }
 
   private Mount mountOf(String path) {
@@ -435,7 +438,8 @@ public final class VaultSecretSource implements SecretSource {
     if (mount.path().equals(path)) {
       throw new LatchkeyException(
           "Cannot read %s: it is a mount in %s, not a path".formatted(path, connection),
-          "Add the path: `vault kv list %s` lists the paths.".formatted(path));
+          "Add the path: `%s` lists the paths."
+              .formatted(connection.address().command("kv list", "%s", path)));
     }
     return mount;
   }

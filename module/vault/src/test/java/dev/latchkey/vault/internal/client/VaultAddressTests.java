@@ -118,4 +118,12 @@ final class VaultAddressTests {
     assertThat(VaultAddress.isSameOrigin(origin, URI.create("https://vault.example.com")))
         .isFalse();
   }
+
+  @Test
+  void decodesAndQuotesTheArgumentsOfACommand() {
+    VaultAddress address = VaultAddress.parse("https://vault.example.org", false, "a;b");
+
+    assertThat(address.command("kv undelete", "-mount=%s %s", "my%20kv", "50%25/a%2Bb"))
+        .isEqualTo("vault kv undelete -namespace='a;b' -mount='my kv' 50%/a+b");
+  }
 }

@@ -15,6 +15,7 @@ import dev.latchkey.vault.internal.client.ResponseLimit;
 import dev.latchkey.vault.internal.client.VaultAnswer;
 import dev.latchkey.vault.internal.client.VaultConnection;
 import dev.latchkey.vault.internal.client.VaultTestConnection;
+import dev.latchkey.vault.internal.kv.VersionedKeyValues;
 import dev.latchkey.vault.internal.secret.VaultSecretSource;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -427,5 +428,17 @@ final class VaultAnswersTests {
               assertThat(failure).hasMessageContaining(description);
               assertThat(failure.action()).contains(action);
             });
+  }
+
+  @Test
+  void printsThePathOfADeletedVersionAsTheCliExpectsIt() {
+    vault.answers("secret/data/my app", 404, "{\"data\":{\"metadata\":{\"version\":2}}}");
+
+    fails(
+        () ->
+            new VersionedKeyValues(connection, "secret", ResponseLimit.SECRET)
+                .read("my%20app", null),
+        "is deleted",
+        "`vault kv undelete -mount=secret -versions=2 'my app'`");
   }
 }
