@@ -123,7 +123,8 @@ class Pkcs11KmsProviderIntegrationTests {
                                     new, an operator runs:
 
                                         pkcs11-tool --module %s --slot-index 0 --login --keygen \
-                                    --key-type AES:32 --sensitive --label latchkey.shop.invoices.1.$(date +%%s)
+                                    --key-type AES:32 --sensitive --private \
+                                    --label latchkey.shop.invoices.1.$(date +%%s)
 
                                     Then start the application once with create=if-absent and a \
                                     policy that allows it, or check mount, path and owner.\

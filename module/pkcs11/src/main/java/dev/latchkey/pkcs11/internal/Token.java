@@ -4,6 +4,7 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.security.AuthProvider;
 import java.security.GeneralSecurityException;
 import java.security.Key;
 import java.security.KeyStore;
@@ -22,6 +23,8 @@ final class Token {
 
   private final TokenSettings settings;
   private final Pin pin;
+  private final KeyProtection protection = new KeyProtection();
+
   private @Nullable Login current;
 
   /** Waits for a token on a thread of its own, so that there is never a second one. */
@@ -112,12 +115,31 @@ final class Token {
         throw new KeyStoreException("the slot is empty");
       }
       userPin = pin.read();
-      load(provider, userPin.toCharArray());
+      boolean isFirstLogin = current == null && !isLoggedIn(provider);
+      KeyStore keys = load(provider, userPin.toCharArray());
+      if (isFirstLogin) {
+        protection.examineWithoutLogin((AuthProvider) provider, keys);
+        load(provider, userPin.toCharArray());
+      }
       return new Login(provider, new ConcurrentHashMap<>());
     } catch (GeneralSecurityException | IOException | RuntimeException ex) {
       String code = Ckr.of(ex);
       throw code.startsWith("CKR_PIN_") ? pin.reject(userPin, code) : unavailable(ex);
     }
+  }
+
+  /** Whether something else in this process has logged in. It sends no PIN. */
+  private static boolean isLoggedIn(Provider provider) {
+    try {
+      load(provider, null);
+      return true;
+    } catch (GeneralSecurityException | IOException ex) {
+      return false;
+    }
+  }
+
+  KeyProtection protection() {
+    return protection;
   }
 
   private static KeyStore load(Provider provider, char @Nullable [] userPin)

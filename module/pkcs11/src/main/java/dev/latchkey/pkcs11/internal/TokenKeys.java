@@ -39,18 +39,20 @@ record TokenKeys(Token token, TokenSettings settings, KeysetId keyset, String pr
   Optional<String> find() {
     Optional<String> newest =
         labels().stream().min(comparingInt(this::number).reversed().thenComparing(naturalOrder()));
-    newest.ifPresent(this::requireAes256);
+    newest.ifPresent(this::check);
     return newest;
   }
 
-  private void requireAes256(String label) {
+  private void check(String label) {
     String key = token.withKeys(keys -> String.valueOf(keys.getKey(label, null)));
+    String replacement = settings.commandToCreate(prefix + (number(label) + 1));
     if (TOO_SHORT.matcher(key).find()) {
       throw new OperatorNeededException(
           "Key %s in the HSM is shorter than 256 bits, so Latchkey wraps no keyset with it"
               .formatted(label),
-          List.of(settings.commandToCreate(prefix + (number(label) + 1))));
+          List.of(replacement));
     }
+    token.protection().warnIfWeak(label, key, replacement);
   }
 
   boolean has(String label) {

@@ -31,7 +31,13 @@ public record TokenSettings(Path library, String slot, Pin pin) {
 
   /** The configuration of a provider. */
   String provider() {
-    return "--name = latchkey\nlibrary = \"%s\"\n%s\nshowInfo = false\n".formatted(library, slot);
+    return "--name = latchkey\nlibrary = \"%s\"\n%s\nshowInfo = false\n"
+        .formatted(escaped(library), slot);
+  }
+
+  /** In octal: the provider reads a backslash before an 'n' as a line break, even a doubled one. */
+  private static String escaped(Path path) {
+    return path.toString().replace("\\", "\\134").replace("\"", "\\042");
   }
 
   /** The configuration of a provider whose key generator creates one stored key. */
@@ -44,7 +50,7 @@ public record TokenSettings(Path library, String slot, Pin pin) {
    * no token in which two keys have the same one.
    */
   String commandToCreate(String label) {
-    return command("--keygen --key-type AES:32 --sensitive", label) + ".$(date +%s)";
+    return command("--keygen --key-type AES:32 --sensitive --private", label) + ".$(date +%s)";
   }
 
   /** The command with which an operator deletes a key. */
