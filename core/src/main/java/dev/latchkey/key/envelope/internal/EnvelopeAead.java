@@ -114,6 +114,11 @@ public final class EnvelopeAead implements Aead {
     dataKeys.stored(kek);
   }
 
+  /** Names of all keys that are known to have wrapped a generation. */
+  List<String> keks() {
+    return List.copyOf(keks);
+  }
+
   /** Whether the document in the store may need a key. */
   boolean isWrappedBy(Predicate<String> kek) {
     synchronized (keks) {

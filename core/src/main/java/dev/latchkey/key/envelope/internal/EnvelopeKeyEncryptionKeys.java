@@ -116,6 +116,11 @@ public abstract class EnvelopeKeyEncryptionKeys implements KeyEncryptionKeys {
     return new Erased(evidence, copies());
   }
 
+  /** The full names under which the documents of a keyset know a key. */
+  protected final List<String> fullNames(KeysetId keyset, String key) {
+    return envelope(keyset).keks().stream().filter(kek -> name(kek).equals(key)).toList();
+  }
+
   /** Several keysets may share a key. */
   private void requireUnused(String key) {
     List<String> users =

@@ -85,7 +85,7 @@ public final class AwsKeyEncryptionKeys extends EnvelopeKeyEncryptionKeys {
 
   @Override
   protected String requireDeleted(KeysetId keyset, String key, boolean onTrust) {
-    return new KeyDeletion(dataKeys(keyset), key).require(onTrust);
+    return new KeyDeletion(dataKeys(keyset), key, fullNames(keyset, key)).require(onTrust);
   }
 
   /** All replicas of a multi-Region key have the same ID. */

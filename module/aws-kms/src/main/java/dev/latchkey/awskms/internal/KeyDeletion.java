@@ -16,8 +16,9 @@ import software.amazon.awssdk.services.kms.model.NotFoundException;
  * the key is deleted only when AWS no longer knows it.
  *
  * @param key ID of the KMS key
+ * @param arns its ARNs, as the documents of the keyset name it
  */
-record KeyDeletion(AwsDataKeys keys, String key) {
+record KeyDeletion(AwsDataKeys keys, String key, List<String> arns) {
 
   /** What the IDs of multi-Region keys begin with. */
   private static final String MULTI_REGION = "mrk-";
@@ -33,19 +34,12 @@ record KeyDeletion(AwsDataKeys keys, String key) {
     try {
       found = keys.describe(keys.key().withId(key).text());
     } catch (NotFoundException ex) {
-      return "KMS key %s is deleted%s.".formatted(key, key.startsWith(MULTI_REGION) ? HERE : "");
+      return absent(onTrust);
     } catch (SdkException ex) {
       if (!isDenied(ex)) {
         throw keys.error("DescribeKey", new KmsKeyName(key), ex);
       }
-      if (onTrust) {
-        return "KMS key %s: reported as deleted; the application may not verify it.".formatted(key);
-      }
-      throw new OperatorNeededException(
-          "KMS key %s must be deleted, which the application may not verify: once it is, confirm with"
-                  .formatted(key)
-              + " \"force\": true",
-          List.of(keys.command("describe-key", key, keys.region())));
+      return unverified("the application may not describe it", arns, onTrust);
     }
     if (found.deletionDate() != null) {
       throw new OperatorNeededException(
@@ -64,6 +58,36 @@ record KeyDeletion(AwsDataKeys keys, String key) {
             .map(region -> keys.command("schedule-key-deletion", key, region))
             .map(command -> command + " --pending-window-in-days 7")
             .toList());
+  }
+
+  /** AWS reports a key of another account or Region as absent, too. */
+  private String absent(boolean onTrust) {
+    if (arns.isEmpty()) {
+      return unverified("its account and Region are unknown", arns, onTrust);
+    }
+    String here = KmsKeyName.place(keys.describe().arn());
+    List<String> elsewhere =
+        arns.stream().filter(arn -> !KmsKeyName.place(arn).equals(here)).toList();
+    return elsewhere.isEmpty()
+        ? "KMS key %s is deleted%s.".formatted(key, key.startsWith(MULTI_REGION) ? HERE : "")
+        : unverified(
+            "it is in another account or Region (%s)".formatted(String.join(", ", elsewhere)),
+            elsewhere,
+            onTrust);
+  }
+
+  private String unverified(String why, List<String> where, boolean onTrust) {
+    if (onTrust) {
+      return "KMS key %s: reported as deleted, but not verified, since %s.".formatted(key, why);
+    }
+    throw new OperatorNeededException(
+        "KMS key %s must be deleted, which is not verified, since %s: once it is deleted, confirm with \"force\": true"
+            .formatted(key, why),
+        where.isEmpty()
+            ? List.of(keys.command("describe-key", key, keys.region()))
+            : where.stream()
+                .map(arn -> keys.command("describe-key", arn, KmsKeyName.region(arn)))
+                .toList());
   }
 
   /** Each replica of a multi-Region key opens what the others wrapped. */

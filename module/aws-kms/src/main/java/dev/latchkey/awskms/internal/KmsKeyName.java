@@ -31,6 +31,12 @@ public record KmsKeyName(String text) {
     return arn.matches() ? arn.group(2) : "";
   }
 
+  /** The beginning of an ARN, with its region and account; empty if it is not an ARN. */
+  static String place(String text) {
+    Matcher arn = ARN.matcher(text);
+    return arn.matches() ? arn.group(1) : "";
+  }
+
   /**
    * The key that wrapped a document, in the account and region of this one. A party that can write
    * a document could name any key of any account: its ARN is never sent.

@@ -3,12 +3,17 @@ package dev.latchkey.awskms.internal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
 import com.google.crypto.tink.Aead;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.OperatorNeededException;
+import dev.latchkey.key.envelope.internal.DataKeys;
+import dev.latchkey.key.envelope.internal.DataKeys.DataKey;
+import dev.latchkey.key.envelope.internal.EnvelopeAead;
 import dev.latchkey.test.KeyEncryptionKeysContract;
 import dev.latchkey.test.MotoServer;
 import java.io.IOException;
@@ -26,6 +31,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.core.SdkRequest;
@@ -168,6 +175,48 @@ class AwsKeyEncryptionKeysIntegrationTests extends KeyEncryptionKeysContract {
         .singleElement()
         .asString()
         .endsWith("its replicas in other Regions were not checked.");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"us-east-1:123456789012", "eu-central-1:999999999999"})
+  void doesNotTakeAKeyOfAnotherRegionOrAccountForDeleted(String place)
+      throws GeneralSecurityException {
+    KeysetId keyset = new KeysetId("shop", "moved-" + place.replace(':', '-'));
+    prepare(keyset);
+    String old = KEY.replace("eu-central-1:123456789012", place);
+    Aead key = keys.forKeyset(keyset);
+    byte[] wrapped = afterAnotherKey(keyset, old);
+    assertThat(key.decrypt(wrapped, BOUND)).isEqualTo(KEYSET);
+    String id = old.substring(old.indexOf('/') + 1);
+
+    assertThatThrownBy(() -> keys.end(keyset, id, false))
+        .hasMessageContaining("not verified")
+        .isInstanceOfSatisfying(
+            OperatorNeededException.class,
+            needed ->
+                assertThat(needed.commands())
+                    .containsExactly(
+                        "aws kms describe-key --region %s --key-id %s"
+                            .formatted(KmsKeyName.region(old), old)));
+    assertThat(keys.end(keyset, id, true).evidence())
+        .singleElement()
+        .asString()
+        .contains("not verified", old)
+        .doesNotContain("is deleted");
+  }
+
+  /** A document whose earlier generation a key with this ARN wrapped. */
+  private static byte[] afterAnotherKey(KeysetId keyset, String arn)
+      throws GeneralSecurityException {
+    DataKeys here =
+        new AwsDataKeys(() -> client, keyset, new KmsKeyName("alias/latchkey/" + keyset));
+    DataKeys moving = mock(DataKeys.class);
+    when(moving.generate(BOUND))
+        .thenReturn(new DataKey(new byte[32], arn, null, new byte[1]))
+        .thenReturn(here.generate(BOUND));
+    Aead envelope = new EnvelopeAead(AwsKeyEncryptionKeys.TYPE, moving);
+    envelope.encrypt(KEYSET, BOUND);
+    return envelope.encrypt(KEYSET, BOUND);
   }
 
   @Test
