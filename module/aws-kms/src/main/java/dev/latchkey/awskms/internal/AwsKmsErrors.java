@@ -5,6 +5,7 @@ import dev.latchkey.aws.internal.AwsErrors;
 import dev.latchkey.internal.Shell;
 import dev.latchkey.key.KeysetId;
 import java.util.List;
+import java.util.stream.Stream;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.kms.model.KeyState;
 
@@ -36,22 +37,15 @@ record AwsKmsErrors(
       case "NotFoundException" -> missing();
       case "DisabledException" -> unusable(KeyState.DISABLED);
       case "KMSInvalidStateException" ->
-          unusable(
-              message.contains("pending deletion")
-                  ? KeyState.PENDING_DELETION
-                  : KeyState.UNAVAILABLE);
+          message.contains("pending deletion")
+              ? unusable(KeyState.PENDING_DELETION)
+              : inAnotherState(message + "\n");
       case "InvalidKeyUsageException", "ValidationException" ->
           refusal(
               "does not support %s (%s)".formatted(operation, code),
               "Use a symmetric encryption key, which `aws kms create-key` creates by default.");
       case "AccessDeniedException" ->
-          refusal(
-              "denies kms:%s to the application".formatted(operation),
-              "Allow it in a policy of the application's role, and in the key's policy:\n"
-                  + policy.statement(operation, keyset)
-                  + (policy.key().isAlias()
-                      ? "\nIt applies to keys with this tag:\n  " + tag()
-                      : ""));
+          refusal("denies kms:%s to the application".formatted(operation), howToAllow());
       default ->
           refusal(
               "refuses %s: %s".formatted(operation, code),
@@ -68,11 +62,30 @@ record AwsKmsErrors(
               "is scheduled for deletion",
               "What it wrapped is lost once it is deleted. Keep it:\n  %s\n  %s"
                   .formatted(command("cancel-key-deletion"), command("enable-key")));
-      default ->
-          refusal(
-              "is in a state that does not allow %s".formatted(operation),
-              "See its state:\n  " + command(DESCRIBE));
+      default -> inAnotherState("");
     };
+  }
+
+  /**
+   * @param reason what KMS said: for a key in a custom key store, nothing else names the cause
+   */
+  private LatchkeyException inAnotherState(String reason) {
+    return refusal(
+        "is in a state that does not allow %s".formatted(operation),
+        "%sSee its state:\n  %s".formatted(reason, command(DESCRIBE)));
+  }
+
+  /**
+   * The statement is for the role alone: AWS accepts no {@code aws:ResourceTag} in a key policy.
+   */
+  private String howToAllow() {
+    boolean isByTag = policy.key().isAlias() || !key.id().equals(policy.key().id());
+    return "Allow it in a policy of the application's role:\n"
+        + (isByTag ? policy.byTag() : policy).statement(operation, keyset)
+        + "\nThe key's policy must allow the role or its account, as the default one does for its own."
+        + (isByTag
+            ? "\nThe key needs this tag, which takes up to five minutes to apply:\n  " + tag()
+            : "");
   }
 
   private LatchkeyException missing() {
@@ -108,9 +121,13 @@ record AwsKmsErrors(
     return commands("create-alias");
   }
 
-  /** The commands with which another KMS key wraps the keyset from then on. */
+  /**
+   * The commands with which another KMS key wraps the keyset from then on. The policy for the new
+   * ID allows the old key by its tag.
+   */
   List<String> commandsToReplace() {
-    return commands("update-alias");
+    List<String> commands = commands("update-alias");
+    return key.isAlias() ? commands : Stream.concat(Stream.of(tag()), commands.stream()).toList();
   }
 
   private List<String> commands(String alias) {

@@ -18,7 +18,8 @@ import java.util.stream.Stream;
  * The IAM policies that confine an application to its keysets.
  *
  * <p>An alias can move to another key, and what the old key wrapped must still open. So the policy
- * names the keys behind aliases by their tag.
+ * names the keys behind aliases by their tag. So it does for the keys before and after one that is
+ * configured by its ID.
  *
  * @param key the configured key, in which placeholders may remain
  * @param region region of the client
@@ -42,9 +43,22 @@ record IamPolicy(KmsKeyName key, String region) {
         Stream.of(
                 statements(List.of("kms:GenerateDataKey", "kms:Decrypt"), written),
                 statements(List.of("kms:Decrypt"), read),
-                statements(List.of(DESCRIBE), written))
+                statements(List.of(DESCRIBE), written),
+                key.isAlias() ? Stream.empty() : byTag().ofOtherKeys(written, read))
             .flatMap(it -> it)
             .toList());
+  }
+
+  /** Only the configured key wraps, but documents open with the one that it replaces. */
+  private Stream<Object> ofOtherKeys(Collection<KeysetId> written, Collection<KeysetId> read) {
+    return Stream.concat(
+        statements(List.of("kms:Decrypt"), Stream.concat(written.stream(), read.stream()).toList()),
+        statements(List.of(DESCRIBE), written));
+  }
+
+  /** The policy for the tagged keys in the account and region of the configured one. */
+  IamPolicy byTag() {
+    return new IamPolicy(new KmsKeyName(KmsKeyName.place(key.text()) + "alias/any"), region);
   }
 
   /** The statement that allows one request for one keyset. */

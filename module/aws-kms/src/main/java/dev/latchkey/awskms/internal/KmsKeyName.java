@@ -60,6 +60,11 @@ public record KmsKeyName(String text) {
     return new KmsKeyName(arn.matches() ? arn.group(1) + "key/" + id : id);
   }
 
+  /** The ID of a key that is named by its ID or ARN. */
+  String id() {
+    return text.substring(text.lastIndexOf('/') + 1);
+  }
+
   boolean isAlias() {
     return text.contains("alias/");
   }

@@ -334,6 +334,30 @@ class AwsKeyEncryptionKeysIntegrationTests extends KeyEncryptionKeysContract {
     assertThat(sent).containsExactly("kms:GenerateDataKey", "kms:Decrypt", "kms:DescribeKey");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"new-key", "arn:aws:kms:eu-central-1:123456789012:key/new-key"})
+  void policyOpensWithTheOldKeyWhileAKeyIdIsReplaced(String keyId) {
+    IamEvaluation policy =
+        new IamEvaluation(
+            new IamPolicy(new KmsKeyName(keyId), "eu-central-1").text(List.of(ORDERS), List.of()));
+    Map<String, List<String>> untagged =
+        Map.of(
+            "aws:ResourceAccount", List.of("123456789012"),
+            "kms:EncryptionContext:latchkey:owner", List.of("shop"),
+            "kms:EncryptionContext:latchkey:keyset", List.of("orders"));
+    Map<String, List<String>> tagged = new HashMap<>(untagged);
+    tagged.put("aws:ResourceTag/latchkey:owner", List.of("shop"));
+
+    assertThat(policy.allows("kms:Decrypt", KEY, tagged)).isTrue();
+    assertThat(policy.allows("kms:DescribeKey", KEY, tagged)).isTrue();
+    assertThat(policy.allows("kms:GenerateDataKey", KEY, tagged)).isFalse();
+    assertThat(policy.allows("kms:Decrypt", KEY, untagged)).isFalse();
+    assertThat(
+            policy.allows(
+                "kms:GenerateDataKey", KEY.replaceFirst("key/.*", "key/new-key"), untagged))
+        .isTrue();
+  }
+
   private static void alias(String name) {
     String key = client.createKey().keyMetadata().keyId();
     client.createAlias(it -> it.aliasName(name).targetKeyId(key));

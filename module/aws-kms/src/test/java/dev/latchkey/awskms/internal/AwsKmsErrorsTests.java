@@ -85,6 +85,29 @@ class AwsKmsErrorsTests {
   }
 
   @Test
+  void advisesTheTagForAKeyThatWasReplaced() {
+    kms.refuses(400, "AccessDeniedException", "");
+    String old = KEY.replace("1234abcd", "00000000");
+
+    assertThat(refusalToDecrypt(ARN.formatted("eu-central-1").replace(KEY, old)).action())
+        .contains(
+            "aws:ResourceTag/latchkey:owner",
+            "five minutes",
+            "tag-resource --region eu-central-1 --key-id " + old)
+        .doesNotContain("in the key's policy");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"400, KMSInvalidStateException", "500, KeyUnavailableException"})
+  void showsWhatKmsSaysAboutACustomKeyStore(int status, String code) {
+    kms.refuses(status, code, "The custom key store is disconnected.");
+
+    assertThat(refusal(KEY).action())
+        .contains("The custom key store is disconnected.")
+        .doesNotContain("next refresh");
+  }
+
+  @Test
   void showsTheStatusWhenAProxyRefusesTheRequest() {
     kms.answers(403, Map.of());
 

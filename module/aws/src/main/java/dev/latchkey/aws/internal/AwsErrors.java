@@ -45,16 +45,17 @@ public record AwsErrors(AwsService service, String region) {
     // a proxy that refuses the request answers without a code
     String code =
         Objects.requireNonNullElse(ex.awsErrorDetails().errorCode(), "HTTP " + ex.statusCode());
-    String message = String.valueOf(ex.awsErrorDetails().errorMessage());
+    String message = Objects.requireNonNullElse(ex.awsErrorDetails().errorMessage(), "");
     if (RetryUtils.isThrottlingException(ex)) {
       return unavailable(
           "throttled (%s)".formatted(code),
-          "Latchkey tries again with the next refresh. If it persists, raise the account's quota:"
+          "If it persists, raise the account's quota:"
               + " `aws service-quotas list-service-quotas --service-code %s`."
                   .formatted(service.id()));
     }
     if (ex.statusCode() >= 500) {
-      return unavailable(code, "Latchkey tries again with the next refresh.");
+      return unavailable(
+          code, "%s\nIf it persists, see the AWS Health Dashboard.".formatted(message).strip());
     }
     if (code.equals("ExpiredTokenException") || code.equals("ExpiredToken")) {
       return new LatchkeyException(

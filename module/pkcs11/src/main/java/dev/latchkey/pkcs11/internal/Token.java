@@ -170,8 +170,7 @@ final class Token {
         ? known
         : new StoreUnavailableException(
             "The HSM is unavailable: %s".formatted(Ckr.of(ex)),
-            "Latchkey tries again with the next refresh. Check that the device is connected, that %s"
-                    .formatted(settings)
+            "Check that the device is connected, that %s".formatted(settings)
                 + " is the right token (latchkey.kms.pkcs11.*), and that its keys have different"
                 + " labels.",
             ex);
