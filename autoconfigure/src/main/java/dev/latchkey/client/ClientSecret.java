@@ -1,6 +1,7 @@
 package dev.latchkey.client;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.JsonObjects;
 import dev.latchkey.internal.Printable;
 import dev.latchkey.secret.SecretValue;
 import java.util.Optional;
@@ -32,7 +33,9 @@ record ClientSecret(
   String require(String field, String setting, SecretValue value) {
     if (prefix != null && value.isText() && !field.isEmpty()) {
       throw new LatchkeyException(
-          "%s: the secret is one text, and has no field '%s'".formatted(describe(), field),
+          "%s: the secret %s, and has no field '%s'"
+              .formatted(
+                  describe(), JsonObjects.mistake(value.get("")).orElse("is one text"), field),
           "Write it as a JSON object, such as {\"%s\": \"...\"}. To use the whole text, set %s.%s to an empty value."
               .formatted(field, prefix, setting));
     }

@@ -3,15 +3,10 @@ package dev.latchkey.secret;
 import dev.latchkey.LatchkeyException;
 import java.math.BigDecimal;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JacksonException;
-import tools.jackson.core.type.TypeReference;
-import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.json.JsonMapper;
 
 /** The text of a field's JSON value, if it has one. */
 final class SecretText {
@@ -34,18 +29,6 @@ final class SecretText {
     throw new LatchkeyException(
         "Field '%s' of %s is %s, not a text".formatted(field, path, kind(value)),
         "Write field '%s' of %s as a string, a number or a boolean.".formatted(field, path));
-  }
-
-  /** The fields of a JSON object; none if the text is something else. */
-  static Map<String, @Nullable Object> fields(String text) {
-    if (!text.stripLeading().startsWith("{")) {
-      return Map.of();
-    }
-    try {
-      return Json.MAPPER.readValue(text, Json.FIELDS);
-    } catch (JacksonException ex) {
-      return Map.of(); // its message would show the text
-    }
   }
 
   static boolean isEmptyObject(String text) {
@@ -91,15 +74,5 @@ final class SecretText {
       return "null";
     }
     return value instanceof Collection ? "a list" : "a nested object";
-  }
-
-  /** Loaded with the first secret that is a JSON object. */
-  private static final class Json {
-
-    private static final JsonMapper MAPPER =
-        JsonMapper.builder().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).build();
-
-    private static final TypeReference<LinkedHashMap<String, @Nullable Object>> FIELDS =
-        new TypeReference<>() {};
   }
 }

@@ -1,6 +1,8 @@
 package dev.latchkey.secret;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.ByteOrderMark;
+import dev.latchkey.internal.JsonObjects;
 import dev.latchkey.internal.NearestName;
 import dev.latchkey.internal.Printable;
 import java.time.Duration;
@@ -85,13 +87,14 @@ public final class SecretValue {
 
   /**
    * A value that its source stores as one text, known to be the newest. If the text is a JSON
-   * object, the value has its fields.
+   * object, the value has its fields. A byte order mark at its beginning is removed.
    *
    * @param changedAt when it was written, by the store's clock; null if the store doesn't say
    */
   public static SecretValue ofText(String path, String text, @Nullable Instant changedAt) {
-    Map<String, @Nullable Object> values = new LinkedHashMap<>(SecretText.fields(text));
-    values.put("", text);
+    String content = ByteOrderMark.strip(text);
+    Map<String, @Nullable Object> values = new LinkedHashMap<>(JsonObjects.fields(content));
+    values.put("", content);
     return keyValue(path, values, 0, changedAt, true);
   }
 
@@ -148,7 +151,8 @@ public final class SecretValue {
     if (!values.containsKey(field)) {
       if (isText()) {
         throw new LatchkeyException(
-            "%s is not a JSON object, so it has no field '%s'".formatted(path, field),
+            "%s %s, so it has no field '%s'"
+                .formatted(path, JsonObjects.whyNone(values.get("")), field),
             "Write it as one, such as {\"%s\": \"...\"}.".formatted(field));
       }
       throw new LatchkeyException(

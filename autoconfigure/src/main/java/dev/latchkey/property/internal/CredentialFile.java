@@ -1,9 +1,12 @@
 package dev.latchkey.property.internal;
 
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.ByteOrderMark;
 import dev.latchkey.internal.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.Set;
@@ -26,6 +29,20 @@ public final class CredentialFile {
   public CredentialFile(Path file, String kind) {
     this.file = file;
     this.kind = kind;
+  }
+
+  /**
+   * The text of the file.
+   *
+   * @throws LatchkeyException if it is a pipe or a device, which could block startup indefinitely
+   */
+  public String read() throws IOException {
+    if (Files.readAttributes(file, BasicFileAttributes.class).isOther()) {
+      throw new LatchkeyException(
+          "The %s file %s is not a regular file".formatted(kind, file),
+          "Write the %s to a file: Latchkey does not wait for a pipe or a device.".formatted(kind));
+    }
+    return ByteOrderMark.strip(Files.readString(file));
   }
 
   /** Call after the file was read. Warns once. */

@@ -3,6 +3,7 @@ package dev.latchkey.secret.internal;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.WriteConflictException;
+import dev.latchkey.internal.JsonObjects;
 import dev.latchkey.internal.NearestName;
 import dev.latchkey.internal.Printable;
 import dev.latchkey.secret.AbsentSecretException;
@@ -144,8 +145,8 @@ final class LookedUpPath {
     Optional<SecretValue> current = known != null ? known : read();
     if (current.isPresent() && current.get().isText()) {
       throw new LatchkeyException(
-          "%s in %s is not a JSON object, so it has no fields to import"
-              .formatted(name, source.description()),
+          "%s in %s %s, so it has no fields to import"
+              .formatted(name, source.description(), JsonObjects.whyNone(current.get().get(""))),
           "Write it as one, or use the whole text in a property: ${%s}"
               .formatted(reference.at("")));
     }
@@ -255,8 +256,9 @@ final class LookedUpPath {
     }
     if (current.get().isText()) {
       return new LatchkeyException(
-          "%s in %s is not a JSON object, so it has no field '%s'"
-              .formatted(name, source.description(), field),
+          "%s in %s %s, so it has no field '%s'"
+              .formatted(
+                  name, source.description(), JsonObjects.whyNone(current.get().get("")), field),
           "Write it as one, such as {\"%s\": \"...\"}, or use the whole text: ${%s}"
               .formatted(field, reference.at("")));
     }

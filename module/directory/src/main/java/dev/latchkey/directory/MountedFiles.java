@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
+import dev.latchkey.internal.ByteOrderMark;
 import dev.latchkey.secret.SecretValue;
 import java.io.IOException;
 import java.io.InputStream;
@@ -156,7 +157,9 @@ record MountedFiles(
         throw new LatchkeyException(
             "%s is larger than 1 MiB".formatted(file), "Mount the file of a secret.");
       }
-      String text = withoutNewline(UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString());
+      String text =
+          withoutNewline(
+              ByteOrderMark.strip(UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString()));
       if (text.isEmpty()) {
         throw new LatchkeyException("%s is empty".formatted(file), "Write the secret to it.");
       }

@@ -98,7 +98,8 @@ class DirectorySecretSourceTests {
     assertThat(read("api-key").get("")).isEqualTo("{not json");
     assertThatExceptionOfType(LatchkeyException.class)
         .isThrownBy(() -> read("api-key").get("password"))
-        .withMessage("dir@api-key is not a JSON object, so it has no field 'password'");
+        .withMessage(
+            "dir@api-key is not valid JSON (unexpected character at line 1, column 2), so it has no field 'password'");
   }
 
   @Test
@@ -334,5 +335,12 @@ class DirectorySecretSourceTests {
         return this;
       }
     };
+  }
+
+  @Test
+  void leavesAByteOrderMarkOutOfAField() {
+    mount("marked", Map.of("password", "\uFEFFsecret\r\n"));
+
+    assertThat(source().read("marked", null).orElseThrow().get("password")).isEqualTo("secret");
   }
 }

@@ -195,7 +195,8 @@ class SecretFollowerTests {
     follower.step();
 
     assertThat(follower.live().get("password")).isEqualTo("v1");
-    assertThat(follower.status().problem()).startsWith("dir@db is not a JSON object");
+    assertThat(follower.status().problem())
+        .startsWith("dir@db is not valid JSON (unexpected end at line 1");
   }
 
   @Test

@@ -3,7 +3,6 @@ package dev.latchkey.pkcs11.internal;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.property.internal.CredentialFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Supplier;
 
@@ -37,7 +36,7 @@ public final class Pin {
     return new Pin(
         file.toString(),
         () -> {
-          String pin = content(file);
+          String pin = content(checked, file);
           checked.warnIfOpenToOthers();
           return pin;
         });
@@ -70,9 +69,9 @@ public final class Pin {
             + " officer can unlock it.");
   }
 
-  private static String content(Path file) {
+  private static String content(CredentialFile checked, Path file) {
     try {
-      return Files.readString(file).strip();
+      return checked.read().strip();
     } catch (IOException ex) {
       throw new LatchkeyException(
           "Cannot read the HSM's PIN file %s (%s)".formatted(file, ex.getClass().getSimpleName()),

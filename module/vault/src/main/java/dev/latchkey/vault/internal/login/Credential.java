@@ -3,7 +3,6 @@ package dev.latchkey.vault.internal.login;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.property.internal.CredentialFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.function.Supplier;
@@ -34,7 +33,7 @@ final class Credential implements Supplier<String> {
     CredentialFile checked = new CredentialFile(absolute, kind);
     return new Credential(
         () -> {
-          String text = read(absolute, kind, property);
+          String text = read(checked, absolute, kind, property);
           checked.warnIfOpenToOthers();
           return text;
         },
@@ -63,9 +62,9 @@ final class Credential implements Supplier<String> {
     return text;
   }
 
-  private static String read(Path file, String kind, String property) {
+  private static String read(CredentialFile checked, Path file, String kind, String property) {
     try {
-      return Files.readString(file);
+      return checked.read();
     } catch (NoSuchFileException ex) {
       throw new LatchkeyException(
           "The %s file %s does not exist".formatted(kind, file),
