@@ -39,7 +39,7 @@ record ClientSecret(
           "Write it as a JSON object, such as {\"%s\": \"...\"}. To use the whole text, set %s.%s to an empty value."
               .formatted(field, prefix, setting));
     }
-    if (prefix != null && !value.values().containsKey(field)) {
+    if (prefix != null && !value.has(field)) {
       throw new LatchkeyException(
           "%s: the secret has no field '%s' (found %s)"
               .formatted(

@@ -85,7 +85,9 @@ public final class RotatingCredentials {
     return new UsernamePassword(
         this,
         value,
-        value.fields().contains(client.usernameField()) ? requiredUsername(value) : defaultUsername,
+        !client.usernameField().isEmpty() && value.has(client.usernameField())
+            ? requiredUsername(value)
+            : defaultUsername,
         client.require(client.passwordField(), "password-field", value));
   }
 

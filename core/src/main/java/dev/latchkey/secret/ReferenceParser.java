@@ -31,7 +31,7 @@ final class ReferenceParser {
 
   /** The name of a secret is followed by six random characters. */
   private static final Pattern ARN =
-      Pattern.compile("arn(?::|$)(?:[^#]*:secret:([\\w/+=.@-]+)-\\w{6}(?![\\w/+=.@-]))?");
+      Pattern.compile("arn(?::|$)(?:[^#]*:secret:([\\w/+=.@!-]+)-\\w{6}(?![\\w/+=.@!-]))?");
 
   /** Whatever can be resolved was, before the reference is parsed. */
   private static final Pattern VARIABLE = Pattern.compile("\\$\\{([^{}:]+)");
@@ -108,9 +108,13 @@ final class ReferenceParser {
     if (arn.lookingAt()) {
       throw refused(
           "contains an ARN, whose colons would separate a fallback",
-          "Use the name of the secret%s."
-              .formatted(
-                  arn.group(1) == null ? "" : ": " + text.substring(0, position) + arn.group(1)));
+          arn.group(1) == null
+              ? "Use the name of the secret. For one in another account, write each ':' of the ARN as %3A."
+              : "Use the name of the secret: %1$s@%2$s. For one in another account, encode the ARN: %1$s@%3$s."
+                  .formatted(
+                      prefix,
+                      PercentEncoding.encode(arn.group(1)),
+                      PercentEncoding.encode(arn.group())));
     }
   }
 
@@ -159,7 +163,9 @@ final class ReferenceParser {
   private String name(String what) {
     int start = position;
     while (position < text.length()
-        && (PercentEncoding.isPlain(text.charAt(position)) || isEscape())) {
+        && (PercentEncoding.isPlain(text.charAt(position))
+            || text.charAt(position) == '!'
+            || isEscape())) {
       if (text.charAt(position) == '.' && position > start && text.charAt(position - 1) == '.') {
         throw unexpected("'..' is not allowed: a reference never leaves its path.");
       }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *             possibly after a "/"
  * option    = "?version=" version | "?generate=" number
  * version   = a number with "vault@", else as segment
- * segment   = field = one or more letters, digits, "-", "_", ".", but neither "." alone nor "..";
+ * segment   = field = one or more letters, digits, "-", "_", ".", "!", but not "." or "..";
  *             any other character percent-encoded as UTF-8, such as "%20" for a space
  * </pre>
  *

@@ -2,6 +2,7 @@ package dev.latchkey.secret;
 
 import dev.latchkey.LatchkeyException;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,36 @@ final class SecretText {
     throw new LatchkeyException(
         "Field '%s' of %s is %s, not a text".formatted(field, path, kind(value)),
         "Write field '%s' of %s as a string, a number or a boolean.".formatted(field, path));
+  }
+
+  /**
+   * The value that a name such as {@code db.user} or {@code servers[0].name} leads to, as the only
+   * element of a list, since it may be null. Empty if there is none.
+   */
+  static List<@Nullable Object> find(Map<String, @Nullable Object> fields, String name) {
+    List<@Nullable Object> found = new ArrayList<>();
+    if (fields.containsKey(name)) {
+      found.add(fields.get(name));
+    } else {
+      fields.forEach((field, value) -> find(field, value, name, found));
+    }
+    return found;
+  }
+
+  private static void find(
+      String path, @Nullable Object value, String name, List<@Nullable Object> found) {
+    if (!found.isEmpty() || !name.startsWith(path)) {
+      return;
+    }
+    if (name.equals(path)) {
+      found.add(value);
+    } else if (value instanceof Map<?, ?> object) {
+      object.forEach((field, nested) -> find(path + "." + field, nested, name, found));
+    } else if (value instanceof List<?> list) {
+      for (int i = 0; i < list.size(); i++) {
+        find("%s[%s]".formatted(path, i), list.get(i), name, found);
+      }
+    }
   }
 
   static boolean isEmptyObject(String text) {

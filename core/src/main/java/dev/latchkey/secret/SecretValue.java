@@ -143,12 +143,26 @@ public final class SecretValue {
   }
 
   /**
-   * The text of a field. The empty name is that of a whole text.
+   * Whether it has a field, named as for {@link #get}.
+   *
+   * @since 0.1
+   */
+  public boolean has(String field) {
+    return values.containsKey(field) || !SecretText.find(values, field).isEmpty();
+  }
+
+  /**
+   * The text of a field. The empty name is that of a whole text. A value inside a nested object or
+   * a list is named by its path, as in {@code db.user}.
    *
    * @throws LatchkeyException if there is no such field, or if it has no text
    */
   public String get(String field) {
-    if (!values.containsKey(field)) {
+    Object direct = values.get(field);
+    if (direct != null) {
+      return SecretText.of(path, field, direct);
+    }
+    if (!has(field)) {
       if (isText()) {
         throw new LatchkeyException(
             "%s %s, so it has no field '%s'"
@@ -163,7 +177,7 @@ public final class SecretValue {
               .map("Did you mean '%s'?"::formatted)
               .orElse("Use one of its fields."));
     }
-    return SecretText.of(path, field, values.get(field));
+    return SecretText.of(path, field, SecretText.find(values, field).get(0));
   }
 
   /** The names of its fields, in the store's order. */

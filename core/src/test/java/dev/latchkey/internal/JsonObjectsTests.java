@@ -38,4 +38,18 @@ class JsonObjectsTests {
     assertThat(SecretValue.ofText("aws@db", "\uFEFF{\"a\":\"b\"}", null).get("a")).isEqualTo("b");
     assertThat(SecretValue.ofText("aws@db", "\uFEFFb", null).get("")).isEqualTo("b");
   }
+
+  @Test
+  void namesANestedFieldAsAnImportDoes() {
+    SecretValue value =
+        SecretValue.ofText(
+            "aws@db", "{\"db\":{\"user\":\"u\",\"a.b\":[{\"c\":1}],\"x\":2},\"db.x\":3}", null);
+
+    assertThat(value.texts())
+        .hasSize(3)
+        .allSatisfy((name, text) -> assertThat(value.get(name)).isEqualTo(text));
+    assertThat(value.has("db.user")).isTrue();
+    assertThat(value.has("db.use")).isFalse();
+    assertThatThrownBy(() -> value.get("db.a.b")).hasMessageEndingWith("is a list, not a text");
+  }
 }

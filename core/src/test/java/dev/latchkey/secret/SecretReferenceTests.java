@@ -149,4 +149,10 @@ class SecretReferenceTests {
         .isThrownBy(() -> SecretReference.parsePath("vault@secret/payments?generate=32"))
         .withMessageContaining("requests to generate a whole path");
   }
+
+  @Test
+  void acceptsAnExclamationMarkAsInTheNamesThatRdsChooses() {
+    assertThat(SecretReference.parse("aws@rds!db-1#password"))
+        .isEqualTo(SecretReference.parse("aws@rds%21db-1#password"));
+  }
 }

@@ -13,12 +13,12 @@ final class NearReferences {
   private static final String PREFIX = "(?:vault|dir|aws)@";
 
   /** An email address has no slash. */
-  private static final String PATH = PREFIX + "[\\w.%-]+(?:/[\\w.%-]+)+(?:\\?\\w+=[\\w-]*)?";
+  private static final String PATH = PREFIX + "[\\w.!%-]+(?:/[\\w.!%-]+)+(?:\\?\\w+=[\\w-]*)?";
 
-  private static final String REFERENCE = PREFIX + "[\\w.%/-]*(?:\\?\\w+=[\\w-]*)?#[\\w.%-]*";
+  private static final String REFERENCE = PREFIX + "[\\w.!%/-]*(?:\\?\\w+=[\\w-]*)?#[\\w.!%-]*";
 
   /** Ends where a reference must end: the text around it may be a secret of its own. */
-  private static final String START = PREFIX + "[\\w.%/-]*(?:\\?\\w+=[\\w-]*)?(?:#[\\w.%-]*)?}?";
+  private static final String START = PREFIX + "[\\w.!%/-]*(?:\\?\\w+=[\\w-]*)?(?:#[\\w.!%-]*)?}?";
 
   private static final Pattern UNRESOLVED = Pattern.compile("\\$\\{" + START);
 

@@ -15,11 +15,13 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -46,12 +48,12 @@ public final class RawProperties implements Iterable<PropertySource<?>> {
    */
   private static final Pattern MISTYPED =
       Pattern.compile(
-          "(?s)(\\w+@[\\w.%-]+(?:/[\\w.%-]+)+(?:\\?\\w*=\\w*)?#[\\w.%-]+"
+          "(?s)(\\w+@[\\w.!%-]+(?:/[\\w.!%-]+)+(?:\\?\\w*=\\w*)?#[\\w.!%-]+"
               + "|(?i:vault|latchkey):[^:#?/]*/[^:#?]*(?:#|\\?\\w*=)[^:]*"
-              + "|(?i:vault|latchkey):/[\\w./%-]*"
+              + "|(?i:vault|latchkey):/[\\w./!%-]*"
               + "|(?:optional:)?(?:vault|latchkey):"
-              + "(?:\\w[\\w.%-]*/|(?:vault|dir|aws)@)[\\w./%-]*(?:\\?[^:]*)?"
-              + "|(?i:dir|aws)[:@][\\w./%-]*(?:\\?\\w*=[\\w-]*)?#[\\w.%-]+)(?::.*)?");
+              + "(?:\\w[\\w.!%-]*/|(?:vault|dir|aws)@)[\\w./!%-]*(?:\\?[^:]*)?"
+              + "|(?i:dir|aws)[:@][\\w./!%-]*(?:\\?\\w*=[\\w-]*)?#[\\w.!%-]+)(?::.*)?");
 
   /** What Latchkey logs in to Vault with, which another source may provide. */
   private static final Pattern LOGIN =
@@ -96,8 +98,13 @@ public final class RawProperties implements Iterable<PropertySource<?>> {
    * reference also overrides those with {@code ?version} and {@code ?generate}.
    */
   @Nullable String override(SecretReference reference) {
-    String exact = raw(reference.toString());
-    return exact != null ? exact : raw(reference.withoutOptions().toString());
+    return Stream.of(reference.toString(), reference.withoutOptions().toString())
+        .flatMap(name -> Stream.of(name, name.replace("%21", "!")))
+        .distinct()
+        .map(this::raw)
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElse(null);
   }
 
   /** Returns the texts that other property sources have for references to a path, by field. */

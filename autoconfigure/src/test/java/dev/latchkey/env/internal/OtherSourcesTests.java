@@ -152,7 +152,8 @@ class OtherSourcesTests {
         "valt@secret/db#password | no source answers the prefix 'valt@' | Did you mean 'vault@'?",
         "azure@db#password | no source answers the prefix 'azure@' | register a SecretSource",
         "aws@arn:aws:secretsmanager:eu-west-1:123456789012:secret:prod/db-AbC123#password |"
-            + " contains an ARN | Use the name of the secret: aws@prod/db.",
+            + " contains an ARN | Use the name of the secret: aws@prod/db. For one in another"
+            + " account, encode the ARN: aws@arn%3Aaws%3Asecretsmanager%3Aeu-west-1%3A123456789012%3Asecret%3Aprod/db-AbC123.",
         "dir@db_password | ends unexpectedly at position 16 | Name the field, as in"
             + " dir@db_password#password, or write dir@db_password# for the whole text.",
         "dir:db#password | does not start with 'dir@' | Write a reference as dir@path#field",

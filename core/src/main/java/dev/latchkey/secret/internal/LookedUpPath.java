@@ -110,7 +110,7 @@ final class LookedUpPath {
     String field =
         Objects.requireNonNull(reference.field(), "A lookup needs a reference with a field");
     Optional<SecretValue> current = known != null ? known : read();
-    if (current.isPresent() && current.get().values().containsKey(field)) {
+    if (current.isPresent() && current.get().has(field)) {
       if (reference.generate() != null) {
         requireWritable(reference);
         current.get().deletedAt().ifPresent(this::refuseToLose);
@@ -159,7 +159,7 @@ final class LookedUpPath {
     return known == null
         ? Optional.empty()
         : known
-            .filter(value -> field == null || value.values().containsKey(field))
+            .filter(value -> field == null || value.has(field))
             .map(
                 value ->
                     new LookupStatus(
@@ -189,7 +189,7 @@ final class LookedUpPath {
       Optional<SecretValue> current = newest;
       Map<String, @Nullable Object> fields = new LinkedHashMap<>();
       current.ifPresent(found -> fields.putAll(found.values()));
-      if (current.isPresent() && fields.containsKey(field)) {
+      if (current.isPresent() && current.get().has(field)) {
         add(current.get());
         return current.get().get(field);
       }

@@ -18,28 +18,43 @@ record AwsSecretPolicy(String region) {
    */
   String text(List<String> read, List<String> followed) {
     List<Object> statements = new ArrayList<>();
-    statements.add(statement("GetSecretValue", read));
-    if (!followed.isEmpty()) {
-      statements.add(statement("DescribeSecret", followed));
-    }
+    statements.addAll(statements("GetSecretValue", read));
+    statements.addAll(statements("DescribeSecret", followed));
     return IamDocument.of(statements);
   }
 
-  /** The statement that allows one request. AWS appends six characters to the name in an ARN. */
-  Map<String, Object> statement(String operation, List<String> names) {
+  /** The statements that allow one request: for names in the caller's account, and for ARNs. */
+  List<Map<String, Object>> statements(String operation, List<String> secrets) {
+    List<Map<String, Object>> statements = new ArrayList<>();
+    List<String> named =
+        secrets.stream().filter(it -> SecretArn.of(it).isEmpty()).map(this::resource).toList();
+    if (!named.isEmpty()) {
+      Map<String, Object> statement = statement(operation, named);
+      statement.put(
+          "Condition",
+          Map.of("StringEquals", Map.of("aws:ResourceAccount", "${aws:PrincipalAccount}")));
+      statements.add(statement);
+    }
+    List<String> arns =
+        secrets.stream().flatMap(it -> SecretArn.of(it).stream()).map(SecretArn::resource).toList();
+    if (!arns.isEmpty()) {
+      statements.add(statement(operation, arns));
+    }
+    return statements;
+  }
+
+  /** AWS appends six characters to the name in an ARN. */
+  private String resource(String name) {
+    return IamDocument.arn("secretsmanager", region, "secret:%s-??????".formatted(name));
+  }
+
+  private static Map<String, Object> statement(String operation, List<String> resources) {
     return ordered(
         "Effect",
         "Allow",
         "Action",
         "secretsmanager:" + operation,
         "Resource",
-        names.stream()
-            .distinct()
-            .map(
-                name ->
-                    IamDocument.arn("secretsmanager", region, "secret:%s-??????".formatted(name)))
-            .toList(),
-        "Condition",
-        Map.of("StringEquals", Map.of("aws:ResourceAccount", "${aws:PrincipalAccount}")));
+        resources.stream().distinct().toList());
   }
 }

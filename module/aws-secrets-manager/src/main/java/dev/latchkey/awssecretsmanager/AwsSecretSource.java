@@ -182,7 +182,10 @@ final class AwsSecretSource implements SecretSource, StorePolicies {
           "%s denies secretsmanager:%s for %s".formatted(description(), operation, name),
           "Allow it in a policy of the application's role:\n"
               + IamDocument.json(
-                  new AwsSecretPolicy(manager.region()).statement(operation, List.of(name))));
+                  new AwsSecretPolicy(manager.region()).statements(operation, List.of(name)).get(0))
+              + (SecretArn.of(name).isPresent()
+                  ? "\nIn another account, the secret's resource policy and the policy of its KMS key must allow the role, too."
+                  : ""));
     }
     return new LatchkeyException(
         "%s refuses %s for %s: %s".formatted(description(), operation, name, code), message);
@@ -194,13 +197,25 @@ final class AwsSecretSource implements SecretSource, StorePolicies {
         "Restore it:\n  " + command("restore-secret", name));
   }
 
-  private static String name(String path) {
+  private String name(String path) {
     String name = PercentEncoding.decode(path);
     if (name.isEmpty()) {
       throw new LatchkeyException(
           "The reference has no name of a secret", "Write it as aws@prod/orders-db#password.");
     }
+    SecretArn.of(name).ifPresent(this::requireRegion);
     return name;
+  }
+
+  /** Another region would report the secret as absent, and a fallback would apply. */
+  private void requireRegion(SecretArn arn) {
+    if (!arn.region().equals(manager.region())) {
+      throw new LatchkeyException(
+          "%s is in %s, but the application uses %s"
+              .formatted(arn.text(), arn.region(), description()),
+          "Set latchkey.aws.region=%s, or use the ARN of a replica in %s."
+              .formatted(arn.region(), manager.region()));
+    }
   }
 
   private String command(String name, String secret) {
@@ -216,6 +231,10 @@ final class AwsSecretSource implements SecretSource, StorePolicies {
   @Override
   public Optional<String> howToWrite(String path, String field, boolean isFirst) {
     String name = name(path);
+    if (isFirst && SecretArn.of(name).isPresent()) {
+      return Optional.of(
+          "Check the ARN: a secret that is created again gets other final characters.");
+    }
     return Optional.of(
         isFirst
             ? "Check its name. If it is new, create it: `aws secretsmanager create-secret --region %s --name %s --secret-string ...`. If it is elsewhere, set latchkey.aws.region to its region."
@@ -235,7 +254,7 @@ final class AwsSecretSource implements SecretSource, StorePolicies {
                 .text(names(secrets), names(secrets.stream().filter(Secret::rotates).toList())));
   }
 
-  private static List<String> names(List<Secret> secrets) {
+  private List<String> names(List<Secret> secrets) {
     return secrets.stream().map(each -> name(each.path())).toList();
   }
 }

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import com.sun.net.httpserver.HttpServer;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
+import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretValue;
 import dev.latchkey.store.StorePolicies.Access;
 import dev.latchkey.store.StorePolicies.Secret;
@@ -234,5 +235,32 @@ class AwsSecretErrorsTests {
         .content()
         .contains(
             "```json\n" + new AwsSecretPolicy("eu-central-1").text(secrets, secrets) + "\n```");
+  }
+
+  @Test
+  void printsAPolicyForASecretOfAnotherAccount() {
+    String arn = "arn:aws:secretsmanager:eu-west-1:999999999999:secret:rds!db-1-AbC123";
+    String path = SecretReference.parsePath("aws@" + arn.replace(":", "%3A")).path();
+    Access access = new Access(List.of(), List.of(new Secret("aws", path, false, false)));
+
+    JsonNode statements =
+        JsonMapper.shared().readTree(source().texts(access).get("application")).path("Statement");
+
+    assertThat(statements).hasSize(1);
+    assertThat(statements.get(0).path("Resource"))
+        .extracting(JsonNode::asString)
+        .containsExactly(arn);
+    assertThat(statements.get(0).has("Condition")).isFalse();
+  }
+
+  @Test
+  void doesNotTakeASecretOfAnotherRegionForAbsent() {
+    refuses("ResourceNotFoundException", "Secrets Manager can't find the specified secret.");
+    String path =
+        "arn:aws:secretsmanager:us-east-1:999999999999:secret:db-AbC123".replace(":", "%3A");
+
+    assertThatExceptionOfType(LatchkeyException.class)
+        .isThrownBy(() -> source().read(path, null))
+        .withMessageContaining("is in us-east-1, but the application uses");
   }
 }

@@ -191,7 +191,7 @@ final class CheckCommand implements Callable<Integer> {
     Optional<SecretValue> found = ask(reference, source);
     found.flatMap(SecretValue::lease).ifPresent(source::revoke);
     String field = reference.field();
-    if (found.isPresent() && (field == null || found.get().values().containsKey(field))) {
+    if (found.isPresent() && (field == null || found.get().has(field))) {
       if (field != null) {
         String ignored = found.get().get(field); // fails if it has no text
       }
