@@ -19,12 +19,15 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.util.ClassUtils;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -262,5 +265,52 @@ class AwsSecretErrorsTests {
     assertThatExceptionOfType(LatchkeyException.class)
         .isThrownBy(() -> source().read(path, null))
         .withMessageContaining("is in us-east-1, but the application uses");
+  }
+
+  /** The token file is missing, so that no request is sent. */
+  @Test
+  void saysWhyAServiceAccountProvidesNoCredentials(@TempDir Path directory) {
+    Map<String, String> settings =
+        Map.of(
+            "aws.accessKeyId",
+            "",
+            "aws.disableEc2Metadata",
+            "true",
+            "aws.region",
+            "eu-west-1",
+            "aws.endpointUrlSts",
+            "http://127.0.0.1:" + server.getAddress().getPort(),
+            "aws.configFile",
+            directory.resolve("config").toString(),
+            "aws.sharedCredentialsFile",
+            directory.resolve("credentials").toString(),
+            "aws.roleArn",
+            "arn:aws:iam::123456789012:role/shop",
+            "aws.webIdentityTokenFile",
+            directory.resolve("token").toString());
+    settings.forEach(System::setProperty);
+    try {
+      assertThatExceptionOfType(LatchkeyException.class)
+          .isThrownBy(() -> source().read("prod/db", null))
+          .satisfies(
+              failure ->
+                  assertThat(failure.action())
+                      .containsPattern(
+                          "\n  WebIdentityToken\\w*: .*"
+                              + Pattern.quote(directory.resolve("token").toString()))
+                      .doesNotContain("system settings", "ProfileFile("));
+    } finally {
+      settings.keySet().forEach(System::clearProperty);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "sso.auth.SsoProfileCredentialsProviderFactory",
+        "ssooidc.SsoOidcProfileTokenProviderFactory"
+      })
+  void hasWhatTheSdkLoadsForAnSsoProfile(String name) {
+    assertThat(ClassUtils.isPresent("software.amazon.awssdk.services." + name, null)).isTrue();
   }
 }

@@ -2,6 +2,7 @@ package dev.latchkey.aws.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
+import dev.latchkey.property.internal.AwsCredentialErrors;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.Set;
@@ -28,6 +29,9 @@ public record AwsErrors(AwsService service, String region) {
           "SignatureDoesNotMatch",
           "IncompleteSignature",
           "MissingAuthenticationToken");
+
+  /** The services that the SDK calls to renew credentials, in the middle of another request. */
+  private static final Set<String> ISSUERS = Set.of("Sts", "Sso", "SsoOidc");
 
   /**
    * The error for a failed request.
@@ -56,6 +60,10 @@ public record AwsErrors(AwsService service, String region) {
     if (ex.statusCode() >= 500) {
       return unavailable(
           code, "%s\nIf it persists, see the AWS Health Dashboard.".formatted(message).strip());
+    }
+    if (ISSUERS.contains(String.valueOf(ex.awsErrorDetails().serviceName()))) {
+      return noCredentials(
+          "  %s: %s (%s)".formatted(ex.awsErrorDetails().serviceName(), message, code));
     }
     if (code.equals("ExpiredTokenException") || code.equals("ExpiredToken")) {
       return new LatchkeyException(
@@ -94,19 +102,25 @@ public record AwsErrors(AwsService service, String region) {
       return unavailable(
           "%s: %s".formatted(cause.getClass().getSimpleName(), cause.getMessage()), reachable());
     }
-    // the message lists everywhere that the SDK looked
-    return String.valueOf(ex.getMessage()).startsWith("Unable to load credentials")
-        ? new LatchkeyException(
-            "The application has no AWS credentials",
-            """
-            On AWS, give the instance, task, pod or function a role. Elsewhere, set AWS_PROFILE, or \
-            AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, in the environment of the application.
+    return AwsCredentialErrors.reasons(ex)
+        .map(AwsErrors::noCredentials)
+        .orElseGet(
+            () ->
+                new LatchkeyException(
+                    "The AWS SDK cannot send a request",
+                    "%s\nSee `aws configure list`, as the application's user."
+                        .formatted(ex.getMessage())));
+  }
 
-            Check them with `aws sts get-caller-identity`, as the application's user.\
-            """)
-        : new LatchkeyException(
-            "The AWS SDK cannot send a request",
-            "%s\nSee `aws configure list`, as the application's user.".formatted(ex.getMessage()));
+  private static LatchkeyException noCredentials(String reasons) {
+    return new LatchkeyException(
+        "The application has no AWS credentials",
+        """
+        On AWS, give the instance, task, pod or function a role. Elsewhere, set AWS_PROFILE, or \
+        AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, in the environment of the application.
+        Check them with `aws sts get-caller-identity`, as the application's user. The AWS SDK reports:
+        """
+            + reasons);
   }
 
   private String reachable() {

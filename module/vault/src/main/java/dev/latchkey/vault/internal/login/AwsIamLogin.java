@@ -1,12 +1,15 @@
 package dev.latchkey.vault.internal.login;
 
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.property.internal.AwsCredentialErrors;
 import org.springframework.boot.context.properties.PropertyMapper;
 import org.springframework.vault.authentication.AwsIamAuthentication;
 import org.springframework.vault.authentication.AwsIamAuthenticationOptions;
 import org.springframework.vault.authentication.ClientAuthentication;
 import org.springframework.web.client.RestOperations;
 import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
-import software.amazon.awssdk.core.exception.SdkClientException;
+import software.amazon.awssdk.core.SdkSystemSetting;
+import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.regions.Region;
 
 /** Logs in with the AWS identity that the AWS SDK finds. Loaded only if the SDK is present. */
@@ -21,16 +24,29 @@ final class AwsIamLogin {
             .path(properties.awsPath())
             .credentialsProvider(DefaultCredentialsProvider.builder().build());
     PropertyMapper map = PropertyMapper.get();
-    map.from(properties.region()).whenHasText().as(Region::of).to(options::region);
+    StsEndpoint sts =
+        StsEndpoint.of(
+            properties.endpointUri(),
+            properties.region(),
+            SdkSystemSetting.AWS_REGION.getStringValue().orElse(""));
+    options.endpointUri(sts.uri());
+    map.from(sts.region()).as(Region::of).to(options::region);
     map.from(properties.role()).whenHasText().to(options::role);
     map.from(properties.serverName()).whenHasText().to(options::serverName);
-    map.from(properties.endpointUri()).to(options::endpointUri);
+
     AwsIamAuthentication login = new AwsIamAuthentication(options.build(), operations);
     return () -> {
       try {
         return login.login();
-      } catch (SdkClientException ex) {
-        throw VaultPlatformLogin.noIdentity("AWS", ex);
+      } catch (SdkException ex) {
+        LatchkeyException failure = VaultPlatformLogin.noIdentity("AWS", ex);
+        throw new LatchkeyException(
+            String.valueOf(failure.getMessage()),
+            "%s The AWS SDK reports:\n%s"
+                .formatted(
+                    failure.action(),
+                    AwsCredentialErrors.reasons(ex).orElse("  " + ex.getMessage())),
+            ex);
       }
     };
   }

@@ -154,9 +154,10 @@ record VaultLoginProperties(
    * Login with the AWS identity that the AWS SDK finds.
    *
    * @param role Role. By default, the name of the identity.
-   * @param region Region of the signature. By default, the region that the AWS SDK finds.
+   * @param region Region of the signature. By default, that of the endpoint.
    * @param serverName Value of the header X-Vault-AWS-IAM-Server-ID, if Vault requires it.
-   * @param endpointUri Address of AWS STS. By default, the global endpoint.
+   * @param endpointUri Address of AWS STS. By default, that of the region, or else the global
+   *     endpoint.
    * @param awsPath Mount of the auth method.
    */
   record AwsIam(

@@ -206,6 +206,23 @@ final class VaultLoginTests {
   }
 
   @Test
+  void signsForTheGlobalEndpointOfStsInEveryRegion() {
+    Map<String, String> settings =
+        Map.of("aws.accessKeyId", "AKIA0", "aws.secretAccessKey", "key", "aws.region", "eu-west-1");
+    settings.forEach(System::setProperty);
+    try {
+      with("authentication", "aws-iam");
+
+      String body = logsIn("aws");
+
+      assertThat(decoded(body, "iam_request_url")).isEqualTo("https://sts.amazonaws.com/");
+      assertThat(decoded(body, "iam_request_headers")).contains("/us-east-1/sts/aws4_request");
+    } finally {
+      settings.keySet().forEach(System::clearProperty);
+    }
+  }
+
+  @Test
   void logsInWithAnAzureManagedIdentity() {
     answers.put(
         "/instance",
