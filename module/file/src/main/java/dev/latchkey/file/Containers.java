@@ -20,7 +20,8 @@ final class Containers {
    * Set by development containers and GitHub Codespaces. {@code CI} is not one of them: what a
    * build creates is lost with it.
    */
-  private static final List<String> DEVELOPMENT = List.of("DEVCONTAINER", "CODESPACES");
+  private static final List<String> DEVELOPMENT =
+      List.of("REMOTE_CONTAINERS", "DEVCONTAINER", "CODESPACES");
 
   private Containers() {}
 

@@ -33,6 +33,7 @@ class ContainersTests {
     "DEVCONTAINER, true,  false",
     "DEVCONTAINER, 1,     false",
     "CODESPACES,   true,  false",
+    "REMOTE_CONTAINERS, true, false",
     "DEVCONTAINER, false, true",
     "CI,           true,  true"
   })

@@ -112,6 +112,50 @@ class JdbcStoreProviderTests {
   }
 
   @Test
+  void namesAMigrationThatNeedsAKeysetBeforeTheTableExists() {
+    ApplicationContextRunner migrating =
+        application
+            .withConfiguration(AutoConfigurations.of(FlywayAutoConfiguration.class))
+            .withUserConfiguration(EncryptingMigration.class)
+            .withPropertyValues("spring.flyway.baseline-on-migrate=true");
+
+    migrating
+        .withPropertyValues("latchkey.store.jdbc.initialize-schema=never")
+        .run(
+            failure(
+                ex -> {
+                  assertThat(ex).hasMessageContaining("encryptNotes");
+                  assertThat(ex.action()).doesNotContain("with Flyway").contains("=always");
+                }));
+    migrating
+        .withPropertyValues("latchkey.store.jdbc.initialize-schema=always")
+        .run(context -> assertThat(context).hasNotFailed());
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  static class EncryptingMigration {
+
+    @Bean
+    JavaMigration encryptNotes(@RotatingKey("orders") Aead aead) {
+      return new V2__EncryptNotes(aead);
+    }
+  }
+
+  static class V2__EncryptNotes extends BaseJavaMigration {
+
+    private final Aead aead;
+
+    V2__EncryptNotes(Aead aead) {
+      this.aead = aead;
+    }
+
+    @Override
+    public void migrate(Context context) throws Exception {
+      aead.encrypt(new byte[1], new byte[0]);
+    }
+  }
+
+  @Test
   void opensAfterAChangeOfLiquibase() {
     application
         .withConfiguration(AutoConfigurations.of(LiquibaseAutoConfiguration.class))

@@ -47,6 +47,11 @@ record KeyFile(Path path, Set<PosixFilePermission> forbidden, boolean inHome) {
     if (Files.notExists(path)) {
       return Optional.empty();
     }
+    if (Files.exists(path) && !Files.isRegularFile(path) && !Files.isDirectory(path)) {
+      throw new LatchkeyException(
+          "Key file %s is not a regular file".formatted(path),
+          "Write the key to a file: Latchkey does not wait for a pipe or a device.");
+    }
     try (InputStream stream = Files.newInputStream(path)) {
       if (OwnerOnly.belongsToAnother(path)) {
         throw new LatchkeyException(
@@ -59,7 +64,7 @@ record KeyFile(Path path, Set<PosixFilePermission> forbidden, boolean inHome) {
         throw new LatchkeyException(
             "Key file %s is accessible to other users (mode %s)"
                 .formatted(path, OwnerOnly.mode(path)),
-            "Restrict it to its owner:%n%n    chmod 600 %s".formatted(Shell.quote(path)));
+            OwnerOnly.howToRestrict(path, "chmod 600", "latchkey.store.file.key"));
       }
       StoreKey key =
           StoreKey.parse(stream.readNBytes(MAX_BYTES))

@@ -6,6 +6,7 @@ import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import com.google.crypto.tink.subtle.Random;
+import dev.latchkey.internal.Shell;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -222,6 +223,34 @@ final class OwnerOnly {
   static boolean grantsAnyOf(Path path, Set<PosixFilePermission> permissions) throws IOException {
     return hasModes(path)
         && Files.getPosixFilePermissions(path).stream().anyMatch(permissions::contains);
+  }
+
+  /**
+   * How to restrict a file or directory that other users can access.
+   *
+   * @param chmod the command without its last argument
+   * @param property the property that names another place
+   */
+  static String howToRestrict(Path path, String chmod, String property) {
+    return keepsModes(Files.isDirectory(path) ? path : parent(path.toAbsolutePath()))
+        ? "Restrict it to its owner:%n%n    %s %s".formatted(chmod, Shell.quote(path))
+        : ("Its file system keeps no modes, like a Windows drive in WSL. Set %s to a place in another"
+                + " one, such as your home directory, and move what exists there.")
+            .formatted(property);
+  }
+
+  /** Tries it with an empty file; true if none can be created. */
+  private static boolean keepsModes(Path directory) {
+    try {
+      Path probe = Files.createTempFile(directory, "mode", ".tmp", mode(directory, "rw-------"));
+      try {
+        return !isOpenToOthers(probe);
+      } finally {
+        Files.delete(probe);
+      }
+    } catch (IOException ex) {
+      return true;
+    }
   }
 
   /** The mode as {@code ls} shows it. */

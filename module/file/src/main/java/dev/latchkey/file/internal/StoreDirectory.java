@@ -145,7 +145,7 @@ record StoreDirectory(Path path) {
       throw new LatchkeyException(
           "The embedded store at %s is accessible to other users: %s has mode %s"
               .formatted(path, file, OwnerOnly.mode(file)),
-          "Restrict it to its owner:%n%n    chmod -R go-rwx %s".formatted(Shell.quote(path)));
+          OwnerOnly.howToRestrict(path, "chmod -R go-rwx", "latchkey.store.file.directory"));
     }
   }
 

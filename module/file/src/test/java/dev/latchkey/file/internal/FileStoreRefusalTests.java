@@ -3,6 +3,7 @@ package dev.latchkey.file.internal;
 import static dev.latchkey.file.internal.StoreFixture.chmod;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.latchkey.LatchkeyException;
@@ -21,6 +22,7 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the embedded store refuses, with which text, and that it changes nothing then. */
@@ -62,6 +64,30 @@ class FileStoreRefusalTests {
     refuses(fixture::open, "was created with key", "latchkey.store.file.key");
     assertThat(fixture.storeFile()).hasBinaryContent(held);
     assertThat(fixture.key()).hasBinaryContent(key);
+  }
+
+  @Test
+  @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void failsWhenTheKeyFileIsAPipe() throws Exception {
+    Path pipe = fixture.root().resolve("pipe");
+    assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
+
+    refuses(() -> fixture.open(pipe), "Key file %s is not a regular file".formatted(pipe), "pipe");
+  }
+
+  @Test
+  void printsAChmodThatWorksForAnyPath() throws Exception {
+    Path key = Files.write(fixture.root().resolve("my key;$(x)"), StoreKey.random().encoded());
+    StoreFixture.chmod(key, "rw-r--r--");
+    String action = catchThrowableOfType(LatchkeyException.class, () -> fixture.open(key)).action();
+
+    assertThat(
+            new ProcessBuilder("sh", "-c", action.substring(action.indexOf("chmod")))
+                .start()
+                .waitFor())
+        .isZero();
+
+    assertThat(StoreFixture.mode(key)).isEqualTo("rw-------");
   }
 
   @Test

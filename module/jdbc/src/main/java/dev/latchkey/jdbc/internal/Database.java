@@ -59,6 +59,7 @@ public final class Database implements dev.latchkey.store.Connection {
   private final ExecutorService threads =
       Executors.newCachedThreadPool(DaemonThreads.named("latchkey-jdbc"));
   private volatile @Nullable Opened opened;
+  private volatile @Nullable String neededFirstBy;
 
   /**
    * @param inProcess whether the database runs in this process, and has no clock of its own
@@ -102,7 +103,7 @@ public final class Database implements dev.latchkey.store.Connection {
   public void useBeans(ListableBeanFactory beans) {
     try {
       DataSource chosen = beans.getBean(KeysetDataSources.class).choose(dataSource);
-      DatabaseInitialized.await(beans);
+      neededFirstBy = DatabaseInitialized.await(beans);
       open(chosen);
     } catch (BeansException ex) {
       if (ex.contains(BeanCurrentlyInCreationException.class)) {
@@ -217,7 +218,7 @@ public final class Database implements dev.latchkey.store.Connection {
   }
 
   DatabaseErrors errors() {
-    return new DatabaseErrors(dialect(), table, dialect().schema(table));
+    return new DatabaseErrors(dialect(), table, dialect().schema(table), neededFirstBy);
   }
 
   private Opened opened() {

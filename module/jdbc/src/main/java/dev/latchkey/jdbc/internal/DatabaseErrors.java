@@ -18,8 +18,10 @@ import org.jspecify.annotations.Nullable;
  * Turns the errors of a database into ones that name the fix.
  *
  * @param schema the statements that create the table
+ * @param neededFirstBy the beans for which keysets open before migrations have run, or null
  */
-record DatabaseErrors(Dialect database, String table, String schema) {
+record DatabaseErrors(
+    Dialect database, String table, String schema, @Nullable String neededFirstBy) {
 
   /** SQL states, and the codes of databases that use a general state. */
   private static final Set<String> MISSING =
@@ -93,6 +95,14 @@ record DatabaseErrors(Dialect database, String table, String schema) {
           "The schema of table %s does not exist in %s".formatted(table, database),
           "Create it as an operator, or correct latchkey.store.jdbc.table:\n\n    CREATE SCHEMA %s;"
               .formatted(table.substring(0, table.indexOf('.'))));
+    }
+    if (isMissing(ex) && neededFirstBy != null) {
+      return new LatchkeyException(
+          "Table %s does not exist in %s, and migrations run later, since they need a keyset: %s"
+              .formatted(table, database, neededFirstBy),
+          "A migration cannot create the table while one of these beans injects a keyset. Create it"
+              + " by hand or in an earlier deployment, or set latchkey.store.jdbc.initialize-schema=always:\n\n"
+              + schema.indent(4));
     }
     if (isMissing(ex)) {
       return new LatchkeyException(

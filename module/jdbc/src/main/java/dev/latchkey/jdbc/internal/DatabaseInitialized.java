@@ -1,5 +1,6 @@
 package dev.latchkey.jdbc.internal;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.BeansException;
@@ -18,10 +19,13 @@ public record DatabaseInitialized() {
   /**
    * Waits until the databases are initialized, unless that needs a keyset itself: for example if
    * JPA creates the tables of entities with encrypted attributes, or a migration encrypts data.
+   *
+   * @return the beans that need a keyset first; null if the databases are initialized
    */
-  static void await(ListableBeanFactory beans) {
+  static @Nullable String await(ListableBeanFactory beans) {
     try {
       beans.getBean(DatabaseInitialized.class);
+      return null;
     } catch (BeansException ex) {
       if (!ex.contains(BeanCurrentlyInCreationException.class)) {
         throw ex;
@@ -29,6 +33,7 @@ public record DatabaseInitialized() {
       logger.info(
           "Keysets open before the database is initialized, which needs them: {}",
           BeanCycle.of(ex));
+      return BeanCycle.of(ex);
     }
   }
 }

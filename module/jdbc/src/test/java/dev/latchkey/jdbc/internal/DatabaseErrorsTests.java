@@ -15,10 +15,10 @@ class DatabaseErrorsTests {
   void isUnavailableWhenAzureSqlFailsOverOrThrottles(int code) {
     SQLException failure = new SQLException("canary", "S0001", code);
 
-    assertThat(new DatabaseErrors(Dialect.SQL_SERVER, "keysets", "").of(failure))
+    assertThat(new DatabaseErrors(Dialect.SQL_SERVER, "keysets", "", null).of(failure))
         .isInstanceOf(StoreUnavailableException.class)
         .hasMessageEndingWith("error " + code);
-    assertThat(new DatabaseErrors(Dialect.ORACLE, "keysets", "").of(failure))
+    assertThat(new DatabaseErrors(Dialect.ORACLE, "keysets", "", null).of(failure))
         .isNotInstanceOf(StoreUnavailableException.class);
   }
 
@@ -26,7 +26,7 @@ class DatabaseErrorsTests {
   void namesTheSettingWhenAPoolerLosesPreparedStatements() {
     SQLException failure = new SQLException("prepared statement S_1 already exists", "42P05");
 
-    assertThat(new DatabaseErrors(Dialect.POSTGRESQL, "keysets", "").of(failure).action())
+    assertThat(new DatabaseErrors(Dialect.POSTGRESQL, "keysets", "", null).of(failure).action())
         .contains("prepareThreshold=0");
   }
 }
