@@ -10,6 +10,8 @@ import java.util.regex.Pattern;
 /** Rejects text that is nearly a reference: Spring would use it as the value. */
 final class NearReferences {
 
+  static final String OF_CONFIG_SERVER = "{vault}:";
+
   private static final String PREFIX = "(?:vault|dir|aws)@";
 
   /** An email address has no slash. */
@@ -57,6 +59,13 @@ final class NearReferences {
               "A space precedes the prefix",
               "Remove the space."));
 
+  /** Spring Cloud Config's form, which only its server resolves. */
+  private static final Pattern CONFIG_SERVER =
+      Pattern.compile("(?:^|[=:])[\\s\"'$]*(\\{vault}:/?([\\w.!%/-]+)(#[\\w.!%-]+)?)");
+
+  /** What a copy from a web page or a chat brings along, such as a space of zero width. */
+  private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cf}\\p{Z}\\p{Cc}&&[^\\s]]");
+
   private NearReferences() {}
 
   /**
@@ -64,10 +73,15 @@ final class NearReferences {
    *
    * @throws SecretLookupException with the way to write it
    */
-  static void refuse(CharSequence text, Place place) {
-    if (text.toString().indexOf('@') < 0) {
+  static void refuse(CharSequence written, Place place) {
+    if (written.toString().contains(OF_CONFIG_SERVER)) {
+      refuseFormOfConfigServer(written, place);
+    }
+    if (written.toString().indexOf('@') < 0) {
       return;
     }
+    refuseInvisible(written, place);
+    String text = INVISIBLE.matcher(written).replaceAll(" ");
     if (!place.isIn("latchkey.")) {
       BARE.refuse(text, place);
     }
@@ -75,6 +89,37 @@ final class NearReferences {
       PATH_ALONE.refuse(text, place);
     }
     MISTAKES.forEach(each -> each.refuse(text, place));
+  }
+
+  private static void refuseFormOfConfigServer(CharSequence text, Place place) {
+    Matcher form = CONFIG_SERVER.matcher(text);
+    if (form.find()) {
+      throw new SecretLookupException(
+          form.group(1),
+          place,
+          new LatchkeyException(
+              "Only the server of Spring Cloud Config resolves this form, so that this text would be the value",
+              "Write it as ${vault@%s%s}."
+                  .formatted(form.group(2), form.group(3) == null ? "#field" : form.group(3))));
+    }
+  }
+
+  /** Rejects a text that would have one more reference without its invisible characters. */
+  private static void refuseInvisible(CharSequence text, Place place) {
+    Matcher invisible = INVISIBLE.matcher(text);
+    if (!invisible.find()) {
+      return;
+    }
+    String character = "U+%04X".formatted(invisible.group().codePointAt(0));
+    Matcher meant = UNRESOLVED.matcher(invisible.replaceAll(""));
+    if (meant.results().count() > UNRESOLVED.matcher(text).results().count() && meant.find(0)) {
+      throw new SecretLookupException(
+          meant.group(),
+          place,
+          new LatchkeyException(
+              "An invisible character (%s) hides its prefix".formatted(character),
+              "Remove it: type the beginning of the reference again."));
+    }
   }
 
   /** Rejects a reference in a file of a configuration tree, which Spring does not resolve. */

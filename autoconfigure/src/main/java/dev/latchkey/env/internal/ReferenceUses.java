@@ -109,7 +109,10 @@ final class ReferenceUses {
   }
 
   private static boolean mayRefer(CharSequence text) {
-    return text.toString().contains("${") || text.toString().indexOf('@') > 0;
+    String written = text.toString();
+    return written.contains("${")
+        || written.indexOf('@') > 0
+        || written.contains(NearReferences.OF_CONFIG_SERVER);
   }
 
   /** Like Spring's binder, takes a list from one source: the first that has an element of it. */

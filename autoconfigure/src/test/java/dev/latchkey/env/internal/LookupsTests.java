@@ -556,6 +556,13 @@ class LookupsTests {
         Arguments.of("${vault@secret/db#password:x}\n", "The quotes or spaces around", "Remove"),
         Arguments.of("${vault@secret/db#password", "no closing brace", "Add the brace."),
         Arguments.of("x ${vault@secret/db", "no closing brace", "'#' after a space begins"),
+        Arguments.of(
+            "{vault}:secret/db#password", "Spring Cloud Config", "${vault@secret/db#password}"),
+        Arguments.of("${\u200Bvault@secret/db#password}", "invisible character (U+200B)", "Remove"),
+        Arguments.of("${\u00A0dir@db#password:x}", "invisible character (U+00A0)", "Remove"),
+        Arguments.of("$\uFEFF{vault@secret/db#password}", "invisible character (U+FEFF)", "Remove"),
+        Arguments.of("\u200B${vault@secret/db#password}", "The quotes or spaces around", "Remove"),
+        Arguments.of("\u200Bvault@secret/db#password", "It is not inside ${}", "Write it as"),
         Arguments.of("${ vault@secret/db#password}", "A space precedes", "Remove the space."),
         Arguments.of("${none:${ vault@secret/db#password}}", "A space precedes", "Remove the"),
         Arguments.of(

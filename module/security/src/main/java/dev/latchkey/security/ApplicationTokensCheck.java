@@ -47,6 +47,7 @@ final class ApplicationTokensCheck implements BeanFactoryPostProcessor {
     ConfiguredKeysets.Keyset keyset = keyset(name);
     requireOnly("latchkeyJwtEncoder", ENCODER, name, beans);
     requireOnly("latchkeyJwkSource", SOURCE, name, beans);
+    beans.addBeanPostProcessor(new TokenGeneratorCheck());
     if (keyset.access() == KeysetAccess.PUBLIC && isAuthorizationServer(beans)) {
       throw new LatchkeyException(
           "%s is '%s', but latchkey.keysets.%s.access is public: an authorization server must sign"

@@ -36,6 +36,9 @@ import org.springframework.security.oauth2.jwt.JwtEncoderParameters;
 import org.springframework.security.oauth2.jwt.JwtValidationException;
 import org.springframework.security.oauth2.jwt.NimbusJwtEncoder;
 import org.springframework.security.oauth2.server.authorization.client.RegisteredClientRepository;
+import org.springframework.security.oauth2.server.authorization.token.DelegatingOAuth2TokenGenerator;
+import org.springframework.security.oauth2.server.authorization.token.JwtGenerator;
+import org.springframework.security.oauth2.server.authorization.token.OAuth2TokenGenerator;
 
 /** Tests which encoder, decoder and source is injected, with Spring Boot's auto-configuration. */
 class ApplicationTokensTests {
@@ -104,6 +107,28 @@ class ApplicationTokensTests {
               assertThat(context.getBean(JwtDecoder.class).decode(token).getSubject())
                   .isEqualTo("a");
             });
+  }
+
+  @Test
+  void saysToInjectTheEncoderWhenAGeneratorSignsWithTheSource() {
+    runner
+        .withPropertyValues(OWN)
+        .withUserConfiguration(OwnGenerator.class)
+        .run(
+            context ->
+                assertThat(context)
+                    .getFailure()
+                    .rootCause()
+                    .hasMessageStartingWith("Bean 'tokenGenerator' signs with a NimbusJwtEncoder"));
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  static class OwnGenerator {
+
+    @Bean
+    OAuth2TokenGenerator<?> tokenGenerator(JWKSource<SecurityContext> source) {
+      return new DelegatingOAuth2TokenGenerator(new JwtGenerator(new NimbusJwtEncoder(source)));
+    }
   }
 
   @Test
