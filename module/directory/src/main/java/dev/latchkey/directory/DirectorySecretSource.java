@@ -161,7 +161,7 @@ final class DirectorySecretSource implements SecretSource {
                   logger.warn(
                       "Every user of this machine or container can read {}. Allow only the user of"
                           + " the application: with defaultMode: 0440 and fsGroup in Kubernetes, or"
-                          + " with uid and mode: 0400 in Docker",
+                          + " with uid and mode: 0400 in Docker Swarm. With Compose, restrict the file on the host",
                       file));
     }
   }

@@ -193,7 +193,7 @@ final class TransitAead implements Aead {
     if (!binds) {
       throw new LatchkeyException(
           "Transit key %s ignores associated data".formatted(key),
-          "Use a server that supports 'associated_data' (Vault 1.9 or newer, any OpenBao), and a"
+          "Use a server that supports 'associated_data' (Vault 1.13 or newer, any OpenBao), and a"
               + " key of type aes256-gcm96 that is not derived.");
     }
     verified = true;
