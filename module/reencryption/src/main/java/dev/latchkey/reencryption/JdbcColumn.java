@@ -1,29 +1,36 @@
 package dev.latchkey.reencryption;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.reencryption.Ciphertexts.Replacement;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
+import dev.latchkey.reencryption.internal.Route;
+import dev.latchkey.reencryption.internal.sql.CiphertextEncoding;
+import dev.latchkey.reencryption.internal.sql.Column;
+import dev.latchkey.reencryption.internal.sql.ColumnWriter;
+import dev.latchkey.reencryption.internal.sql.IdColumns;
+import dev.latchkey.reencryption.internal.sql.JdbcColumnSql;
+import dev.latchkey.reencryption.internal.sql.PrefixCounter;
+import dev.latchkey.reencryption.internal.sql.Visibility;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Ciphertexts in a column of a database table. Pages are read by key, each starting where the
  * previous one ended, and each batch is written in its own transaction. A row is changed only if
- * its ciphertext is unchanged since it was read. Rows without a ciphertext are skipped.
+ * its ciphertext is unchanged since it was read, and the new one is read back before the commit.
+ * Rows without a ciphertext are skipped.
+ *
+ * <p>Where rows may be hidden, such as by row-level security, a view or a routing data source,
+ * counting fails and a run does not complete. See {@link Tenants}.
  *
  * <p>Immutable: each option returns a new instance.
  *
@@ -32,26 +39,26 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JdbcColumn<I> implements Ciphertexts<I> {
 
+  private static final int PAGE = 500;
+
   private final DataSource dataSource;
-  private final JdbcColumnSql sql;
-  private final IdColumns<I> id;
+  private final JdbcColumnSql<I> sql;
   private final CiphertextEncoding encoding;
   private final RowData associatedData;
   private final Supplier<@Nullable Tenants> tenants;
+  private final DirectAccess<I> direct = new DirectAccess<>();
 
   private JdbcColumn(
       DataSource dataSource,
-      JdbcColumnSql sql,
-      IdColumns<I> id,
+      JdbcColumnSql<I> sql,
       CiphertextEncoding encoding,
       RowData associatedData,
       Supplier<@Nullable Tenants> tenants) {
-    this.tenants = tenants;
     this.dataSource = dataSource;
     this.sql = sql;
-    this.id = id;
     this.encoding = encoding;
     this.associatedData = associatedData;
+    this.tenants = tenants;
   }
 
   /**
@@ -69,11 +76,9 @@ public final class JdbcColumn<I> implements Ciphertexts<I> {
    */
   public static <I> JdbcColumn<I> of(
       DataSource dataSource, String table, String idColumn, Class<I> idType, String column) {
-    IdColumns<I> id = IdColumns.of(idColumn, idType);
     return new JdbcColumn<>(
         dataSource,
-        JdbcColumnSql.of(table, id, column),
-        id,
+        JdbcColumnSql.of(table, IdColumns.of(idColumn, idType), column),
         CiphertextEncoding.NONE,
         row -> new byte[0],
         () -> null);
@@ -84,9 +89,8 @@ public final class JdbcColumn<I> implements Ciphertexts<I> {
    * run, the next one starts at the beginning.
    */
   public JdbcColumn<List<Object>> withIdColumn(String name, Class<?> type) {
-    IdColumns<List<Object>> more = id.and(name, type);
-    return new JdbcColumn<>(
-        dataSource, sql.identifiedBy(more), more, encoding, associatedData, tenants);
+    IdColumns<List<Object>> more = sql.id().and(name, type);
+    return new JdbcColumn<>(dataSource, sql.identifiedBy(more), encoding, associatedData, tenants);
   }
 
   /**
@@ -98,18 +102,18 @@ public final class JdbcColumn<I> implements Ciphertexts<I> {
    */
   public JdbcColumn<I> asText(Function<String, byte[]> decode, Function<byte[], String> encode) {
     return new JdbcColumn<>(
-        dataSource, sql, id, CiphertextEncoding.text(decode, encode), associatedData, tenants);
+        dataSource, sql, CiphertextEncoding.text(decode, encode), associatedData, tenants);
   }
 
   /**
    * A column that is computed from another one, such as a blind index. Also reads rows that have no
-   * value yet.
+   * value yet. A row is changed only if its source is unchanged as well.
    *
-   * @param source the other column; rows where it is null are skipped
+   * @param source the other column; where it is null, a run sets this column to null
    */
   public JdbcColumn<I> computedFrom(String source) {
     return new JdbcColumn<>(
-        dataSource, sql.computedFrom(source), id, encoding, associatedData, tenants);
+        dataSource, sql.computedFrom(source), encoding, associatedData, tenants);
   }
 
   /**
@@ -117,46 +121,18 @@ public final class JdbcColumn<I> implements Ciphertexts<I> {
    * contain other text. The {@code Reencryptor} receives and returns the whole text in UTF-8.
    */
   public JdbcColumn<I> asMarkedText(String marker) {
-    return asText(text -> text.getBytes(UTF_8), bytes -> new String(bytes, UTF_8));
+    return new JdbcColumn<>(
+        dataSource, sql, CiphertextEncoding.marked(marker), associatedData, tenants);
   }
 
   /** Visits the rows of these tenants. Takes precedence over a {@link Tenants} bean. */
   public JdbcColumn<I> withTenants(Tenants declared) {
-    return new JdbcColumn<>(dataSource, sql, id, encoding, associatedData, () -> declared);
-  }
-
-  JdbcColumn<I> withDefaultTenants(Supplier<@Nullable Tenants> others) {
-    return tenants.get() != null
-        ? this
-        : new JdbcColumn<>(dataSource, sql, id, encoding, associatedData, others);
-  }
-
-  boolean hasUniqueConstraint() {
-    String[] name = sql.table().replaceAll("[\"`]", "").split("\\.", -1);
-    try (Connection connection = dataSource.getConnection()) {
-      java.sql.DatabaseMetaData database = connection.getMetaData();
-      String table = name[name.length - 1];
-      if (database.storesUpperCaseIdentifiers() && !sql.table().endsWith("\"")) {
-        table = table.toUpperCase(java.util.Locale.ROOT);
-      }
-      try (ResultSet index = database.getIndexInfo(null, null, table, true, true)) {
-        while (index.next()) {
-          if (sql.column()
-              .replaceAll("[\"`]", "")
-              .equalsIgnoreCase(index.getString("COLUMN_NAME"))) {
-            return true;
-          }
-        }
-        return false;
-      }
-    } catch (SQLException ex) {
-      throw failed("inspected", ex);
-    }
+    return new JdbcColumn<>(dataSource, sql, encoding, associatedData, () -> declared);
   }
 
   /** Derives associated data from the ID. */
   public JdbcColumn<I> withAssociatedData(Function<? super I, byte[]> ofId) {
-    return withAssociatedDataFrom(row -> ofId.apply(id.read(row)));
+    return withAssociatedDataFrom(row -> ofId.apply(sql.id().read(row)));
   }
 
   /**
@@ -166,7 +142,7 @@ public final class JdbcColumn<I> implements Ciphertexts<I> {
    * @param columns further columns to read from each row
    */
   public JdbcColumn<I> withAssociatedDataFrom(RowData ofRow, String... columns) {
-    return new JdbcColumn<>(dataSource, sql.with(columns), id, encoding, ofRow, tenants);
+    return new JdbcColumn<>(dataSource, sql.with(columns), encoding, ofRow, tenants);
   }
 
   /** Reads bytes from a row. */
@@ -181,166 +157,134 @@ public final class JdbcColumn<I> implements Ciphertexts<I> {
     byte[] of(ResultSet row) throws SQLException;
   }
 
+  /** Not for a column with tenants, which only a {@link Reencryption} of it visits. */
   @Override
   public Iterator<Ciphertext<I>> after(@Nullable I position, int batch) {
-    requireIds();
-    return Stream.iterate(
-            page(position, batch),
-            page -> !page.isEmpty(),
-            page -> page(page.get(page.size() - 1).id(), batch))
-        .flatMap(List::stream)
-        .iterator();
+    return direct.after(withoutTenants(), position, batch);
   }
 
-  /** Pages would skip rows without an ID. */
-  private void requireIds() {
-    long withoutId;
-    try {
-      withoutId = count(sql.countWithoutId());
-    } catch (SQLException ex) {
-      throw failed("read", ex);
-    }
-    if (withoutId > 0) {
-      throw new LatchkeyException(
-          "%s %s have no %s".formatted(withoutId, what(), id),
-          "Use a column that is never null, such as the primary key. Nothing was changed.");
-    }
-  }
-
-  /** Reads one more row, which the next page reads again as its first. */
-  private List<Ciphertext<I>> page(@Nullable I last, int size) {
-    try (Connection connection = dataSource.getConnection();
-        PreparedStatement statement =
-            connection.prepareStatement(sql.page(last != null, size + 1, connection))) {
-      if (last != null) {
-        id.set(statement, 1, last);
-      }
-      List<Ciphertext<I>> page = new ArrayList<>();
-      try (ResultSet row = statement.executeQuery()) {
-        while (row.next()) {
-          page.add(ciphertext(row));
-        }
-      }
-      requireDistinctIds(page);
-      return page.size() > size ? page.subList(0, size) : page;
-    } catch (SQLException ex) {
-      throw failed("read", ex);
-    }
-  }
-
-  private Ciphertext<I> ciphertext(ResultSet row) throws SQLException {
-    return encoding.read(id.read(row), row, id.count() + 1, associatedData.of(row));
-  }
-
-  /** If a page ended between two rows with the same ID, the second would be skipped. */
-  private void requireDistinctIds(List<Ciphertext<I>> page) {
-    for (int i = 1; i < page.size(); i++) {
-      if (page.get(i).id().equals(page.get(i - 1).id())) {
-        throw new LatchkeyException(
-            "Two rows of %s have the same %s".formatted(sql.table(), id),
-            "Use a column with unique values, such as the primary key. Nothing of this batch was"
-                + " changed.");
-      }
-    }
-  }
-
+  /**
+   * {@inheritDoc}
+   *
+   * @throws LatchkeyException if a row cannot be written; the others are written
+   */
   @Override
   public int replace(List<Replacement<I>> replacements) {
-    try (Connection connection = dataSource.getConnection()) {
-      boolean autoCommit = connection.getAutoCommit();
-      connection.setAutoCommit(false);
-      try {
-        int replaced = update(replacements, connection);
-        connection.commit();
-        return replaced;
-      } catch (SQLException | RuntimeException ex) {
-        connection.rollback();
-        throw ex;
-      } finally {
-        connection.setAutoCommit(autoCommit);
-      }
-    } catch (SQLException ex) {
-      SQLException row = ex.getNextException(); // the message of a batch shows old and new values
-      throw failed("written", ex, row == null ? ex : row);
-    }
+    return direct.replace(withoutTenants(), replacements);
   }
 
-  private int update(List<Replacement<I>> replacements, Connection connection) throws SQLException {
-    String update = sql.update(encoding.isText());
-    try (PreparedStatement statement = connection.prepareStatement(update)) {
-      for (Replacement<I> each : replacements) {
-        encoding.set(statement, 1, each.bytes());
-        id.set(statement, 2, each.old().id());
-        encoding.setOld(statement, 2 + id.count(), each.old());
-        statement.addBatch();
-      }
-      return (int)
-          Arrays.stream(statement.executeBatch())
-              .filter(count -> count > 0 || count == Statement.SUCCESS_NO_INFO)
-              .count();
+  private Rows.OfColumn<I> withoutTenants() {
+    if (hasTenants()) {
+      throw new LatchkeyException(
+          "The %s belong to several tenants, whose IDs may be equal".formatted(what()),
+          "Pass the JdbcColumn itself to Reencryption.of.");
     }
+    return rows().get(0);
   }
 
-  /** The database counts a range of bytes; it cannot do so for text. */
   @Override
   public OptionalLong countStartingWith(byte[] prefix) {
-    if (encoding.isText()) {
-      return OptionalLong.empty();
+    int length = prefix.length;
+    Predicate<byte[]> hasPrefix =
+        bytes -> bytes.length >= length && Arrays.equals(bytes, 0, length, prefix, 0, length);
+    long sum = 0;
+    for (Column<I> column : visible()) {
+      OptionalLong counted = PrefixCounter.of(column, PAGE).count(prefix, hasPrefix);
+      if (counted.isEmpty()) {
+        return counted;
+      }
+      sum += counted.getAsLong();
     }
-    try {
-      return OptionalLong.of(count(sql.countBetween(), prefix, next(prefix)));
-    } catch (SQLException ex) {
-      throw failed("counted", ex);
-    }
+    return OptionalLong.of(sum);
   }
 
   @Override
   public OptionalLong count() {
-    try {
-      return OptionalLong.of(count(sql.count()));
-    } catch (SQLException ex) {
-      throw failed("counted", ex);
-    }
+    return OptionalLong.of(visible().stream().mapToLong(Column::total).sum());
   }
 
-  private long count(String query, byte[]... parameters) throws SQLException {
-    try (Connection connection = dataSource.getConnection();
-        PreparedStatement statement = connection.prepareStatement(query)) {
-      for (int i = 0; i < parameters.length; i++) {
-        statement.setBytes(i + 1, parameters[i]);
-      }
-      try (ResultSet row = statement.executeQuery()) {
-        row.next();
-        return row.getLong(1);
-      }
+  /**
+   * Counts the values of a key.
+   *
+   * @param prefix what its ciphertexts begin with; null if they do not name it
+   */
+  long count(byte @Nullable [] prefix, Predicate<byte[]> isOfKey, int batch) {
+    long sum = 0;
+    for (Column<I> column : visible()) {
+      PrefixCounter<I> counter = PrefixCounter.of(column, batch);
+      OptionalLong counted = prefix == null ? OptionalLong.empty() : counter.count(prefix, isOfKey);
+      sum += counted.orElseGet(() -> counter.read(isOfKey));
     }
+    return sum;
   }
 
-  /** The first bytes after every value with the prefix, whose first byte is 1. */
-  private static byte[] next(byte[] prefix) {
-    byte[] next = prefix.clone();
-    int i = next.length - 1;
-    while (++next[i] == 0) {
-      i--;
+  boolean hasUniqueConstraint() {
+    List<Column<I>> columns = columns();
+    boolean isUnique = columns.stream().anyMatch(Column::isUnique);
+    if (!isUnique && tenants.get() == null) {
+      Visibility.withoutTenants(columns.get(0)).ifPresent(JdbcColumn::fail);
     }
-    return next;
+    return isUnique;
+  }
+
+  JdbcColumn<I> withDefaultTenants(Supplier<@Nullable Tenants> others) {
+    Supplier<@Nullable Tenants> either =
+        () -> {
+          Tenants own = tenants.get();
+          return own == null ? others.get() : own;
+        };
+    return new JdbcColumn<>(dataSource, sql, encoding, associatedData, either);
+  }
+
+  boolean hasTenants() {
+    Tenants declared = tenants.get();
+    return declared != null && !declared.isSameRows();
+  }
+
+  /** The rows of each tenant that exists now. */
+  List<Rows.OfColumn<I>> rows() {
+    List<Column<I>> columns = columns();
+    List<Rows.OfColumn<I>> rows = new ArrayList<>();
+    for (Column<I> column : columns) {
+      boolean isFirst = rows.isEmpty();
+      rows.add(
+          new Rows.OfColumn<>(
+              column,
+              new ColumnWriter<>(column),
+              associatedData::of,
+              verb ->
+                  (isFirst ? otherRoutes(columns) : Optional.<LatchkeyException>empty())
+                      .or(() -> Visibility.inDatabase(column, verb))));
+    }
+    return rows;
+  }
+
+  private Optional<LatchkeyException> otherRoutes(List<Column<I>> columns) {
+    if (tenants.get() == null) {
+      return Visibility.withoutTenants(columns.get(0));
+    }
+    return hasTenants() ? Visibility.besides(columns) : Optional.empty();
+  }
+
+  private List<Column<I>> columns() {
+    Tenants declared = tenants.get();
+    List<Route> routes =
+        declared == null ? List.of(Route.to(dataSource)) : declared.routes(dataSource);
+    return routes.stream().map(route -> new Column<>(sql, encoding, route)).toList();
+  }
+
+  private List<Column<I>> visible() {
+    List<Rows.OfColumn<I>> all = rows();
+    all.forEach(each -> each.hidden("counted").ifPresent(JdbcColumn::fail));
+    return all.stream().map(Rows.OfColumn::column).toList();
+  }
+
+  private static void fail(LatchkeyException reason) {
+    throw reason;
   }
 
   @Override
   public String what() {
     return "rows of %s.%s".formatted(sql.table(), sql.column());
-  }
-
-  private LatchkeyException failed(String verb, SQLException failure) {
-    return failed(verb, failure, failure);
-  }
-
-  private LatchkeyException failed(String verb, SQLException failure, SQLException cause) {
-    return new LatchkeyException(
-        "The %s cannot be %s: %s (SQL state %s)"
-            .formatted(what(), verb, failure.getClass().getSimpleName(), failure.getSQLState()),
-        "See the cause below. Batches before this one are written: resume from the last reported"
-            + " position.",
-        cause);
   }
 }

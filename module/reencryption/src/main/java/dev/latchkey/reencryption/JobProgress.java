@@ -40,6 +40,10 @@ record JobProgress(
         null);
   }
 
+  JobProgress at(Position reached) {
+    return new JobProgress(reached, false, read, reencrypted, failed, total, perSecond, null);
+  }
+
   JobProgress completed() {
     return new JobProgress(null, true, read, reencrypted, failed, read, perSecond, null);
   }

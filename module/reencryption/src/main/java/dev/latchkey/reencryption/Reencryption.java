@@ -1,16 +1,21 @@
 package dev.latchkey.reencryption;
 
+import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.live.Reencryptor;
 import dev.latchkey.key.rotation.KeyReferences;
+import dev.latchkey.reencryption.internal.sql.StoredRow;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -113,7 +118,7 @@ public final class Reencryption<I> implements KeyReferences {
   /**
    * Whether a unique constraint or index covers the column, also with other columns or in part.
    *
-   * @throws dev.latchkey.LatchkeyException if the database does not tell
+   * @throws LatchkeyException if the database does not tell
    */
   boolean hasUniqueConstraint() {
     return ciphertexts instanceof JdbcColumn<I> column && column.hasUniqueConstraint();
@@ -126,85 +131,117 @@ public final class Reencryption<I> implements KeyReferences {
 
   /**
    * Re-encrypts what {@linkplain Reencryptor#needsReencryption needs it}, in batches, on this
-   * thread. What cannot be decrypted is counted and not changed. If the thread is interrupted, the
-   * run ends early and is not {@linkplain Progress#complete() complete}.
+   * thread. What cannot be decrypted or stored is counted and not changed. If the thread is
+   * interrupted, the run ends early and is not {@linkplain Progress#complete() complete}.
    *
-   * @throws dev.latchkey.LatchkeyException if ciphertexts cannot be read or written; earlier
-   *     batches are written
+   * <p>With {@link Tenants}, it visits all of them from the beginning, and has no position.
+   *
+   * @throws LatchkeyException if ciphertexts cannot be read or written, or if some may be hidden;
+   *     earlier batches, and all visible ciphertexts, are written
    */
   public Progress<I> run() {
-    Run<I> run = new Run<>(reencryptor, ciphertexts, position);
-    Iterator<Ciphertext<I>> all = ciphertexts.after(position, batch);
-    while (!Thread.currentThread().isInterrupted()) {
-      if (!all.hasNext()) {
-        return run.end(true);
+    boolean hasTenants = hasTenants();
+    Progress<I> sum = new Progress<>(null, true, 0, 0, 0, 0, Map.of());
+    LatchkeyException hidden = null;
+    for (Rows<I> rows : rows()) {
+      Progress<I> before = sum;
+      UnaryOperator<Progress<I>> total = more -> hasTenants ? before.plus(more) : more;
+      Run<I> run = start(rows, null);
+      hidden = hidden == null ? run.hidden() : hidden;
+      sum = total.apply(run.toEnd(batch, more -> listener.accept(total.apply(more))));
+      if (!sum.complete()) {
+        return sum;
       }
-      for (int i = 0; i < batch && all.hasNext(); i++) {
-        run.take(all.next());
-      }
-      run.write();
-      listener.accept(run.progress(false));
     }
-    return run.end(false);
+    if (hidden != null) {
+      throw hidden;
+    }
+    return sum;
+  }
+
+  /** The ciphertexts of each tenant that exists now; without tenants, all of them. */
+  List<? extends Rows<I>> rows() {
+    return ciphertexts instanceof JdbcColumn<I> column
+        ? column.rows()
+        : List.of(new Rows.OfCiphertexts<>(ciphertexts));
   }
 
   /**
-   * Runs, and also reports to a further listener.
+   * Prepares a run through some of the {@link #rows}.
    *
    * @param done the position of a run by another instance; null to start where this one does
    */
   @SuppressWarnings("unchecked") // stored with the same data
-  Progress<I> resume(@Nullable Object done, Consumer<? super Progress<I>> also) {
-    return new Reencryption<>(
-            reencryptor,
-            ciphertexts,
-            batch,
-            done == null ? position : (I) done,
-            progress -> {
-              listener.accept(progress);
-              also.accept(progress);
-            },
-            null)
-        .run();
+  Run<I> start(Rows<I> rows, @Nullable Object done) {
+    return new Run<>(reencryptor, rows, done != null || hasTenants() ? (I) done : position);
+  }
+
+  /** Runs, and also reports to a further listener. */
+  Progress<I> finish(Run<I> run, Consumer<Progress<I>> also) {
+    return run.toEnd(
+        batch,
+        progress -> {
+          listener.accept(progress);
+          also.accept(progress);
+        });
+  }
+
+  private boolean hasTenants() {
+    return ciphertexts instanceof JdbcColumn<I> column && column.hasTenants();
+  }
+
+  long primaryKeyId() {
+    return reencryptor.primaryKeyId();
   }
 
   String keyset() {
     return reencryptor.keyset();
   }
 
-  /** How many ciphertexts there are, if they can be counted without reading them. */
-  OptionalLong total() {
-    return ciphertexts.count();
-  }
-
-  /** Reads all ciphertexts and counts them by key. Decrypts and writes nothing. */
+  /**
+   * Reads all ciphertexts and counts them by key. Decrypts and writes nothing.
+   *
+   * @throws LatchkeyException if they cannot be read, or if some may be hidden
+   */
   public KeyCounts countByKey() {
     Map<Long, Long> counts = new HashMap<>();
     long unknown = 0;
-    Iterator<Ciphertext<I>> all = ciphertexts.after(null, batch);
-    while (all.hasNext()) {
-      OptionalLong key = reencryptor.keyId(all.next().bytes());
-      if (key.isPresent()) {
-        counts.merge(key.getAsLong(), 1L, Long::sum);
-      } else {
-        unknown++;
+    for (Rows<I> rows : rows()) {
+      Optional<LatchkeyException> hidden = rows.hidden("counted");
+      if (hidden.isPresent()) {
+        throw hidden.get();
+      }
+      for (Iterator<StoredRow<I>> all = rows.toCount(batch); all.hasNext(); ) {
+        OptionalLong key = reencryptor.keyId(all.next().bytes());
+        if (key.isPresent()) {
+          counts.merge(key.getAsLong(), 1L, Long::sum);
+        } else {
+          unknown++;
+        }
       }
     }
     return new KeyCounts(counts, unknown);
   }
 
-  /** Counts what is encrypted with a key; 0 for keys of other keysets. */
+  /**
+   * Counts what is encrypted with a key; 0 for keys of other keysets.
+   *
+   * @throws LatchkeyException as {@link #countByKey}
+   */
   @Override
   public long count(KeysetId keyset, long keyId) {
     if (!covers(keyset)) {
       return 0;
     }
-    if (!reencryptor.identifies(keyId)) { // what has no key ID may be encrypted with it
-      return countByKey().unknown();
-    }
+    boolean hasId = reencryptor.identifies(keyId); // else all without an ID may be of this key
     byte[] prefix = ByteBuffer.allocate(5).put((byte) 1).putInt((int) keyId).array();
-    OptionalLong counted = ciphertexts.countStartingWith(prefix);
-    return counted.isPresent() ? counted.getAsLong() : countByKey().of(keyId);
+    if (ciphertexts instanceof JdbcColumn<I> column) {
+      OptionalLong id = hasId ? OptionalLong.of(keyId) : OptionalLong.empty();
+      return column.count(hasId ? prefix : null, each -> reencryptor.keyId(each).equals(id), batch);
+    }
+    return hasId
+        ? ciphertexts.countStartingWith(prefix).orElseGet(() -> countByKey().of(keyId))
+        : countByKey().unknown();
   }
 
   @Override

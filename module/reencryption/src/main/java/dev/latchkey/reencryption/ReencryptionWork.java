@@ -4,6 +4,7 @@ import dev.latchkey.LatchkeyException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,9 +16,13 @@ final class ReencryptionWork implements Runnable {
 
   private static final double NANOS = 1e9;
 
+  /** Resuming after hidden rows would skip them once they are visible. */
+  private static final Position FROM_THE_START = Position.of("visible rows", null);
+
   private final List<Reencryption<?>> data;
-  private final long readBefore;
+  private long readBefore;
   private final long startedAt = System.nanoTime();
+  private @Nullable LatchkeyException hidden;
   private volatile JobProgress progress;
   private volatile boolean stopped;
   private volatile boolean ended;
@@ -39,10 +44,8 @@ final class ReencryptionWork implements Runnable {
   @Override
   public void run() {
     try {
-      if (progress.total() == null) {
-        progress = progress.counted(total());
-      }
-      if (runAll()) {
+      List<Part<?>> parts = data.stream().flatMap(ReencryptionWork::parts).toList();
+      if (runAll(parts)) {
         progress = progress.completed();
       }
     } catch (RuntimeException ex) {
@@ -57,52 +60,91 @@ final class ReencryptionWork implements Runnable {
   private void fail(RuntimeException ex) {
     // only our own messages are known to contain no value
     String reason = ex instanceof LatchkeyException ? ex.getMessage() : ex.getClass().getName();
-    logger.warn("Re-encryption is interrupted, and resumes later: {}", reason);
+    String fix =
+        ex instanceof LatchkeyException known && known.getCause() == null
+            ? ". " + known.action()
+            : "";
+    logger.warn("Re-encryption is interrupted, and resumes later: {}{}", reason, fix);
     progress = progress.interrupted(String.valueOf(reason));
   }
 
   /** Null if it is unknown: databases may cancel a query that counts a large table. */
-  private @Nullable Long total() {
+  private static @Nullable Long total(List<Part<?>> parts) {
     long total = 0;
     try {
-      for (Reencryption<?> each : data) {
-        OptionalLong rows = each.total();
+      for (Part<?> each : parts) {
+        OptionalLong rows = each.rows.total();
         if (rows.isEmpty()) {
           return null;
         }
         total += rows.getAsLong();
       }
-    } catch (LatchkeyException ex) {
+    } catch (RuntimeException ex) {
       logger.debug("The number of rows is unknown", ex);
       return null;
     }
     return total;
   }
 
-  private boolean runAll() {
+  /** The rows of one table and tenant. */
+  private record Part<I>(Reencryption<I> data, Rows<I> rows) {}
+
+  private static <I> Stream<Part<?>> parts(Reencryption<I> data) {
+    return data.rows().stream().map(rows -> new Part<>(data, rows));
+  }
+
+  /** Hidden rows do not hold up the others, but the work is not complete. */
+  private boolean runAll(List<Part<?>> parts) {
     Position reached = progress.position();
+    if (reached != null && !parts.isEmpty() && reached.equals(allVisibleDone())) {
+      parts.forEach(each -> each.rows.hidden("read").ifPresent(ReencryptionWork::stillHidden));
+    }
     int last =
         reached == null
             ? -1
-            : data.stream().map(Reencryption::what).toList().indexOf(reached.data());
-    for (int i = Math.max(0, last); i < data.size(); i++) {
-      if (!run(data.get(i), i == last && reached != null ? reached.id() : null)) {
+            : parts.stream().map(each -> each.rows.what()).toList().indexOf(reached.data());
+    if (last < 0) {
+      progress = JobProgress.NONE;
+      readBefore = 0;
+    }
+    if (progress.total() == null) {
+      progress = progress.counted(total(parts));
+    }
+    for (int i = Math.max(0, last); i < parts.size(); i++) {
+      if (!run(parts.get(i), i == last && reached != null ? reached.id() : null)) {
         return false;
       }
+    }
+    if (hidden != null) {
+      progress = progress.at(allVisibleDone());
+      throw hidden;
     }
     return true;
   }
 
-  private <I> boolean run(Reencryption<I> each, @Nullable Object position) {
+  private static void stillHidden(LatchkeyException reason) {
+    throw reason;
+  }
+
+  /** Saves reading all tables again on each retry, until a key or the visibility changes. */
+  private Position allVisibleDone() {
+    return Position.of("visible rows with key " + data.get(0).primaryKeyId(), null);
+  }
+
+  private <I> boolean run(Part<I> part, @Nullable Object position) {
+    Run<I> run = part.data.start(part.rows, position);
+    if (hidden == null && run.hidden() != null) {
+      hidden = run.hidden();
+      progress = progress.at(FROM_THE_START);
+    }
     JobProgress before = progress;
-    return each.resume(
-            position,
+    return part.data
+        .finish(
+            run,
             more -> {
-              progress =
-                  before.plus(
-                      more,
-                      Position.of(each.what(), more.position()),
-                      rate(before.read() + more.read()));
+              Position reached =
+                  hidden == null ? Position.of(part.rows.what(), more.position()) : FROM_THE_START;
+              progress = before.plus(more, reached, rate(before.read() + more.read()));
               if (stopped) {
                 Thread.currentThread().interrupt();
               }

@@ -1,15 +1,19 @@
 package dev.latchkey.reencryption;
 
+import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.live.Reencryptor;
-import dev.latchkey.reencryption.Ciphertexts.Replacement;
+import dev.latchkey.reencryption.internal.sql.StoredRow;
+import dev.latchkey.reencryption.internal.sql.StoredRow.Change;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,12 +23,13 @@ final class Run<I> {
 
   private static final Logger logger = LoggerFactory.getLogger(Reencryption.class);
 
-  private static final int LOGGED_FAILURES = 10;
   private static final int LOG_INTERVAL = 100_000;
 
   private final Reencryptor reencryptor;
-  private final Ciphertexts<I> ciphertexts;
-  private final List<Replacement<I>> pending = new ArrayList<>();
+  private final Rows<I> rows;
+  private final @Nullable LatchkeyException hidden;
+  private final FailedRows<I> failed;
+  private final List<Change<I>> pending = new ArrayList<>();
   private final Map<Long, Long> found = new HashMap<>();
   private final boolean isWhole;
   private final long startedAt = System.nanoTime();
@@ -33,57 +38,91 @@ final class Run<I> {
   private long read;
   private long reencrypted;
   private long overtaken;
-  private long failed;
   private long logged;
   private @Nullable Long total;
 
-  Run(Reencryptor reencryptor, Ciphertexts<I> ciphertexts, @Nullable I position) {
+  Run(Reencryptor reencryptor, Rows<I> rows, @Nullable I position) {
     this.reencryptor = reencryptor;
-    this.ciphertexts = ciphertexts;
+    this.rows = rows;
+    this.hidden = rows.hidden("read").orElse(null);
+    this.failed = new FailedRows<>(rows, reencryptor.keyset());
     this.position = position;
     this.taken = position;
     this.isWhole = position == null;
   }
 
-  void take(Ciphertext<I> ciphertext) {
-    read++;
-    taken = ciphertext.id();
-    reencryptor.keyId(ciphertext.bytes()).ifPresent(key -> found.merge(key, 1L, Long::sum));
-    if (reencryptor.needsReencryption(ciphertext.bytes())) {
-      reencrypt(ciphertext);
+  /** Why there may be more rows than this run reaches, or null. */
+  @Nullable LatchkeyException hidden() {
+    return hidden;
+  }
+
+  /** Goes through the visible rows, until they end or the thread is interrupted. */
+  Progress<I> toEnd(int batch, Consumer<Progress<I>> listener) {
+    Iterator<StoredRow<I>> all = rows.after(position, batch);
+    while (!Thread.currentThread().isInterrupted()) {
+      if (!hasNext(all)) {
+        return end(true);
+      }
+      for (int i = 0; i < batch && hasNext(all); i++) {
+        take(all.next());
+      }
+      write();
+      listener.accept(progress(false));
+    }
+    return end(false);
+  }
+
+  /** Without a tenant, a data source may have no connection: that reason is the useful one. */
+  private boolean hasNext(Iterator<StoredRow<I>> all) {
+    try {
+      return all.hasNext();
+    } catch (RuntimeException ex) {
+      if (hidden == null || read > 0) {
+        throw ex;
+      }
+      hidden.addSuppressed(ex);
+      return false;
     }
   }
 
-  private void reencrypt(Ciphertext<I> ciphertext) {
+  private void take(StoredRow<I> row) {
+    read++;
+    taken = row.id();
+    reencryptor.keyId(row.bytes()).ifPresent(key -> found.merge(key, 1L, Long::sum));
+    if (row.isObsolete()) {
+      pending.add(new Change<>(row, null));
+    } else if (reencryptor.needsReencryption(row.bytes())) {
+      reencrypt(row);
+    }
+  }
+
+  private void reencrypt(StoredRow<I> row) {
+    if (row.failure() != null) {
+      failed.withoutAssociatedData(row.id(), row.failure());
+      return;
+    }
     try {
-      byte[] bytes = reencryptor.reencrypt(ciphertext.bytes(), ciphertext.associatedData());
-      if (!Arrays.equals(bytes, ciphertext.bytes())) {
-        pending.add(new Replacement<>(ciphertext, bytes));
+      byte[] bytes = reencryptor.reencrypt(row.bytes(), row.associatedData());
+      if (!Arrays.equals(bytes, row.bytes())) {
+        pending.add(new Change<>(row, bytes));
       }
     } catch (GeneralSecurityException ex) {
-      failed++;
-      if (failed <= LOGGED_FAILURES) {
-        logger.warn(
-            "Cannot decrypt {} of the {} with keyset {} and its associated data; left unchanged{}",
-            ciphertext.id(),
-            ciphertexts.what(),
-            reencryptor.keyset(),
-            failed == LOGGED_FAILURES ? "; further ones are only counted" : "");
-      }
+      failed.notDecrypted(row.id(), ex);
     }
   }
 
-  void write() {
+  private void write() {
     if (!pending.isEmpty()) {
-      int replaced = ciphertexts.replace(List.copyOf(pending));
+      long failedBefore = failed.count();
+      int replaced = rows.replace(List.copyOf(pending), failed::notWritten);
       reencrypted += replaced;
-      overtaken += pending.size() - replaced;
+      overtaken += pending.size() - replaced - (failed.count() - failedBefore);
       pending.clear();
     }
     position = taken;
     if (read / LOG_INTERVAL > logged) {
       if (logged == 0 && isWhole) { // a short run counts nothing
-        OptionalLong counted = ciphertexts.count();
+        OptionalLong counted = rows.total();
         total = counted.isPresent() ? counted.getAsLong() : null;
       }
       logged = read / LOG_INTERVAL;
@@ -92,20 +131,21 @@ final class Run<I> {
     }
   }
 
-  Progress<I> progress(boolean complete) {
-    return new Progress<>(position, complete, read, reencrypted, overtaken, failed, found);
+  private Progress<I> progress(boolean complete) {
+    return new Progress<>(position, complete, read, reencrypted, overtaken, failed.count(), found);
   }
 
-  Progress<I> end(boolean complete) {
-    log(complete ? "done" : "interrupted", "");
+  private Progress<I> end(boolean complete) {
+    String done = hidden == null ? "done" : "done with what is visible";
+    log(complete ? done : "interrupted", "");
     return progress(complete);
   }
 
   private void log(String how, String rest) {
     logger.info(
         "Re-encryption of the {} with keyset {}, {}: {} read, {} re-encrypted, {} changed in the"
-            + " meantime, {} not decrypted{}",
-        ciphertexts.what(),
+            + " meantime, {}{}",
+        rows.what(),
         reencryptor.keyset(),
         how,
         read,

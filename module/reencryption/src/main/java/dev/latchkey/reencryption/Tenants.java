@@ -1,10 +1,15 @@
 package dev.latchkey.reencryption;
 
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.reencryption.internal.Route;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Collection;
+import java.util.List;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,20 +80,30 @@ public final class Tenants {
     void select(String tenant, Connection connection) throws SQLException;
   }
 
-  /** Null if all routes hold the same rows. */
-  @Nullable Collection<String> names() {
-    return names == null ? null : names.get();
-  }
-
   boolean isSameRows() {
     return names == null;
   }
 
-  BiConsumer<String, Runnable> runAs() {
-    return runAs;
+  /** The way to the rows of each tenant that exists now, in a stable order. */
+  List<Route> routes(DataSource dataSource) {
+    if (names == null) {
+      return List.of(Route.to(dataSource));
+    }
+    Collection<String> all = new TreeSet<>(names.get());
+    if (all.isEmpty()) {
+      throw new LatchkeyException(
+          "The declared Tenants have no names, so no row can be counted",
+          "Return every tenant that has rows, including inactive ones.");
+    }
+    return all.stream().map(name -> route(dataSource, name)).toList();
   }
 
-  @Nullable TransactionSetup setup() {
-    return setup;
+  private Route route(DataSource dataSource, String name) {
+    TransactionSetup select = setup;
+    return new Route(
+        dataSource,
+        name,
+        task -> runAs.accept(name, task),
+        select == null ? null : connection -> select.select(name, connection));
   }
 }

@@ -239,14 +239,14 @@ final class JdbcColumnIntegrationTests {
   }
 
   @Test
-  void writesNothingOfABatchWhenPartOfItFails() throws Exception {
+  void writesNothingOfABatchWhenTheDatabaseFails() throws Exception {
     for (long id = 1; id <= 10; id++) {
       insert(id, encrypt("iban", ""));
     }
     execute(
         """
         create function crm.refuse() returns trigger as $$
-        begin if new.id = 8 then raise exception 'no'; end if; return new; end $$ language plpgsql
+        begin if new.id = 8 then raise exception 'no' using errcode = 'disk_full'; end if; return new; end $$ language plpgsql
         """);
     execute(
         "create trigger refuse before update on crm.customer for each row execute function"
@@ -258,7 +258,7 @@ final class JdbcColumnIntegrationTests {
         .isThrownBy(reencryption::run)
         .withMessage(
             "The rows of crm.customer.iban cannot be written: BatchUpdateException (SQL state"
-                + " P0001)")
+                + " 53100)")
         .withStackTraceContaining("no");
 
     assertThat(reencryption.countByKey().of(keyset.primaryKeyId())).isEqualTo(5);
@@ -356,13 +356,14 @@ final class JdbcColumnIntegrationTests {
     execute(
         "insert into crm.customer (id, iban) select n, '\\x01' from generate_series(1, 20000) n");
     execute("analyze crm.customer");
-    try (Connection connection = dataSource.getConnection()) {
-      String page =
-          JdbcColumnSql.of("crm.customer", IdColumns.of("id", Long.class), "iban")
-              .page(true, 500, connection);
+    Watched watched = new Watched(dataSource);
 
-      assertThat(plan(page.replace("?", "9000"))).contains("Index Scan").doesNotContain("Sort");
-    }
+    JdbcColumn.of(watched.dataSource(), "crm.customer", "id", Long.class, "iban")
+        .after(9000L, 500)
+        .next();
+
+    String page = watched.statements.get(watched.statements.size() - 1);
+    assertThat(plan(page.replace("?", "9000"))).contains("Index Scan").doesNotContain("Sort");
   }
 
   private String plan(String query) throws SQLException {

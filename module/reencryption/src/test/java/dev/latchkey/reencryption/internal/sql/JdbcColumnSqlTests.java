@@ -1,29 +1,31 @@
-package dev.latchkey.reencryption;
+package dev.latchkey.reencryption.internal.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.reencryption.internal.catalog.Dialect;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class JdbcColumnSqlTests {
 
-  private final JdbcColumnSql sql =
+  private final JdbcColumnSql<Long> sql =
       JdbcColumnSql.of("shop.customer", IdColumns.of("id", Long.class), "iban");
 
   @Test
   void usesStandardSqlWhenTheDatabaseSupportsIt() throws SQLException {
-    assertThat(sql.page(false, 500, connectionTo("PostgreSQL")))
+    assertThat(sql.page(List.of(), 500, dialectOf("PostgreSQL")))
         .isEqualTo(
             "select id, iban from shop.customer where iban is not null order by id"
                 + " offset 0 rows fetch next 500 rows only");
-    assertThat(sql.with("tenant", "name").page(true, 500, connectionTo("Oracle")))
+    assertThat(sql.with("tenant", "name").page(List.of("id > ?"), 500, dialectOf("Oracle")))
         .isEqualTo(
             "select id, iban, tenant, name from shop.customer where iban is not null and id > ?"
                 + " order by id offset 0 rows fetch next 500 rows only");
@@ -32,12 +34,31 @@ class JdbcColumnSqlTests {
   @ParameterizedTest
   @ValueSource(strings = {"MySQL", "MariaDB"})
   void usesItsDialectWhenTheDatabaseIsMySql(String product) throws SQLException {
-    assertThat(sql.page(true, 500, connectionTo(product))).endsWith("order by id limit 500");
+    assertThat(sql.page(List.of("id > ?"), 500, dialectOf(product)))
+        .endsWith("order by id limit 500");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Oracle", "Microsoft SQL Server", "DB2"})
+  void comparesEachColumnOfAnIdWhenTheDatabaseCannotCompareRows(String product)
+      throws SQLException {
+    IdColumns<List<Object>> id = sql.id().and("line", Long.class);
+
+    assertThat(id.after(dialectOf(product))).isEqualTo("(id > ? or (id = ? and line > ?))");
+    assertThat(id.afterValues(List.of(1, 2), dialectOf(product))).isEqualTo(List.of(1, 1, 2));
+  }
+
+  @Test
+  void locksRowsInTheDialectOfTheDatabase() {
+    assertThat(sql.locked(2, Dialect.ORACLE))
+        .isEqualTo("select id, iban from shop.customer where id in (?, ?) for update");
+    assertThat(sql.locked(1, Dialect.SQL_SERVER))
+        .isEqualTo("select id, iban from shop.customer with (updlock, rowlock) where id in (?)");
   }
 
   @Test
   void comparesTheOldValueWhenUpdating() {
-    assertThat(sql.update(false))
+    assertThat(sql.updateIfUnchanged(Dialect.POSTGRESQL, false, false))
         .isEqualTo("update shop.customer set iban = ? where id = ? and iban = ?");
   }
 
@@ -65,6 +86,7 @@ class JdbcColumnSqlTests {
         "lower(a)",
         "a\n",
         "a/**/",
+        "[a;b]",
         "x = 1 or y"
       })
   void failsWhenANameIsInvalid(String name) {
@@ -90,6 +112,10 @@ class JdbcColumnSqlTests {
         .isThrownBy(call::run)
         .withMessage("Invalid %s name '%s'".formatted(kind, name))
         .satisfies(ex -> assertThat(ex.action()).contains("double quotes"));
+  }
+
+  private static Dialect dialectOf(String product) throws SQLException {
+    return Dialect.of(connectionTo(product));
   }
 
   private static Connection connectionTo(String product) {

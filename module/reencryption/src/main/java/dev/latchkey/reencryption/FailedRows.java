@@ -1,0 +1,96 @@
+package dev.latchkey.reencryption;
+
+import dev.latchkey.LatchkeyException;
+import java.util.HexFormat;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Counts and logs the rows that a run leaves unchanged, with their IDs and never their values. */
+final class FailedRows<I> {
+
+  private static final Logger logger = LoggerFactory.getLogger(Reencryption.class);
+
+  /** Gets what would flood the log. */
+  private static final Logger further = LoggerFactory.getLogger(FailedRows.class);
+
+  /** With wrong associated data, every row fails for the same reason. */
+  private static final int LOGGED_NOT_DECRYPTED = 10;
+
+  private static final int LOGGED_NOT_WRITTEN = 1000;
+
+  private final Rows<I> rows;
+  private final String keyset;
+  private long notDecrypted;
+  private long notWritten;
+
+  FailedRows(Rows<I> rows, String keyset) {
+    this.rows = rows;
+    this.keyset = keyset;
+  }
+
+  void notDecrypted(I id, Exception error) {
+    String reason = reason(error);
+    log(
+        ++notDecrypted - LOGGED_NOT_DECRYPTED,
+        "Cannot decrypt %s of the %s with keyset %s and its associated data%s"
+            .formatted(text(id), rows.what(), keyset, reason == null ? "" : ": " + reason));
+  }
+
+  void withoutAssociatedData(I id, RuntimeException error) {
+    String reason = reason(error);
+    log(
+        ++notDecrypted - LOGGED_NOT_DECRYPTED,
+        "Cannot read the associated data of %s of the %s: %s"
+            .formatted(
+                text(id), rows.what(), reason == null ? error.getClass().getName() : reason));
+  }
+
+  void notWritten(I id, String reason) {
+    log(
+        ++notWritten - LOGGED_NOT_WRITTEN,
+        "Cannot write %s of the %s: %s".formatted(text(id), rows.what(), reason));
+  }
+
+  private static void log(long beyondLimit, String message) {
+    if (beyondLimit > 0) {
+      further.debug("{}; left unchanged", message);
+    } else {
+      logger.warn(
+          "{}; left unchanged{}",
+          message,
+          beyondLimit == 0 ? "; further ones are logged at DEBUG by " + further.getName() : "");
+    }
+  }
+
+  /** Only our own messages are known to contain no value. */
+  private static @Nullable String reason(Exception error) {
+    if (error instanceof LatchkeyException) {
+      return error.getMessage();
+    }
+    return error.getCause() instanceof LatchkeyException cause ? cause.getMessage() : null;
+  }
+
+  private String text(I id) {
+    return print(rows.printable(id));
+  }
+
+  static String print(Object id) {
+    if (id instanceof List<?> parts) {
+      return parts.stream().map(FailedRows::print).toList().toString();
+    }
+    return id instanceof byte[] bytes ? "0x" + HexFormat.of().formatHex(bytes) : String.valueOf(id);
+  }
+
+  long count() {
+    return notDecrypted + notWritten;
+  }
+
+  @Override
+  public String toString() {
+    return notDecrypted
+        + " not decrypted"
+        + (notWritten == 0 ? "" : ", " + notWritten + " not written");
+  }
+}

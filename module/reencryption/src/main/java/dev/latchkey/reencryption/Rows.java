@@ -1,0 +1,151 @@
+package dev.latchkey.reencryption;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.reencryption.Ciphertexts.Replacement;
+import dev.latchkey.reencryption.internal.sql.Column;
+import dev.latchkey.reencryption.internal.sql.ColumnWriter;
+import dev.latchkey.reencryption.internal.sql.Pages;
+import dev.latchkey.reencryption.internal.sql.StoredRow;
+import dev.latchkey.reencryption.internal.sql.StoredRow.Change;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** What one run goes through: the ciphertexts of one tenant, whose rows can fail one by one. */
+interface Rows<I> {
+
+  /** Plural noun for messages, with the tenant. */
+  String what();
+
+  /**
+   * Why there may be further rows; empty if there are none.
+   *
+   * @param verb what cannot be done if the database fails, such as {@code counted}
+   */
+  Optional<LatchkeyException> hidden(String verb);
+
+  Iterator<StoredRow<I>> after(@Nullable I position, int batch);
+
+  /** Reads all rows without their associated data. */
+  Iterator<StoredRow<I>> toCount(int batch);
+
+  /**
+   * Returns how many were replaced.
+   *
+   * @param failed receives each row that cannot be written, and why
+   */
+  int replace(List<Change<I>> changes, BiConsumer<I, String> failed);
+
+  OptionalLong total();
+
+  /** An ID for the log. */
+  Object printable(I id);
+
+  /** The rows of a {@link JdbcColumn}. */
+  record OfColumn<I>(
+      Column<I> column,
+      ColumnWriter<I> writer,
+      Pages.AssociatedData associatedData,
+      Function<String, Optional<LatchkeyException>> check)
+      implements Rows<I> {
+
+    @Override
+    public String what() {
+      return column.what();
+    }
+
+    @Override
+    public Optional<LatchkeyException> hidden(String verb) {
+      return check.apply(verb);
+    }
+
+    @Override
+    public Iterator<StoredRow<I>> after(@Nullable I position, int batch) {
+      return new Pages<>(column, position, batch, associatedData);
+    }
+
+    @Override
+    public Iterator<StoredRow<I>> toCount(int batch) {
+      return new Pages<>(column, null, batch, null);
+    }
+
+    @Override
+    public int replace(List<Change<I>> changes, BiConsumer<I, String> failed) {
+      return writer.replace(changes, failed);
+    }
+
+    @Override
+    public OptionalLong total() {
+      return OptionalLong.of(column.total());
+    }
+
+    @Override
+    public Object printable(I id) {
+      return column.printable(id);
+    }
+  }
+
+  /** Any other ciphertexts. */
+  record OfCiphertexts<I>(Ciphertexts<I> ciphertexts) implements Rows<I> {
+
+    @Override
+    public String what() {
+      return ciphertexts.what();
+    }
+
+    @Override
+    public Optional<LatchkeyException> hidden(String verb) {
+      return Optional.empty();
+    }
+
+    @Override
+    public Iterator<StoredRow<I>> after(@Nullable I position, int batch) {
+      Iterator<Ciphertext<I>> all = ciphertexts.after(position, batch);
+      return new Iterator<>() {
+        @Override
+        public boolean hasNext() {
+          return all.hasNext();
+        }
+
+        @Override
+        public StoredRow<I> next() {
+          Ciphertext<I> next = all.next();
+          return new StoredRow<>(
+              next.id(), next.bytes(), next.associatedData(), next, null, false, null);
+        }
+      };
+    }
+
+    @Override
+    public Iterator<StoredRow<I>> toCount(int batch) {
+      return after(null, batch);
+    }
+
+    @Override
+    public int replace(List<Change<I>> changes, BiConsumer<I, String> failed) {
+      return ciphertexts.replace(changes.stream().map(this::replacement).toList());
+    }
+
+    @SuppressWarnings("unchecked") // as it was read
+    private Replacement<I> replacement(Change<I> change) {
+      return new Replacement<>(
+          (Ciphertext<I>) Objects.requireNonNull(change.row().stored()),
+          Objects.requireNonNull(change.bytes()));
+    }
+
+    @Override
+    public OptionalLong total() {
+      return ciphertexts.count();
+    }
+
+    @Override
+    public Object printable(I id) {
+      return id;
+    }
+  }
+}

@@ -1,0 +1,130 @@
+package dev.latchkey.reencryption.internal;
+
+import dev.latchkey.LatchkeyException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The way to the rows of one tenant, or to those of a data source without tenants. Each piece of
+ * work gets a connection of its own, and leaves it without an open transaction.
+ *
+ * @param runAs runs a task as the tenant
+ * @param setup selects the tenant at the start of each transaction
+ */
+public record Route(
+    DataSource dataSource,
+    @Nullable String tenant,
+    Consumer<Runnable> runAs,
+    @Nullable Setup setup) {
+
+  public static Route to(DataSource dataSource) {
+    return new Route(dataSource, null, Runnable::run, null);
+  }
+
+  /** Uses a connection. */
+  @FunctionalInterface
+  public interface Work<T> {
+    T with(Connection connection) throws SQLException;
+  }
+
+  /** Prepares a transaction. */
+  @FunctionalInterface
+  public interface Setup {
+    void prepare(Connection connection) throws SQLException;
+  }
+
+  public <T> T read(Work<T> work) throws SQLException {
+    return connected(
+        connection ->
+            setup == null && connection.getAutoCommit()
+                ? work.with(connection)
+                : inTransaction(connection, work));
+  }
+
+  /** Reads only what is committed: a replacement that is rolled back needs its old key again. */
+  public <T> T readCommitted(Work<T> work) throws SQLException {
+    return connected(
+        connection -> {
+          if (connection.getTransactionIsolation() != Connection.TRANSACTION_READ_UNCOMMITTED
+              || connection.getMetaData().getDatabaseProductName().equals("PostgreSQL")) {
+            return inTransaction(connection, work); // PostgreSQL has no dirty reads
+          }
+          connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
+          try {
+            return inTransaction(connection, work);
+          } finally {
+            connection.setTransactionIsolation(Connection.TRANSACTION_READ_UNCOMMITTED);
+          }
+        });
+  }
+
+  /** Rolls back what the work does not commit. */
+  public <T> T write(Work<T> work) throws SQLException {
+    return connected(connection -> inTransaction(connection, work));
+  }
+
+  private <T> T inTransaction(Connection connection, Work<T> work) throws SQLException {
+    boolean autoCommit = connection.getAutoCommit();
+    connection.setAutoCommit(false);
+    T result;
+    try {
+      if (setup != null) {
+        setup.prepare(connection);
+      }
+      result = work.with(connection);
+    } catch (SQLException | RuntimeException | Error ex) {
+      try {
+        end(connection, autoCommit);
+      } catch (SQLException further) {
+        ex.addSuppressed(further);
+      }
+      throw ex;
+    }
+    end(connection, autoCommit);
+    return result;
+  }
+
+  /** If the rollback fails, auto-commit stays off: turning it on would commit. */
+  private static void end(Connection connection, boolean autoCommit) throws SQLException {
+    connection.rollback();
+    connection.setAutoCommit(autoCommit);
+  }
+
+  /** All of the work runs as the tenant, since a connection may be opened lazily. */
+  private <T> T connected(Work<T> work) throws SQLException {
+    AtomicReference<@Nullable T> result = new AtomicReference<>();
+    AtomicReference<@Nullable Exception> failure = new AtomicReference<>();
+    runAs.accept(
+        () -> {
+          try (Connection connection = connect()) {
+            DataSources.requireOwnTransaction(connection);
+            result.set(work.with(connection));
+          } catch (SQLException | RuntimeException ex) {
+            failure.set(ex);
+          }
+        });
+    if (failure.get() instanceof SQLException ex) {
+      throw ex;
+    }
+    if (failure.get() instanceof RuntimeException ex) {
+      throw ex;
+    }
+    T done = result.get();
+    if (done == null) {
+      throw new LatchkeyException(
+          "The declared Tenants did not run a task as tenant " + tenant,
+          "The second argument of Tenants.of must run the task before it returns.");
+    }
+    return done;
+  }
+
+  private Connection connect() throws SQLException {
+    return tenant != null && dataSource instanceof TenantDataSource tenants
+        ? tenants.getConnection(tenant)
+        : DataSources.outsideTransactions(dataSource).getConnection();
+  }
+}

@@ -1,0 +1,119 @@
+package dev.latchkey.reencryption.internal.sql;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.reencryption.internal.catalog.Storage;
+import dev.latchkey.reencryption.internal.sql.StoredRow.Change;
+import dev.latchkey.reencryption.internal.sql.Update.Outcome;
+import dev.latchkey.reencryption.internal.sql.Update.Write;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** Writes batches, and narrows one that fails down to the rows that cause it. */
+public final class ColumnWriter<I> {
+
+  private final Column<I> column;
+  private @Nullable Storage storage;
+
+  public ColumnWriter(Column<I> column) {
+    this.column = column;
+  }
+
+  /**
+   * Replaces values that are unchanged since they were read.
+   *
+   * @param failed receives each row that cannot be written, with a reason that contains no value
+   * @return how many were replaced
+   * @throws LatchkeyException if the database fails for another reason than a row
+   */
+  public int replace(List<Change<I>> changes, BiConsumer<I, String> failed) {
+    if (changes.isEmpty()) {
+      return 0;
+    }
+    if (storage == null) {
+      storage = column.query("written", connection -> column.entry(connection).storage());
+    }
+    List<Write<I>> writes = new ArrayList<>(changes.size());
+    for (Change<I> change : changes) {
+      Object value = change.bytes() == null ? null : column.encoding().encode(change.bytes());
+      String refusal = value == null ? null : storage.refusal(length(value));
+      if (refusal == null) {
+        writes.add(new Write<>(change.row(), value));
+      } else {
+        failed.accept(change.row().id(), refusal);
+      }
+    }
+    return storage.rollsBack() ? write(writes, failed) : writeEach(writes, failed);
+  }
+
+  private static int length(Object value) {
+    return value instanceof String text
+        ? text.codePointCount(0, text.length())
+        : ((byte[]) value).length;
+  }
+
+  private int writeEach(List<Write<I>> writes, BiConsumer<I, String> failed) {
+    return writes.stream().mapToInt(each -> write(List.of(each), failed)).sum();
+  }
+
+  private int write(List<Write<I>> writes, BiConsumer<I, String> failed) {
+    if (writes.isEmpty()) {
+      return 0;
+    }
+    List<Outcome> outcomes;
+    try {
+      outcomes = column.route().write(connection -> new Update<>(column, connection).run(writes));
+    } catch (SQLException ex) {
+      return narrow(writes, ex, failed);
+    }
+    if (writes.size() > 1 && outcomes.stream().anyMatch(Outcome::rollsBack)) {
+      List<Write<I>> good = new ArrayList<>();
+      List<Write<I>> doubtful = new ArrayList<>();
+      for (int i = 0; i < writes.size(); i++) {
+        (outcomes.get(i).rollsBack() ? doubtful : good).add(writes.get(i));
+      }
+      return write(good, failed) + writeEach(doubtful, failed);
+    }
+    int replaced = 0;
+    for (int i = 0; i < writes.size(); i++) {
+      replaced += report(writes.get(i).row().id(), outcomes.get(i), failed);
+    }
+    return replaced;
+  }
+
+  private int narrow(List<Write<I>> writes, SQLException error, BiConsumer<I, String> failed) {
+    String reason = RowErrors.reason(error);
+    if (reason == null) {
+      throw column.failed("written", error);
+    }
+    if (writes.size() == 1) {
+      failed.accept(writes.get(0).row().id(), reason);
+      return 0;
+    }
+    int half = writes.size() / 2;
+    return write(writes.subList(0, half), failed)
+        + write(writes.subList(half, writes.size()), failed);
+  }
+
+  private int report(I id, Outcome outcome, BiConsumer<I, String> failed) {
+    if (outcome.rollsBack() && storage != null && !storage.rollsBack()) {
+      throw new LatchkeyException(
+          "Row %s of the %s differs from what was just written, and cannot be rolled back"
+              .formatted(column.printable(id), column.what()),
+          "If the application has not just written the row, restore it from a backup. Use a table"
+              + " with transactions, such as InnoDB.");
+    }
+    switch (outcome) {
+      case IGNORED ->
+          failed.accept(id, "the database ignores the update; check policies and triggers");
+      case ALTERED ->
+          failed.accept(
+              id, "the database stores another value; check the column's type and triggers");
+      case AMBIGUOUS -> failed.accept(id, "several rows have this ID");
+      case REPLACED, OVERTAKEN -> {}
+    }
+    return outcome == Outcome.REPLACED ? 1 : 0;
+  }
+}

@@ -1,0 +1,110 @@
+package dev.latchkey.reencryption.internal.sql;
+
+import dev.latchkey.reencryption.internal.catalog.Dialect;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.ResultSetMetaData;
+import java.sql.SQLException;
+import java.sql.Types;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Reads rows by their IDs, in the transaction that writes them. */
+record CurrentRows<I>(Column<I> column, Connection connection) {
+
+  /** Oracle accepts 1,000 values in a list, and SQL Server 2,100 parameters. */
+  private static final int PARAMETERS = 1000;
+
+  /** Long chains of {@code or} are slow to plan. */
+  private static final int COMPOSITE_IDS = 100;
+
+  /**
+   * @param isPadded whether the column fills text with spaces
+   */
+  record Current(@Nullable Object value, @Nullable Object source, boolean isPadded) {
+
+    boolean holds(@Nullable Object written) {
+      if (isPadded && value instanceof String padded && written instanceof String text) {
+        return padded.startsWith(text)
+            && padded.chars().skip(text.length()).allMatch(c -> c == ' ');
+      }
+      return Objects.deepEquals(value, written);
+    }
+
+    boolean isAsRead(StoredRow<?> row) {
+      return Objects.deepEquals(value, row.stored()) && Objects.deepEquals(source, row.source());
+    }
+  }
+
+  /** For each ID its rows. Among several IDs, one whose type has no {@code equals} has none. */
+  List<List<Current>> read(List<List<?>> ids) throws SQLException {
+    return select(ids, null);
+  }
+
+  /** The same, and no other transaction can change them until this one ends. */
+  List<List<Current>> lock(List<List<?>> ids, Dialect dialect) throws SQLException {
+    return select(ids, dialect);
+  }
+
+  private List<List<Current>> select(List<List<?>> ids, @Nullable Dialect locking)
+      throws SQLException {
+    JdbcColumnSql<I> sql = column.sql();
+    int step = sql.id().count() == 1 ? PARAMETERS : COMPOSITE_IDS;
+    List<List<Current>> rows = new ArrayList<>(ids.size());
+    for (int from = 0; from < ids.size(); from += step) {
+      List<List<?>> part = ids.subList(from, Math.min(ids.size(), from + step));
+      if (locking == Dialect.STANDARD) {
+        try (PreparedStatement touch = connection.prepareStatement(sql.touch(part.size()))) {
+          bind(touch, part).executeUpdate();
+        }
+      }
+      Map<Object, List<Current>> found =
+          query(
+              locking == null ? sql.current(part.size()) : sql.locked(part.size(), locking), part);
+      for (List<?> id : part) {
+        rows.add(
+            ids.size() == 1
+                ? found.values().stream().flatMap(List::stream).toList()
+                : found.getOrDefault(IdColumns.key(id), List.of()));
+      }
+    }
+    return rows;
+  }
+
+  private Map<Object, List<Current>> query(String query, List<List<?>> ids) throws SQLException {
+    IdColumns<I> id = column.sql().id();
+    int index = id.count() + 1;
+    boolean isComputed = column.sql().isComputed();
+    Map<Object, List<Current>> found = new HashMap<>(ids.size() * 2);
+    try (PreparedStatement statement = connection.prepareStatement(query);
+        ResultSet row = bind(statement, ids).executeQuery()) {
+      ResultSetMetaData types = row.getMetaData();
+      boolean isPadded = List.of(Types.CHAR, Types.NCHAR).contains(types.getColumnType(index));
+      int sourceType = isComputed ? types.getColumnType(index + 1) : Types.NULL;
+      while (row.next()) {
+        found
+            .computeIfAbsent(IdColumns.key(id.values(id.read(row))), key -> new ArrayList<>(1))
+            .add(
+                new Current(
+                    column.encoding().read(row, index),
+                    isComputed ? Values.read(row, index + 1, sourceType) : null,
+                    isPadded));
+      }
+    }
+    return found;
+  }
+
+  private static PreparedStatement bind(PreparedStatement statement, List<List<?>> ids)
+      throws SQLException {
+    int next = 1;
+    for (List<?> id : ids) {
+      next = IdColumns.set(statement, next, id);
+    }
+    return statement;
+  }
+}

@@ -1,0 +1,188 @@
+package dev.latchkey.reencryption.internal.sql;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.reencryption.internal.catalog.Dialect;
+import dev.latchkey.reencryption.internal.catalog.SqlName;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * The SQL statements for one column. They contain names, which are validated first, and never
+ * values.
+ *
+ * @param source the same column, or the one from which it is computed
+ * @param more further columns to read
+ */
+public record JdbcColumnSql<I>(
+    String table, IdColumns<I> id, String column, String source, List<String> more) {
+
+  private static final Pattern COLUMN = Pattern.compile(SqlName.PART);
+  private static final Pattern TABLE = Pattern.compile(SqlName.QUALIFIED);
+
+  /** Brackets quote a name only on SQL Server; elsewhere, their content would be SQL. */
+  private static final Pattern UNSAFE_BRACKETS = Pattern.compile("(^|\\.)\\[[^\\]]*[^\\w \\]]");
+
+  public static <I> JdbcColumnSql<I> of(String table, IdColumns<I> id, String column) {
+    require(TABLE, "table", table);
+    requireNames(id);
+    require(COLUMN, "column", column);
+    return new JdbcColumnSql<>(table, id, column, column, List.of());
+  }
+
+  public JdbcColumnSql<I> with(String... columns) {
+    for (String each : columns) {
+      require(COLUMN, "column", each);
+    }
+    return new JdbcColumnSql<>(table, id, column, source, List.of(columns));
+  }
+
+  public JdbcColumnSql<I> computedFrom(String other) {
+    require(COLUMN, "column", other);
+    return new JdbcColumnSql<>(table, id, column, other, more);
+  }
+
+  public <J> JdbcColumnSql<J> identifiedBy(IdColumns<J> other) {
+    requireNames(other);
+    return new JdbcColumnSql<>(table, other, column, source, more);
+  }
+
+  /** The same for reading, with the earlier versions of rows. */
+  JdbcColumnSql<I> withHistory() {
+    return new JdbcColumnSql<>(table + " for system_time all", id, column, source, more);
+  }
+
+  private static void requireNames(IdColumns<?> id) {
+    id.types().keySet().forEach(name -> require(COLUMN, "column", name));
+  }
+
+  private static void require(Pattern pattern, String kind, String name) {
+    if (!pattern.matcher(name).matches() || UNSAFE_BRACKETS.matcher(name).find()) {
+      throw new LatchkeyException(
+          "Invalid %s name '%s'".formatted(kind, name),
+          "Use a name as in an SQL statement: letters, digits and '_', or any name in double"
+              + " quotes.");
+    }
+  }
+
+  public boolean isComputed() {
+    return !source.equals(column);
+  }
+
+  /** Includes computed values that have outlived their source. */
+  private String hasValue() {
+    return isComputed()
+        ? "(%s is not null or %s is not null)".formatted(source, column)
+        : column + " is not null";
+  }
+
+  /** What a page has after the ID. */
+  private List<String> selected() {
+    List<String> columns = new ArrayList<>(List.of(column));
+    columns.addAll(more);
+    if (!columns.contains(source)) {
+      columns.add(source);
+    }
+    return columns;
+  }
+
+  int sourceIndex() {
+    return id.count() + 1 + selected().indexOf(source);
+  }
+
+  /**
+   * Selects a page of values in the order of their IDs.
+   *
+   * @param conditions further ones, which all must hold
+   */
+  String page(List<String> conditions, int size, Dialect dialect) {
+    List<String> all = new ArrayList<>(List.of(hasValue()));
+    all.addAll(conditions);
+    return "select %s, %s from %s where %s order by %s %s"
+        .formatted(
+            id,
+            String.join(", ", selected()),
+            table,
+            String.join(" and ", all),
+            id,
+            dialect.limit(size));
+  }
+
+  /** Selects no row, for the types of the column. */
+  String describe() {
+    return "select %s from %s where 1 = 0".formatted(column, table);
+  }
+
+  /** Selects ID, column and source of rows, by their IDs. */
+  String current(int rows) {
+    return current(table, rows);
+  }
+
+  private String current(String from, int rows) {
+    return "select %s, %s%s from %s where %s"
+        .formatted(id, column, isComputed() ? ", " + source : "", from, id.anyOf(rows));
+  }
+
+  /** The same, and locks them. Standard SQL locks only with {@link #touch}. */
+  String locked(int rows, Dialect dialect) {
+    return switch (dialect) {
+      case SQL_SERVER -> current(table + " with (updlock, rowlock)", rows);
+      case STANDARD -> current(rows);
+      default -> current(rows) + " for update";
+    };
+  }
+
+  /** Locks rows by an update that changes nothing. */
+  String touch(int rows) {
+    return "update %s set %s = %s where %s".formatted(table, column, column, id.anyOf(rows));
+  }
+
+  /** Replaces a value. Parameters: the new one, the ID. */
+  String update() {
+    return "update %s set %s = ? where %s".formatted(table, column, id.equal());
+  }
+
+  /** Further parameters: the bytes of the old value, and those of the source if there is one. */
+  String updateIfUnchanged(Dialect dialect, boolean isText, boolean isSourceText) {
+    String update = update() + " and " + same(column, isText, dialect);
+    return isComputed() ? update + " and " + same(source, isSourceText, dialect) : update;
+  }
+
+  private String same(String name, boolean isText, Dialect dialect) {
+    String bytes = isText ? dialect.utf8(name) : name;
+    if (!isComputed()) {
+      return bytes + " = ?";
+    }
+    return dialect == Dialect.MYSQL
+        ? bytes + " <=> ?"
+        : "case when %s is not null then %s end is not distinct from ?".formatted(name, bytes);
+  }
+
+  String count() {
+    return countWhere(hasValue());
+  }
+
+  String countWithoutId() {
+    return countWhere(id.missing() + " and " + hasValue());
+  }
+
+  String countWithId() {
+    return countWhere(id.equal() + " and " + hasValue());
+  }
+
+  /** Counts the ciphertexts from one (inclusive) to another (exclusive). */
+  String countBetween() {
+    return countWhere("%s >= ? and %s < ?".formatted(column, column));
+  }
+
+  String countWhere(String condition) {
+    return "select count(*) from %s where %s".formatted(table, condition);
+  }
+
+  /** Selects the most frequent beginnings of the texts, and how often each occurs. */
+  String countByHead(String head, int size, Dialect dialect) {
+    return ("select h, count(*) from (select %s as h from %s where %s is not null) heads"
+            + " group by h order by 2 desc %s")
+        .formatted(head, table, column, dialect.limit(size));
+  }
+}

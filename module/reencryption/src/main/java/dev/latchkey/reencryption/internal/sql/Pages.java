@@ -1,0 +1,185 @@
+package dev.latchkey.reencryption.internal.sql;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.reencryption.internal.Route;
+import dev.latchkey.reencryption.internal.catalog.Dialect;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLDataException;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.NoSuchElementException;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the rows of a column by their IDs, each page starting where the previous one ended. */
+public final class Pages<I> implements Iterator<StoredRow<I>> {
+
+  private final byte[] noData = {};
+  private final Column<I> column;
+  private final JdbcColumnSql<I> sql;
+  private final IdColumns<I> id;
+  private final int size;
+  private final @Nullable AssociatedData associatedData;
+  private final @Nullable Filter filter;
+  private Iterator<StoredRow<I>> page = Collections.emptyIterator();
+  private @Nullable I last;
+  private @Nullable I expected;
+  private boolean started;
+  private boolean ended;
+
+  /** Reads the associated data of the current row. */
+  @FunctionalInterface
+  public interface AssociatedData {
+    byte[] of(ResultSet row) throws SQLException;
+  }
+
+  record Filter(String condition, List<?> parameters) {}
+
+  /**
+   * @param associatedData null to count, which reads only what is committed
+   */
+  public Pages(
+      Column<I> column, @Nullable I after, int size, @Nullable AssociatedData associatedData) {
+    this(column, after, size, associatedData, null);
+  }
+
+  Pages(
+      Column<I> column,
+      @Nullable I after,
+      int size,
+      @Nullable AssociatedData associatedData,
+      @Nullable Filter filter) {
+    this.column = column;
+    this.sql = column.sql();
+    this.id = sql.id();
+    this.last = after;
+    this.size = size;
+    this.associatedData = associatedData;
+    this.filter = filter;
+  }
+
+  @Override
+  public boolean hasNext() {
+    if (!page.hasNext() && !ended) {
+      Route route = column.route();
+      try {
+        page = associatedData == null ? route.readCommitted(this::read) : route.read(this::read);
+      } catch (SQLException ex) {
+        throw column.failed("read", ex);
+      }
+      ended = !page.hasNext();
+    }
+    return page.hasNext();
+  }
+
+  @Override
+  public StoredRow<I> next() {
+    if (!hasNext()) {
+      throw new NoSuchElementException();
+    }
+    return page.next();
+  }
+
+  /** Reads the ID of one more row, with which the next page should begin. */
+  private Iterator<StoredRow<I>> read(Connection connection) throws SQLException {
+    if (!started) {
+      requireIds(connection);
+      started = true;
+    }
+    List<StoredRow<I>> rows = new ArrayList<>();
+    I following = null;
+    try (PreparedStatement statement = prepare(connection);
+        ResultSet row = statement.executeQuery()) {
+      int sourceIndex = sql.sourceIndex();
+      int sourceType = sql.isComputed() ? row.getMetaData().getColumnType(sourceIndex) : 0;
+      I previous = last;
+      while (row.next()) {
+        I next = id.read(row);
+        if (previous != null && id.isSame(previous, next)) {
+          throw sameIds();
+        }
+        previous = next;
+        if (rows.size() < size) {
+          rows.add(
+              row(next, row, sql.isComputed() ? Values.read(row, sourceIndex, sourceType) : null));
+        } else {
+          following = next;
+        }
+      }
+    }
+    requireNoneSkipped(rows, connection);
+    expected = following;
+    last = rows.isEmpty() ? last : rows.get(rows.size() - 1).id();
+    return rows.iterator();
+  }
+
+  private PreparedStatement prepare(Connection connection) throws SQLException {
+    Dialect dialect = Dialect.of(connection);
+    List<String> conditions = new ArrayList<>();
+    List<Object> parameters = new ArrayList<>();
+    if (filter != null) {
+      conditions.add(filter.condition);
+      parameters.addAll(filter.parameters);
+    }
+    if (last != null) {
+      conditions.add(id.after(dialect));
+      parameters.addAll(id.afterValues(last, dialect));
+    }
+    PreparedStatement statement =
+        connection.prepareStatement(sql.page(conditions, size + 1, dialect));
+    IdColumns.set(statement, 1, parameters);
+    return statement;
+  }
+
+  private StoredRow<I> row(I rowId, ResultSet row, @Nullable Object source) throws SQLException {
+    Object stored = column.encoding().read(row, id.count() + 1);
+    boolean isObsolete = sql.isComputed() && source == null;
+    byte[] data = noData;
+    RuntimeException failure = null;
+    if (associatedData != null && !isObsolete) {
+      try {
+        data = requireNonNull(associatedData.of(row), "associated data");
+      } catch (RuntimeException ex) {
+        failure = ex;
+      } catch (SQLDataException ex) {
+        failure = column.failed("read", ex);
+      }
+    }
+    return new StoredRow<>(
+        rowId, column.encoding().decode(stored), data, stored, source, isObsolete, failure);
+  }
+
+  /** Pages would skip rows without an ID. */
+  private void requireIds(Connection connection) throws SQLException {
+    long withoutId = Column.count(connection, sql.countWithoutId(), List.of());
+    if (withoutId > 0) {
+      throw new LatchkeyException(
+          "%s %s have no %s".formatted(withoutId, column.what(), id),
+          "Use a column that is never null, such as the primary key. Nothing was changed.");
+    }
+  }
+
+  /** Only the database knows whether two IDs are equal, such as {@code a} and {@code A}. */
+  private void requireNoneSkipped(List<StoredRow<I>> rows, Connection connection)
+      throws SQLException {
+    if (last != null
+        && expected != null
+        && (rows.isEmpty() || !id.isSame(expected, rows.get(0).id()))
+        && Column.count(connection, sql.countWithId(), id.values(last)) > 1) {
+      throw sameIds();
+    }
+  }
+
+  private LatchkeyException sameIds() {
+    return new LatchkeyException(
+        "Two rows of %s have the same %s".formatted(sql.table(), id),
+        "Use a column with unique values, such as the primary key. Nothing of this batch was"
+            + " changed.");
+  }
+}

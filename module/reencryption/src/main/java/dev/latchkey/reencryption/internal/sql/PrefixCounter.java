@@ -1,0 +1,140 @@
+package dev.latchkey.reencryption.internal.sql;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.latchkey.reencryption.internal.catalog.Dialect;
+import dev.latchkey.reencryption.internal.sql.CiphertextEncoding.Text;
+import dev.latchkey.reencryption.internal.sql.Pages.Filter;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Types;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Counts the ciphertexts of a key, in the database as far as that gives the same answer. */
+public final class PrefixCounter<I> {
+
+  /** More beginnings than the keys of a keyset have. Texts with further ones are read. */
+  private static final int HEADS = 400;
+
+  private final Column<I> column;
+  private final JdbcColumnSql<I> sql;
+  private final int pageSize;
+
+  private PrefixCounter(Column<I> column, int pageSize) {
+    this.column = column;
+    this.sql = column.sql();
+    this.pageSize = pageSize;
+  }
+
+  /** Includes earlier versions of rows, which need their keys as well. */
+  public static <I> PrefixCounter<I> of(Column<I> column, int pageSize) {
+    boolean hasHistory = column.query("counted", each -> column.entry(each).hasHistory());
+    return new PrefixCounter<>(
+        hasHistory
+            ? new Column<>(column.sql().withHistory(), column.encoding(), column.route())
+            : column,
+        pageSize);
+  }
+
+  /**
+   * Counts the ciphertexts with a prefix.
+   *
+   * @param hasPrefix decides for values that the database cannot judge
+   * @return empty if all values must be {@linkplain #read read}
+   */
+  public OptionalLong count(byte[] prefix, Predicate<byte[]> hasPrefix) {
+    Text text = column.encoding().text();
+    String marker = column.encoding().marker();
+    if (text == null) {
+      return column.query("counted", connection -> countBytes(prefix, connection));
+    }
+    Dialect dialect = column.query("counted", Dialect::of);
+    if (!dialect.comparesBytes()) {
+      return OptionalLong.empty();
+    }
+    if (marker != null) {
+      return OptionalLong.of(countMarked(TextHeads.marked(marker, prefix), dialect));
+    }
+    TextHeads heads = TextHeads.of(text, prefix);
+    return heads == null
+        ? OptionalLong.empty()
+        : OptionalLong.of(countText(heads, hasPrefix, dialect));
+  }
+
+  /** Reads all values, and counts those that match. */
+  public long read(Predicate<byte[]> matches) {
+    return read(null, matches);
+  }
+
+  private long read(@Nullable Filter filter, Predicate<byte[]> matches) {
+    long count = 0;
+    for (Pages<I> rows = new Pages<>(column, null, pageSize, null, filter); rows.hasNext(); ) {
+      count += matches.test(rows.next().bytes()) ? 1 : 0;
+    }
+    return count;
+  }
+
+  private OptionalLong countBytes(byte[] prefix, Connection connection) throws SQLException {
+    if (!Dialect.of(connection).comparesBytes()
+        && List.of(Types.BLOB, Types.LONGVARBINARY).contains(column.type(connection).jdbc())) {
+      return OptionalLong.empty();
+    }
+    return OptionalLong.of(
+        Column.count(connection, sql.countBetween(), List.of(prefix, next(prefix))));
+  }
+
+  /** The first bytes after every value with the prefix, whose first byte is 1. */
+  private static byte[] next(byte[] prefix) {
+    byte[] next = prefix.clone();
+    int i = next.length - 1;
+    while (++next[i] == 0) {
+      i--;
+    }
+    return next;
+  }
+
+  private long countMarked(List<String> heads, Dialect dialect) {
+    String first = heads.get(0);
+    String head = dialect.head(sql.column(), first.codePointCount(0, first.length()));
+    String query = sql.countWhere("%s in (%s)".formatted(head, IdColumns.marks(heads.size())));
+    List<byte[]> bytes = heads.stream().map(each -> each.getBytes(UTF_8)).toList();
+    return column.query("counted", connection -> Column.count(connection, query, bytes));
+  }
+
+  /**
+   * The database counts the texts that begin as the encoder writes them. All others are read, since
+   * they may be ciphertexts with whitespace or in another alphabet.
+   */
+  private long countText(TextHeads heads, Predicate<byte[]> hasPrefix, Dialect dialect) {
+    String head = dialect.head(sql.column(), heads.length());
+    List<byte[]> known = new ArrayList<>();
+    long counted = column.query("counted", each -> countKnown(heads, head, known, each));
+    String others = "%s not in (%s)".formatted(head, IdColumns.marks(known.size()));
+    return counted + read(known.isEmpty() ? null : new Filter(others, known), hasPrefix);
+  }
+
+  private long countKnown(TextHeads heads, String head, List<byte[]> known, Connection connection)
+      throws SQLException {
+    long count = 0;
+    try (PreparedStatement statement =
+            connection.prepareStatement(sql.countByHead(head, HEADS, Dialect.of(connection)));
+        ResultSet row = statement.executeQuery()) {
+      while (row.next()) {
+        byte[] found = row.getBytes(1);
+        byte[] prefix = heads.prefixOf(new String(found, UTF_8));
+        if (prefix != null) {
+          known.add(found);
+          count += Arrays.equals(prefix, heads.prefix()) ? row.getLong(2) : 0;
+        }
+      }
+    }
+    return count;
+  }
+}

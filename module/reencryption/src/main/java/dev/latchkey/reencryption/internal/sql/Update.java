@@ -1,0 +1,157 @@
+package dev.latchkey.reencryption.internal.sql;
+
+import dev.latchkey.reencryption.internal.catalog.Dialect;
+import dev.latchkey.reencryption.internal.sql.CurrentRows.Current;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One transaction, which replaces unchanged values, reads them back, and commits only if it finds
+ * what it wrote. Where the update cannot compare exactly, it locks the rows and compares them here.
+ */
+final class Update<I> {
+
+  /** A row and the value to store. */
+  record Write<I>(StoredRow<I> row, @Nullable Object value) {}
+
+  enum Outcome {
+    REPLACED,
+    /** Changed or deleted since it was read. */
+    OVERTAKEN,
+    IGNORED,
+    /** In a batch, this may also be a row whose fate only an update of its own can tell. */
+    ALTERED,
+    AMBIGUOUS;
+
+    boolean rollsBack() {
+      return this == ALTERED || this == AMBIGUOUS;
+    }
+  }
+
+  private final Column<I> column;
+  private final JdbcColumnSql<I> sql;
+  private final Connection connection;
+  private final Dialect dialect;
+  private final CurrentRows<I> current;
+
+  Update(Column<I> column, Connection connection) throws SQLException {
+    this.column = column;
+    this.sql = column.sql();
+    this.connection = connection;
+    this.dialect = Dialect.of(connection);
+    this.current = new CurrentRows<>(column, connection);
+  }
+
+  List<Outcome> run(List<Write<I>> writes) throws SQLException {
+    boolean compares =
+        dialect.comparesInUpdates()
+            && writes.stream().noneMatch(each -> each.row.source() instanceof Values.Printed);
+    int[] counts = compares ? compareAndSet(writes) : lockAndSet(writes);
+    List<List<Current>> found = current.read(idsAfter(writes));
+    List<Outcome> outcomes = new ArrayList<>(writes.size());
+    for (int i = 0; i < writes.size(); i++) {
+      outcomes.add(outcome(writes.get(i), counts[i], found.get(i), writes.size() == 1));
+    }
+    if (outcomes.stream().noneMatch(Outcome::rollsBack)) {
+      connection.commit();
+    }
+    return outcomes;
+  }
+
+  /**
+   * @param count how many rows were updated; negative if the driver does not tell
+   */
+  private static Outcome outcome(Write<?> write, int count, List<Current> found, boolean isAlone) {
+    if (count > 1 || found.size() > 1) {
+      return Outcome.AMBIGUOUS;
+    }
+    if (found.isEmpty()) {
+      return count == 0 && isAlone ? Outcome.OVERTAKEN : Outcome.ALTERED;
+    }
+    Current row = found.get(0);
+    if (row.holds(write.value)) {
+      return count == 0 ? Outcome.OVERTAKEN : Outcome.REPLACED;
+    }
+    if (count != 0) {
+      return Outcome.ALTERED;
+    }
+    return row.isAsRead(write.row) ? Outcome.IGNORED : Outcome.OVERTAKEN;
+  }
+
+  private int[] compareAndSet(List<Write<I>> writes) throws SQLException {
+    boolean isSourceText = writes.stream().anyMatch(each -> each.row.source() instanceof String);
+    String update = sql.updateIfUnchanged(dialect, column.encoding().isText(), isSourceText);
+    return execute(update, writes, true, i -> true);
+  }
+
+  private int[] lockAndSet(List<Write<I>> writes) throws SQLException {
+    List<List<?>> ids =
+        writes.stream().<List<?>>map(each -> sql.id().values(each.row.id())).toList();
+    List<List<Current>> locked = current.lock(ids, dialect);
+    return execute(
+        sql.update(),
+        writes,
+        false,
+        i -> locked.get(i).size() == 1 && locked.get(i).get(0).isAsRead(writes.get(i).row));
+  }
+
+  private int[] execute(String update, List<Write<I>> writes, boolean compares, IntPredicate isDue)
+      throws SQLException {
+    int[] counts = new int[writes.size()];
+    List<Integer> batched = new ArrayList<>(writes.size());
+    try (PreparedStatement statement = connection.prepareStatement(update)) {
+      for (int i = 0; i < writes.size(); i++) {
+        if (isDue.test(i)) {
+          bind(statement, writes.get(i), compares);
+          if (writes.size() == 1) {
+            return new int[] {statement.executeUpdate()}; // unlike a batch, it always counts
+          }
+          statement.addBatch();
+          batched.add(i);
+        }
+      }
+      int[] results = batched.isEmpty() ? new int[0] : statement.executeBatch();
+      for (int i = 0; i < batched.size(); i++) {
+        counts[batched.get(i)] = results[i];
+      }
+    }
+    return counts;
+  }
+
+  private void bind(PreparedStatement statement, Write<I> write, boolean compares)
+      throws SQLException {
+    if (column.encoding().isText()) {
+      statement.setString(1, (String) write.value);
+    } else {
+      statement.setBytes(1, (byte[]) write.value);
+    }
+    int next = IdColumns.set(statement, 2, sql.id().values(write.row.id()));
+    if (compares) {
+      Values.setBytes(statement, next, write.row.stored());
+      if (sql.isComputed()) {
+        Values.setBytes(statement, next + 1, write.row.source());
+      }
+    }
+  }
+
+  /** In a table without a key, the column itself may be part of the ID. */
+  private List<List<?>> idsAfter(List<Write<I>> writes) {
+    int own = sql.id().names().indexOf(sql.column());
+    List<List<?>> ids = new ArrayList<>(writes.size());
+    for (Write<I> write : writes) {
+      List<?> values = sql.id().values(write.row.id());
+      if (own >= 0 && write.value != null) {
+        List<Object> changed = new ArrayList<>(values);
+        changed.set(own, write.value);
+        values = changed;
+      }
+      ids.add(values);
+    }
+    return ids;
+  }
+}

@@ -1,0 +1,35 @@
+package dev.latchkey.reencryption.internal.sql;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Types;
+import org.jspecify.annotations.Nullable;
+
+/** Reads and binds values whose type is not declared, such as the source of a computed column. */
+final class Values {
+
+  private Values() {}
+
+  /** A number or a date as the driver prints it, which the database may print differently. */
+  record Printed(String text) {}
+
+  static @Nullable Object read(ResultSet row, int index, int type) throws SQLException {
+    return switch (type) {
+      case Types.BINARY, Types.VARBINARY, Types.LONGVARBINARY, Types.BLOB -> row.getBytes(index);
+      case Types.CHAR, Types.VARCHAR, Types.LONGVARCHAR, Types.NCHAR, Types.NVARCHAR ->
+          row.getString(index);
+      default -> {
+        String text = row.getString(index);
+        yield text == null ? null : new Printed(text);
+      }
+    };
+  }
+
+  static void setBytes(PreparedStatement statement, int index, @Nullable Object value)
+      throws SQLException {
+    statement.setBytes(index, value instanceof String text ? text.getBytes(UTF_8) : (byte[]) value);
+  }
+}

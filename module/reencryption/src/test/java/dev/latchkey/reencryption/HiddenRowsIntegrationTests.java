@@ -1,0 +1,242 @@
+package dev.latchkey.reencryption;
+
+import static dev.latchkey.reencryption.Database.POSTGRESQL;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.test.internal.RotatingKeyset;
+import dev.latchkey.test.internal.database.PostgresServer;
+import java.security.GeneralSecurityException;
+import java.sql.PreparedStatement;
+import java.util.List;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/** Rows that the database hides are unknown, not absent. */
+final class HiddenRowsIntegrationTests {
+
+  private static final String BY_TENANT = "tenant = current_setting('app.tenant', true)";
+
+  private static final Tenants TENANTS =
+      Tenants.perTransaction(
+          () -> List.of("a", "b"),
+          (tenant, connection) -> {
+            try (PreparedStatement select =
+                connection.prepareStatement("select set_config('app.tenant', ?, true)")) {
+              select.setString(1, tenant);
+              select.execute();
+            }
+          });
+
+  private static final HikariDataSource clerk = new HikariDataSource();
+
+  private final Texts texts = new Texts();
+  private final long old = texts.primaryKeyId();
+
+  @BeforeAll
+  static void logIn() {
+    POSTGRESQL.execute("create user clerk password 'clerk'", "create role keeper");
+    clerk.setJdbcUrl(PostgresServer.shared().url() + "?user=clerk&password=clerk");
+    clerk.setMaximumPoolSize(1);
+  }
+
+  @AfterAll
+  static void logOut() {
+    clerk.close();
+  }
+
+  @Test
+  void reencryptsWhatIsVisibleAndFailsWhenRowLevelSecurityApplies() throws Exception {
+    secure("using (tenant = 'a' or " + BY_TENANT + ")");
+
+    assertHidden(
+        names(clerk, "person"),
+        "row-level security of public.person applies to user clerk",
+        "Tenants");
+    assertThat(names(POSTGRESQL.dataSource(), "person").count(RotatingKeyset.ID, old)).isOne();
+    assertThat(new JdbcTemplate(clerk).queryForObject("show row_security", String.class))
+        .isEqualTo("on");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {BY_TENANT, "tenant = this_tenant()", "is_own(tenant)"})
+  void visitsTheDeclaredTenants(String condition) throws Exception {
+    POSTGRESQL.execute(
+        "create or replace function this_tenant() returns text language sql as $$ select current_setting('app.tenant', true) $$",
+        "create or replace function is_own(tenant text) returns boolean language sql as $$ select "
+            + BY_TENANT
+            + " $$");
+    secure("using (" + condition + ")");
+    Tenants ineffective = Tenants.of(() -> List.of("a", "b"), (tenant, task) -> task.run());
+    assertHidden(declared(ineffective), "app.tenant is not set", "perTransaction");
+    assertHidden(declared(Tenants.sameRows()), "row-level security", "BYPASSRLS");
+
+    assertReencryptsAll(declared(TENANTS));
+    assertThat(new JdbcTemplate(clerk).queryForList("select * from person")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "using (id < 2)",
+        "using (" + BY_TENANT + " and id < 2)",
+        "for insert with check (true)",
+        "to keeper using (true)",
+        "using (true); create policy q on person as restrictive using (id < 2)"
+      })
+  void failsWithTenantsWhenAPolicyHidesRowsFromAllOfThem(String policy) throws Exception {
+    secure(policy);
+
+    assertHidden(declared(TENANTS), "does not select rows by tenant alone", "BYPASSRLS");
+  }
+
+  @Test
+  void countsWhenNoPolicyRestrictsTheUser() throws Exception {
+    secure("using (false); create policy q on person to clerk using (true)");
+    assertThat(names(clerk, "person").count(RotatingKeyset.ID, old)).isEqualTo(2);
+
+    POSTGRESQL.execute("drop policy q on person", "alter table person owner to clerk");
+    assertThat(names(clerk, "person").count(RotatingKeyset.ID, old)).isEqualTo(2);
+
+    POSTGRESQL.execute("alter table person force row level security");
+    assertHidden(names(clerk, "person"), "row-level security", "BYPASSRLS");
+  }
+
+  @Test
+  void failsRowsThatAPolicyLetsNoUserUpdate() throws Exception {
+    secure("for select using (true)");
+
+    assertThat(names(clerk, "person").run().failed()).isEqualTo(2);
+  }
+
+  @Test
+  void findsRowLevelSecurityBehindViews() throws Exception {
+    secure("using (" + BY_TENANT + ")");
+    POSTGRESQL.execute(
+        "create view inner_view as select * from person",
+        "create view outer_view as select * from inner_view",
+        "grant all on person, inner_view, outer_view to clerk, keeper");
+    assertThat(names(clerk, "outer_view").count(RotatingKeyset.ID, old)).isEqualTo(2);
+
+    POSTGRESQL.execute("alter view inner_view owner to keeper");
+
+    assertHidden(
+        names(POSTGRESQL.dataSource(), "outer_view"),
+        "public.person applies to user keeper",
+        "Tenants");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"POSTGRESQL", "MARIADB", "H2"})
+  void failsWhenAViewMayLeaveOutRows(Database database) throws Exception {
+    fill(database);
+    for (String query :
+        List.of(
+            "select id, name from person where id > 2",
+            "select id, name from person order by id limit 1",
+            "select p.id, p.name from person p join person q on q.id = p.id + 1",
+            "select id, case when id > 1 then name end as name from person",
+            "select id, name from (select * from person where id > 2) p")) {
+      database.execute(
+          "drop view if exists above",
+          "drop view if exists some_people",
+          "create view some_people as " + query,
+          "create view above as select * from some_people");
+
+      for (String view : List.of("some_people", "above")) {
+        assertThatExceptionOfType(LatchkeyException.class)
+            .as(query)
+            .isThrownBy(() -> names(database.dataSource(), view).count(RotatingKeyset.ID, old))
+            .withMessageMatching("(?i)Not all rows of .* are visible: .*some_people is a view.*");
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"POSTGRESQL", "MARIADB", "H2"})
+  void reencryptsThroughAViewOfAllRows(Database database) throws Exception {
+    fill(database);
+    database.execute(
+        "create or replace view everyone as select p.id, p.name, concat(p.tenant, ' from x where ') as t from person p");
+    Reencryption<Long> names = names(database.dataSource(), "everyone");
+
+    assertThat(names.count(RotatingKeyset.ID, old)).isEqualTo(2);
+    if (database != Database.H2) { // its views cannot be updated
+      assertReencryptsAll(names);
+    }
+  }
+
+  @Test
+  void visitsTenantsThroughAViewThatSelectsThem() throws Exception {
+    fill(POSTGRESQL);
+    POSTGRESQL.execute(
+        "create view own as select * from person where " + BY_TENANT,
+        "create materialized view copy as select * from person");
+
+    assertHidden(names(POSTGRESQL.dataSource(), "own"), "filters rows", "Tenants");
+    assertHidden(names(POSTGRESQL.dataSource(), "copy")::countByKey, "materialized view", "table");
+    assertReencryptsAll(
+        Reencryption.of(texts, column(POSTGRESQL.dataSource(), "own").withTenants(TENANTS)));
+  }
+
+  private void assertReencryptsAll(Reencryption<Long> names) {
+    assertThat(names.count(RotatingKeyset.ID, old)).isEqualTo(2);
+    Progress<Long> end = names.run();
+    assertThat(end.complete()).isTrue();
+    assertThat(end.reencrypted()).isEqualTo(2);
+    assertThat(names.count(RotatingKeyset.ID, old)).isZero();
+  }
+
+  private void assertHidden(Reencryption<Long> names, String cause, String fix) {
+    assertHidden(() -> names.count(RotatingKeyset.ID, old), cause, fix);
+    assertHidden(names::countByKey, cause, fix);
+    assertHidden(names::run, cause, fix);
+  }
+
+  private static void assertHidden(Runnable call, String cause, String fix) {
+    assertThatExceptionOfType(LatchkeyException.class)
+        .isThrownBy(call::run)
+        .withMessageStartingWith("Not all rows of ")
+        .withMessageContaining(cause)
+        .satisfies(ex -> assertThat(ex.action()).contains(fix));
+  }
+
+  private void secure(String policy) throws GeneralSecurityException {
+    fill(POSTGRESQL);
+    POSTGRESQL.execute(
+        "grant all on person to clerk",
+        "alter table person enable row level security",
+        "create policy p on person " + policy);
+  }
+
+  private void fill(Database database) throws GeneralSecurityException {
+    database.create("(id bigint primary key, tenant varchar(9), name varchar(200))");
+    database
+        .jdbc()
+        .update(
+            "insert into person values (1, 'a', ?), (2, 'b', ?)",
+            texts.encrypt("a"),
+            texts.encrypt("b"));
+    texts.keys.rotate();
+  }
+
+  private Reencryption<Long> declared(Tenants tenants) {
+    return Reencryption.of(texts, column(clerk, "person").withTenants(tenants));
+  }
+
+  private Reencryption<Long> names(DataSource dataSource, String table) {
+    return Reencryption.of(texts, column(dataSource, table));
+  }
+
+  private static JdbcColumn<Long> column(DataSource dataSource, String table) {
+    return JdbcColumn.of(dataSource, table, "id", Long.class, "name").asMarkedText("lk:");
+  }
+}
