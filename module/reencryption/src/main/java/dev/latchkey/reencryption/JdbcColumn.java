@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * its ciphertext is unchanged since it was read, and the new one is read back before the commit.
  * Rows without a ciphertext are skipped.
  *
- * <p>Where rows may be hidden, such as by row-level security, a view or a routing data source,
+ * <p>Where rows may be hidden, for example by row-level security, a view or a routing data source,
  * counting fails and a run does not complete. See {@link Tenants}.
  *
  * <p>Immutable: each option returns a new instance.
@@ -125,6 +125,18 @@ public final class JdbcColumn<I> implements Ciphertexts<I> {
         dataSource, sql, CiphertextEncoding.marked(marker), associatedData, tenants);
   }
 
+  /**
+   * Skips this column if the database shows that it is a view of another one, which is counted and
+   * re-encrypted as well. The view may then filter and join rows. Call it for each candidate.
+   *
+   * @param table a table whose column has a {@link Reencryption} with the same keyset and the same
+   *     associated data
+   */
+  public JdbcColumn<I> unlessViewOf(String table, String column) {
+    return new JdbcColumn<>(
+        dataSource, sql.unlessViewOf(table, column), encoding, associatedData, tenants);
+  }
+
   /** Visits the rows of these tenants. Takes precedence over a {@link Tenants} bean. */
   public JdbcColumn<I> withTenants(Tenants declared) {
     return new JdbcColumn<>(dataSource, sql, encoding, associatedData, () -> declared);
@@ -179,7 +191,7 @@ public final class JdbcColumn<I> implements Ciphertexts<I> {
           "The %s belong to several tenants, whose IDs may be equal".formatted(what()),
           "Pass the JdbcColumn itself to Reencryption.of.");
     }
-    return rows().get(0);
+    return allRows().get(0);
   }
 
   @Override
@@ -241,8 +253,16 @@ public final class JdbcColumn<I> implements Ciphertexts<I> {
     return declared != null && !declared.isSameRows();
   }
 
-  /** The rows of each tenant that exists now. */
+  /** The rows of each tenant that exists now, unless they are left to another column. */
   List<Rows.OfColumn<I>> rows() {
+    List<Rows.OfColumn<I>> all = allRows();
+    if (tenants.get() == null && Visibility.withoutTenants(all.get(0).column()).isPresent()) {
+      return all; // there may be no connection to ask
+    }
+    return all.stream().filter(each -> !each.column().isViewOfAnother()).toList();
+  }
+
+  private List<Rows.OfColumn<I>> allRows() {
     List<Column<I>> columns = columns();
     List<Rows.OfColumn<I>> rows = new ArrayList<>();
     for (Column<I> column : columns) {

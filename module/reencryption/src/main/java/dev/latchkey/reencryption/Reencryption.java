@@ -118,7 +118,7 @@ public final class Reencryption<I> implements KeyReferences {
   /**
    * Whether a unique constraint or index covers the column, also with other columns or in part.
    *
-   * @throws LatchkeyException if the database does not tell
+   * @throws LatchkeyException if that cannot be determined
    */
   boolean hasUniqueConstraint() {
     return ciphertexts instanceof JdbcColumn<I> column && column.hasUniqueConstraint();

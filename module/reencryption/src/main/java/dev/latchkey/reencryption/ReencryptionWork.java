@@ -128,7 +128,8 @@ final class ReencryptionWork implements Runnable {
 
   /** Saves reading all tables again on each retry, until a key or the visibility changes. */
   private Position allVisibleDone() {
-    return Position.of("visible rows with key " + data.get(0).primaryKeyId(), null);
+    List<Long> keys = data.stream().map(Reencryption::primaryKeyId).distinct().toList();
+    return Position.of("visible rows, with keys " + keys, null);
   }
 
   private <I> boolean run(Part<I> part, @Nullable Object position) {

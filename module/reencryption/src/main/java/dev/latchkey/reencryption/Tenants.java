@@ -43,10 +43,11 @@ public final class Tenants {
   }
 
   /**
-   * Tenants that the data source tells apart by the state of the thread.
+   * Tenants that the data source distinguishes by the state of the thread.
    *
    * @param names all tenants that have rows, including inactive ones; called for each count and run
-   * @param runAs runs a task as a tenant before it returns, such as with a {@code ThreadLocal} set
+   * @param runAs runs a task as a tenant before it returns, for example with a {@code ThreadLocal}
+   *     set
    */
   public static Tenants of(
       Supplier<? extends Collection<String>> names, BiConsumer<String, Runnable> runAs) {

@@ -201,7 +201,7 @@ final class CountingIntegrationTests {
 
     assertThatExceptionOfType(LatchkeyException.class)
         .isThrownBy(Reencryption.of(texts, missing)::hasUniqueConstraint)
-        .withMessageStartingWith("Cannot tell whether missing.name is unique");
+        .withMessageStartingWith("Cannot determine whether missing.name is unique");
   }
 
   private Reencryption<Long> names(DataSource dataSource) {

@@ -174,6 +174,38 @@ final class HiddenRowsIntegrationTests {
     }
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"POSTGRESQL", "MARIADB", "H2"})
+  void leavesAViewToItsTableWhenThatIsCountedAsWell(Database database) throws Exception {
+    fill(database);
+    database.execute("create table if not exists guest (id bigint, name varchar(200))");
+    Reencryption<Long> view =
+        Reencryption.of(
+            texts, column(database.dataSource(), "part").unlessViewOf("person", "name"));
+    for (String query :
+        List.of(
+            "id, name from person where id > 1",
+            "id, name from person order by id limit 1",
+            "p.id, p.name from guest g join person p on g.id = p.id",
+            "person.id, person.name from person left join guest on guest.id = person.id")) {
+      database.execute("drop view if exists part", "create view part as select " + query);
+
+      assertThat(view.count(RotatingKeyset.ID, old)).as(query).isZero();
+      assertThat(view.run().complete()).isTrue();
+    }
+    for (String query :
+        List.of(
+            "g.id, g.name from person p join guest g on g.id = p.id",
+            "person.id, person.name from guest person where id > 1",
+            "id, name from person union all select id, name from guest")) {
+      database.execute("drop view if exists part", "create view part as select " + query);
+
+      assertHidden(view::countByKey, "is a view", "Use the table");
+    }
+    JdbcColumn<Long> table = column(database.dataSource(), "person").unlessViewOf("person", "name");
+    assertThat(Reencryption.of(texts, table).count(RotatingKeyset.ID, old)).isEqualTo(2);
+  }
+
   @Test
   void visitsTenantsThroughAViewThatSelectsThem() throws Exception {
     fill(POSTGRESQL);

@@ -257,8 +257,7 @@ final class JdbcColumnIntegrationTests {
     assertThatExceptionOfType(LatchkeyException.class)
         .isThrownBy(reencryption::run)
         .withMessage(
-            "The rows of crm.customer.iban cannot be written: BatchUpdateException (SQL state"
-                + " 53100)")
+            "The rows of crm.customer.iban cannot be written: PSQLException (SQL state" + " 53100)")
         .withStackTraceContaining("no");
 
     assertThat(reencryption.countByKey().of(keyset.primaryKeyId())).isEqualTo(5);

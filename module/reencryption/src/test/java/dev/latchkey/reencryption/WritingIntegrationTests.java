@@ -42,12 +42,24 @@ final class WritingIntegrationTests {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"POSTGRESQL", "H2"})
+  @EnumSource(names = {"MARIADB", "H2"})
   void overwritesNoChangeWhenTheDriverCountsNoRows(Database database) throws Exception {
     Watched driver = new Watched(database.dataSource());
     driver.hidesUpdateCounts = true;
 
     assertOverwritesNoChange(database, driver.dataSource(), database.lenientText(), "");
+  }
+
+  @Test
+  void overwritesNoChangeWhenTheIdIsText() throws Exception {
+    POSTGRESQL.create("(id text primary key, name %s)".formatted(POSTGRESQL.lenientText()));
+    POSTGRESQL.execute("insert into person values ('a', 'smith'), ('b', 'smith')");
+    texts.meanwhile = () -> POSTGRESQL.execute("update person set name = 'Smith' where id = 'a'");
+    JdbcColumn<String> column =
+        JdbcColumn.of(POSTGRESQL.dataSource(), "person", "id", String.class, "name");
+
+    assertThat(Reencryption.of(texts, column.asMarkedText("lk:")).run().reencrypted()).isOne();
+    assertThat(stored(POSTGRESQL)).startsWith("Smith");
   }
 
   @Test

@@ -35,7 +35,7 @@ final class SpringJdbc {
     try {
       return dataSource.isWrapperFor(type) ? dataSource.unwrap(type) : null;
     } catch (SQLException | RuntimeException ex) {
-      return null; // not implemented, or not without a tenant: its fields tell
+      return null; // not implemented, or not without a tenant: its fields are searched
     }
   }
 
@@ -46,7 +46,7 @@ final class SpringJdbc {
           .getResolvedDataSources()
           .forEach((key, target) -> targets.put("route " + key, target));
     } catch (IllegalStateException ex) {
-      return Map.of(); // a subclass finds its targets by itself
+      return Map.of(); // a subclass has its own way to find targets
     }
     DataSource fallback = routing.getResolvedDefaultDataSource();
     if (fallback != null) {

@@ -5,8 +5,9 @@ import java.sql.SQLException;
 import javax.sql.DataSource;
 
 /**
- * A data source that must be told the tenant. Its rows are counted only if the application declares
- * its tenants. Until then, {@link #getConnection()} provides those that can be re-encrypted.
+ * A data source that needs the name of the tenant. Its rows are counted only if the application
+ * declares its tenants. Until then, {@link #getConnection()} provides those that can be
+ * re-encrypted.
  */
 public interface TenantDataSource extends DataSource {
 

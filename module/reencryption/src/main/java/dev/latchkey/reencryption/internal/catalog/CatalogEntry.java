@@ -99,6 +99,14 @@ public final class CatalogEntry {
     return table == null ? unresolved : catalog.rowSecurity(table, reader, asTenant);
   }
 
+  /** Whether this is a view, and all its values are stored in a column of a table. */
+  public boolean isViewOf(String otherTable, String otherColumn) throws SQLException {
+    return table != null
+        && storedColumn.equalsIgnoreCase(SqlName.of(otherColumn).name())
+        && !table.equals(catalog.find(name))
+        && table.equals(catalog.find(SqlName.of(otherTable)));
+  }
+
   /** Whether the catalog has the table or view. */
   public boolean exists() throws SQLException {
     return catalog.find(name) != null;
@@ -118,7 +126,7 @@ public final class CatalogEntry {
     if (table == null) {
       BlindSpot reason = requireNonNull(unresolved);
       throw new LatchkeyException(
-          "Cannot tell whether %s.%s is unique: %s".formatted(name, column, reason.cause()),
+          "Cannot determine whether %s.%s is unique: %s".formatted(name, column, reason.cause()),
           reason.fix());
     }
     List<String> names = new ArrayList<>(List.of(storedColumn));

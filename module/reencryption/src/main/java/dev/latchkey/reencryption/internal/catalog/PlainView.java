@@ -1,5 +1,7 @@
 package dev.latchkey.reencryption.internal.catalog;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -12,44 +14,87 @@ import org.jspecify.annotations.Nullable;
  */
 record PlainView(SqlName table, String column, @Nullable String condition) {
 
-  private static final Pattern QUERY =
+  /** The condition of a view that joins, groups or limits rows. */
+  private static final String UNKNOWN_CONDITION = "unknown";
+
+  private static final Pattern SELECT =
       Pattern.compile(
-          ("(?is)\\s*select\\s+(?!(?:distinct|top)\\b)(?<columns>.+?)\\s+from\\s+(?<table>%s)"
-                  + "(?:\\s+(?:as\\s+)?%s)??(?:\\s+where\\s+(?<condition>.+?))?\\s*;?\\s*")
+          "(?is)\\s*select\\s+(?<distinct>distinct\\s+)?(?<columns>.+?)\\s+from\\s+(?<rest>.+?)\\s*;?\\s*");
+
+  private static final Pattern ONE_TABLE =
+      Pattern.compile(
+          "(?is)(?<table>%s)(?:\\s+(?:as\\s+)?%s)??(?:\\s+where\\s+(?<condition>.+))?"
               .formatted(SqlName.QUALIFIED, SqlName.PART));
 
+  private static final Pattern SEVERAL_QUERIES =
+      Pattern.compile("(?i)\\s(union|except|intersect)\\s");
+
   private static final Pattern FURTHER_CLAUSE =
+      Pattern.compile("(?i)\\s(group|having|qualify|limit|offset|fetch)\\s");
+
+  private static final Pattern JOINED_TABLE =
       Pattern.compile(
-          "(?is)\\s(union|except|intersect|group|having|qualify|limit|offset|fetch)\\s"
-              + "|\\sfrom\\s.*\\sfrom\\s");
+          "(?i)(?:^|\\bjoin\\s)[\\s(]*(?<table>%s)(?:\\s+(?:as\\s+)?(?!(?:join|on|using|left|right|inner|full|cross|where|group|order|limit)\\b)(?<alias>%s))?"
+              .formatted(SqlName.QUALIFIED, SqlName.PART));
 
   private static final Pattern COLUMN =
       Pattern.compile(
-          "(?i)(?:%1$s\\.)*(?<name>%1$s)(?:\\s+as\\s+(?<alias>%1$s))?".formatted(SqlName.PART));
+          "(?i)(?:(?<table>%1$s)\\.)*(?<name>%1$s)(?:\\s+as\\s+(?<alias>%1$s))?"
+              .formatted(SqlName.PART));
 
   private static final Pattern COMMA = Pattern.compile(",");
 
-  /** Null if the query joins, groups or limits rows, or computes the column. */
+  /** Null if the query computes the column, or if its table is not certain. */
   static @Nullable PlainView of(String query, String column) {
     String topLevel = SqlText.topLevel(query);
-    Matcher found = QUERY.matcher(topLevel);
-    if (!found.matches() || FURTHER_CLAUSE.matcher(topLevel).find()) {
+    Matcher found = SELECT.matcher(topLevel);
+    if (!found.matches() || SEVERAL_QUERIES.matcher(topLevel).find()) {
       return null;
     }
     for (String each : SqlText.split(part(query, found, "columns"), COMMA)) {
       Matcher selected = COLUMN.matcher(each);
       if (selected.matches()) {
-        String name = selected.group("name");
+        String name = SqlName.of(selected.group("name")).name();
         String alias = selected.group("alias");
-        if (SqlName.of(alias == null ? name : alias).name().equalsIgnoreCase(column)) {
-          return new PlainView(
-              SqlName.of(part(query, found, "table")),
-              SqlName.of(name).name(),
-              found.group("condition") == null ? null : part(query, found, "condition"));
+        if ((alias == null ? name : SqlName.of(alias).name()).equalsIgnoreCase(column)) {
+          String from = part(query, found, "rest");
+          PlainView simple = found.group("distinct") == null ? ofOneTable(from, name) : null;
+          return simple == null ? ofJoin(from, selected.group("table"), name) : simple;
         }
       }
     }
     return null;
+  }
+
+  private static @Nullable PlainView ofOneTable(String from, String column) {
+    String topLevel = SqlText.topLevel(from);
+    Matcher found = ONE_TABLE.matcher(topLevel);
+    if (!found.matches() || FURTHER_CLAUSE.matcher(topLevel).find()) {
+      return null;
+    }
+    return new PlainView(
+        SqlName.of(part(from, found, "table")),
+        column,
+        found.group("condition") == null ? null : part(from, found, "condition"));
+  }
+
+  /**
+   * @param qualifier the table or alias before the column; databases omit it for a single table
+   */
+  private static @Nullable PlainView ofJoin(
+      String from, @Nullable String qualifier, String column) {
+    if (SqlText.mentions(from, "select")) {
+      return null;
+    }
+    List<SqlName> tables = new ArrayList<>();
+    for (Matcher found = JOINED_TABLE.matcher(from); found.find(); ) {
+      String alias = found.group("alias");
+      String name = SqlName.of(alias == null ? found.group("table") : alias).name();
+      if (qualifier == null || name.equals(SqlName.of(qualifier).name())) {
+        tables.add(SqlName.of(found.group("table")));
+      }
+    }
+    return tables.size() == 1 ? new PlainView(tables.get(0), column, UNKNOWN_CONDITION) : null;
   }
 
   private static String part(String query, Matcher found, String group) {

@@ -18,7 +18,7 @@ final class SqlText {
 
   private SqlText() {}
 
-  /** A text of the same length, with underscores for all that is in quotes or parentheses. */
+  /** A text of the same length, with underscores for everything in quotes or parentheses. */
   static String topLevel(String sql) {
     char[] text = sql.toCharArray();
     char quote = 0;

@@ -41,6 +41,20 @@ public record Column<I>(JdbcColumnSql<I> sql, CiphertextEncoding encoding, Route
     return query("inspected", connection -> entry(connection).isUnique());
   }
 
+  public boolean isViewOfAnother() {
+    return !sql.others().isEmpty() && query("inspected", this::isViewOfAnother);
+  }
+
+  private boolean isViewOfAnother(Connection connection) throws SQLException {
+    CatalogEntry entry = entry(connection);
+    for (JdbcColumnSql.Other other : sql.others()) {
+      if (entry.isViewOf(other.table(), other.column())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   CatalogEntry entry(Connection connection) throws SQLException {
     return CatalogEntry.of(connection, sql.table(), sql.column());
   }

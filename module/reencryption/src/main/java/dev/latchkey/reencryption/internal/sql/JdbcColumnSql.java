@@ -13,9 +13,17 @@ import java.util.regex.Pattern;
  *
  * @param source the same column, or the one from which it is computed
  * @param more further columns to read
+ * @param others columns that are counted as well, of which this may be a view
  */
 public record JdbcColumnSql<I>(
-    String table, IdColumns<I> id, String column, String source, List<String> more) {
+    String table,
+    IdColumns<I> id,
+    String column,
+    String source,
+    List<String> more,
+    List<Other> others) {
+
+  record Other(String table, String column) {}
 
   private static final Pattern COLUMN = Pattern.compile(SqlName.PART);
   private static final Pattern TABLE = Pattern.compile(SqlName.QUALIFIED);
@@ -27,29 +35,37 @@ public record JdbcColumnSql<I>(
     require(TABLE, "table", table);
     requireNames(id);
     require(COLUMN, "column", column);
-    return new JdbcColumnSql<>(table, id, column, column, List.of());
+    return new JdbcColumnSql<>(table, id, column, column, List.of(), List.of());
   }
 
   public JdbcColumnSql<I> with(String... columns) {
     for (String each : columns) {
       require(COLUMN, "column", each);
     }
-    return new JdbcColumnSql<>(table, id, column, source, List.of(columns));
+    return new JdbcColumnSql<>(table, id, column, source, List.of(columns), others);
   }
 
   public JdbcColumnSql<I> computedFrom(String other) {
     require(COLUMN, "column", other);
-    return new JdbcColumnSql<>(table, id, column, other, more);
+    return new JdbcColumnSql<>(table, id, column, other, more, others);
   }
 
   public <J> JdbcColumnSql<J> identifiedBy(IdColumns<J> other) {
     requireNames(other);
-    return new JdbcColumnSql<>(table, other, column, source, more);
+    return new JdbcColumnSql<>(table, other, column, source, more, others);
+  }
+
+  public JdbcColumnSql<I> unlessViewOf(String otherTable, String otherColumn) {
+    require(TABLE, "table", otherTable);
+    require(COLUMN, "column", otherColumn);
+    List<Other> all = new ArrayList<>(others);
+    all.add(new Other(otherTable, otherColumn));
+    return new JdbcColumnSql<>(table, id, column, source, more, List.copyOf(all));
   }
 
   /** The same for reading, with the earlier versions of rows. */
   JdbcColumnSql<I> withHistory() {
-    return new JdbcColumnSql<>(table + " for system_time all", id, column, source, more);
+    return new JdbcColumnSql<>(table + " for system_time all", id, column, source, more, others);
   }
 
   private static void requireNames(IdColumns<?> id) {
@@ -144,18 +160,30 @@ public record JdbcColumnSql<I>(
 
   /** Further parameters: the bytes of the old value, and those of the source if there is one. */
   String updateIfUnchanged(Dialect dialect, boolean isText, boolean isSourceText) {
-    String update = update() + " and " + same(column, isText, dialect);
-    return isComputed() ? update + " and " + same(source, isSourceText, dialect) : update;
+    String update = update() + " and " + same(column, "?", isText, dialect);
+    return isComputed() ? update + " and " + same(source, "?", isSourceText, dialect) : update;
   }
 
-  private String same(String name, boolean isText, Dialect dialect) {
+  /** The same for PostgreSQL and many rows: each parameter is an array. */
+  String updateAllIfUnchanged(boolean isText, boolean isSourceText) {
+    String update =
+        ("update %s set %s = lk_new from unnest(?, ?, ?, ?) lk_rows (lk_new, lk_id, lk_old,"
+                + " lk_source) where %s = lk_id and %s")
+            .formatted(table, column, id, same(column, "lk_old", isText, Dialect.POSTGRESQL));
+    return isComputed()
+        ? update + " and " + same(source, "lk_source", isSourceText, Dialect.POSTGRESQL)
+        : update;
+  }
+
+  private String same(String name, String expected, boolean isText, Dialect dialect) {
     String bytes = isText ? dialect.utf8(name) : name;
     if (!isComputed()) {
-      return bytes + " = ?";
+      return bytes + " = " + expected;
     }
     return dialect == Dialect.MYSQL
-        ? bytes + " <=> ?"
-        : "case when %s is not null then %s end is not distinct from ?".formatted(name, bytes);
+        ? bytes + " <=> " + expected
+        : "case when %s is not null then %s end is not distinct from %s"
+            .formatted(name, bytes, expected);
   }
 
   String count() {

@@ -3,7 +3,7 @@ package dev.latchkey.reencryption.internal.sql;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
-/** Tells errors that one row causes from outages. Messages of drivers contain values. */
+/** Distinguishes errors that one row causes from outages. Messages of drivers contain values. */
 final class RowErrors {
 
   private static final int ORACLE_TOO_LARGE = 12899;

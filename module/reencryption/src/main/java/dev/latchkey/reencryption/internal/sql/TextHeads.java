@@ -9,11 +9,12 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells from the first characters of a text, its head, whether its ciphertext has a prefix.
+ * Determines from the first characters of a text, its head, whether its ciphertext has a prefix.
  *
  * @param length how many characters determine the prefix
  * @param rest completes a head to a text that can be decoded
  */
+@SuppressWarnings("ArrayRecordComponent") // never compared
 record TextHeads(Text text, byte[] prefix, int length, String rest) {
 
   private static final int SAMPLE_LENGTH = 48;
@@ -44,7 +45,7 @@ record TextHeads(Text text, byte[] prefix, int length, String rest) {
     }
   }
 
-  /** Whatever follows a prefix, and whichever of its bits differs, the head tells. */
+  /** Whatever follows a prefix, and whichever of its bits differs, the head shows it. */
   private boolean determinePrefixes() {
     for (int bit = 7; bit < prefix.length * 8; bit++) {
       byte[] other = prefix.clone();

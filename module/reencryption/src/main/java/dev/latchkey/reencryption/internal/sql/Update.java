@@ -2,12 +2,19 @@ package dev.latchkey.reencryption.internal.sql;
 
 import dev.latchkey.reencryption.internal.catalog.Dialect;
 import dev.latchkey.reencryption.internal.sql.CurrentRows.Current;
+import java.sql.Array;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
 import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +31,7 @@ final class Update<I> {
     /** Changed or deleted since it was read. */
     OVERTAKEN,
     IGNORED,
-    /** In a batch, this may also be a row whose fate only an update of its own can tell. */
+    /** In a batch, this may also be a row whose outcome only an update of its own shows. */
     ALTERED,
     AMBIGUOUS;
 
@@ -32,6 +39,10 @@ final class Update<I> {
       return this == ALTERED || this == AMBIGUOUS;
     }
   }
+
+  /** The types of IDs whose arrays PostgreSQL compares with any column that returns them. */
+  private static final Map<Class<?>, String> ARRAY_TYPES =
+      Map.of(Long.class, "int8", Integer.class, "int4", UUID.class, "uuid");
 
   private final Column<I> column;
   private final JdbcColumnSql<I> sql;
@@ -64,7 +75,7 @@ final class Update<I> {
   }
 
   /**
-   * @param count how many rows were updated; negative if the driver does not tell
+   * @param count how many rows were updated; negative if the driver does not report it
    */
   private static Outcome outcome(Write<?> write, int count, List<Current> found, boolean isAlone) {
     if (count > 1 || found.size() > 1) {
@@ -84,9 +95,47 @@ final class Update<I> {
   }
 
   private int[] compareAndSet(List<Write<I>> writes) throws SQLException {
-    boolean isSourceText = writes.stream().anyMatch(each -> each.row.source() instanceof String);
+    boolean isSourceText = isSourceText(writes);
+    String idType = ARRAY_TYPES.get(writes.get(0).row.id().getClass());
+    if (dialect == Dialect.POSTGRESQL && idType != null && writes.size() > 1) {
+      return compareAndSetAll(writes, idType, isSourceText);
+    }
     String update = sql.updateIfUnchanged(dialect, column.encoding().isText(), isSourceText);
     return execute(update, writes, true, i -> true);
+  }
+
+  /** If all sources are null, their type is unknown: PostgreSQL compares any type only as text. */
+  private boolean isSourceText(List<Write<I>> writes) {
+    return writes.stream()
+        .map(each -> each.row.source())
+        .filter(Objects::nonNull)
+        .findFirst()
+        .map(String.class::isInstance)
+        .orElse(dialect == Dialect.POSTGRESQL);
+  }
+
+  /** One statement takes PostgreSQL much less time than a batch, but counts only the sum. */
+  private int[] compareAndSetAll(List<Write<I>> writes, String idType, boolean isSourceText)
+      throws SQLException {
+    boolean isText = column.encoding().isText();
+    Object[] values =
+        writes.stream().map(Write::value).toArray(isText ? String[]::new : byte[][]::new);
+    try (PreparedStatement update =
+        connection.prepareStatement(sql.updateAllIfUnchanged(isText, isSourceText))) {
+      update.setArray(1, connection.createArrayOf(isText ? "text" : "bytea", values));
+      update.setArray(
+          2,
+          connection.createArrayOf(idType, writes.stream().map(each -> each.row.id()).toArray()));
+      update.setArray(3, bytes(writes.stream().map(each -> each.row.stored())));
+      update.setArray(4, bytes(writes.stream().map(each -> each.row.source())));
+      int[] counts = new int[writes.size()];
+      Arrays.fill(counts, update.executeUpdate() == counts.length ? 1 : Statement.SUCCESS_NO_INFO);
+      return counts;
+    }
+  }
+
+  private Array bytes(Stream<@Nullable Object> values) throws SQLException {
+    return connection.createArrayOf("bytea", values.map(Values::bytes).toArray(byte[][]::new));
   }
 
   private int[] lockAndSet(List<Write<I>> writes) throws SQLException {
@@ -132,9 +181,9 @@ final class Update<I> {
     }
     int next = IdColumns.set(statement, 2, sql.id().values(write.row.id()));
     if (compares) {
-      Values.setBytes(statement, next, write.row.stored());
+      statement.setBytes(next, Values.bytes(write.row.stored()));
       if (sql.isComputed()) {
-        Values.setBytes(statement, next + 1, write.row.source());
+        statement.setBytes(next + 1, Values.bytes(write.row.source()));
       }
     }
   }

@@ -2,13 +2,14 @@ package dev.latchkey.reencryption.internal.sql;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Types;
 import org.jspecify.annotations.Nullable;
 
-/** Reads and binds values whose type is not declared, such as the source of a computed column. */
+/**
+ * Reads and compares values whose type is not declared, such as the source of a computed column.
+ */
 final class Values {
 
   private Values() {}
@@ -21,15 +22,15 @@ final class Values {
       case Types.BINARY, Types.VARBINARY, Types.LONGVARBINARY, Types.BLOB -> row.getBytes(index);
       case Types.CHAR, Types.VARCHAR, Types.LONGVARCHAR, Types.NCHAR, Types.NVARCHAR ->
           row.getString(index);
-      default -> {
-        String text = row.getString(index);
-        yield text == null ? null : new Printed(text);
-      }
+      default -> printed(row.getString(index));
     };
   }
 
-  static void setBytes(PreparedStatement statement, int index, @Nullable Object value)
-      throws SQLException {
-    statement.setBytes(index, value instanceof String text ? text.getBytes(UTF_8) : (byte[]) value);
+  private static @Nullable Printed printed(@Nullable String text) {
+    return text == null ? null : new Printed(text);
+  }
+
+  static byte @Nullable [] bytes(@Nullable Object value) {
+    return value instanceof String text ? text.getBytes(UTF_8) : (byte[]) value;
   }
 }
