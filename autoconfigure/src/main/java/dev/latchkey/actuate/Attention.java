@@ -44,6 +44,7 @@ final class Attention {
           "a document from before the compromise could be restored. Run each command once it is the first one here: %s"
               .formatted(commands(keyset.closingCommands())));
     }
+    keyset.dataProblems().forEach(text -> add(subject, text));
     keyset.openDestructions().forEach((key, open) -> check(subject, key, open));
   }
 

@@ -6,6 +6,7 @@ import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.key.rotation.internal.Rotator;
 import dev.latchkey.secret.LookupStatus;
 import dev.latchkey.secret.rotating.internal.RotatingSecrets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -36,6 +37,8 @@ public class RotationEndpoint {
       Arrays.stream(KeyAction.values())
           .map(action -> '"' + action.text() + '"')
           .collect(Collectors.joining(", ", "one of ", "."));
+
+  static final String OVER_JMX = "an operator over JMX";
 
   private final RotationService rotation;
 
@@ -112,48 +115,76 @@ public class RotationEndpoint {
   @WriteOperation
   public @Nullable Object perform(
       @Selector String name, String action, @Nullable String key, @Nullable Boolean force) {
-    return perform(name, action, key, force, "an operator over JMX");
+    return perform(name, action, key, null, force, OVER_JMX);
   }
 
   /**
+   * @param data the name of the data to forget
    * @param by who requests the action
    */
   @Nullable Object perform(
-      String name, String action, @Nullable String key, @Nullable Boolean force, String by) {
+      String name,
+      String action,
+      @Nullable String key,
+      @Nullable String data,
+      @Nullable Boolean force,
+      String by) {
     String outcome = "refused";
     try {
-      Object performed = performUnrecorded(name, action, key, force, by);
+      Object performed = performUnrecorded(name, action, key, data, force, by);
       outcome = performed == null ? "unknown name" : "performed";
       return performed;
     } finally {
+      List<String> details =
+          new ArrayList<>(
+              List.of(
+                  "name=" + name,
+                  "action=" + action,
+                  "key=" + (key == null ? "" : key),
+                  "force=" + Boolean.TRUE.equals(force),
+                  "outcome=" + outcome));
+      if (data != null) {
+        details.add("data=" + data);
+      }
       events.publishEvent(
-          new AuditApplicationEvent(
-              by,
-              "LATCHKEY_ACTION",
-              "name=" + name,
-              "action=" + action,
-              "key=" + (key == null ? "" : key),
-              "force=" + Boolean.TRUE.equals(force),
-              "outcome=" + outcome));
+          new AuditApplicationEvent(by, "LATCHKEY_ACTION", details.toArray(String[]::new)));
     }
   }
 
   private @Nullable Object performUnrecorded(
-      String name, String action, @Nullable String key, @Nullable Boolean force, String by) {
+      String name,
+      String action,
+      @Nullable String key,
+      @Nullable String data,
+      @Nullable Boolean force,
+      String by) {
+    if (data != null && !action.equals(KeyAction.FORGET.text())) {
+      throw invalid("Only \"forget\" accepts \"data\".");
+    }
     Rotator rotator = rotation.find(name).orElse(null);
     if (rotator == null) {
       return secrets.names().contains(name) ? performOnSecret(name, action, key) : null;
     }
     KeyAction known =
         KeyAction.find(action).orElseThrow(() -> invalid("Unknown action: expected " + ACTIONS));
+    Long keyId = keyId(known, key);
     Optional<String> risk =
-        rotator.perform(known, keyId(known, key), Boolean.TRUE.equals(force), by);
+        data != null
+            ? forget(rotator, data, by)
+            : rotator.perform(known, keyId, Boolean.TRUE.equals(force), by);
     KeysetStatus status = rotator.status();
     if (known == KeyAction.COMPROMISE && status.closingCommands().isEmpty()) {
       risk = Optional.of(risk.map(each -> each + ". ").orElse("") + olderDocuments(status));
     }
     return new RotationDescriptor.Performed(
         known.text(), RotationDescriptor.Keyset.of(status), risk.orElse(null));
+  }
+
+  private static Optional<String> forget(Rotator rotator, String data, String by) {
+    rotator.forget(data, by);
+    return Optional.of(
+        "Keyset %s: keys now end without a count of %s. If that data still needs one, it is lost with the key"
+            .formatted(rotator.name(), data));
   }
 
   /** Only Transit can refuse them. */

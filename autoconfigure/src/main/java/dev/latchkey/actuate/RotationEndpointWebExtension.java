@@ -116,6 +116,7 @@ public class RotationEndpointWebExtension {
       @Selector String name,
       @Nullable String action,
       @Nullable String key,
+      @Nullable String data,
       @Nullable Boolean force,
       SecurityContext security) {
     if (action == null) { // Spring Boot's response would not say what is missing
@@ -123,7 +124,7 @@ public class RotationEndpointWebExtension {
           400, "\"action\" is missing: expected " + RotationEndpoint.ACTIONS, null, null);
     }
     try {
-      Object performed = endpoint.perform(name, action, key, force, user(security));
+      Object performed = endpoint.perform(name, action, key, data, force, user(security));
       if (performed == null) {
         return unknown(name);
       }
@@ -141,6 +142,16 @@ public class RotationEndpointWebExtension {
     } catch (LatchkeyException ex) {
       return refusal(502, ex.getMessage(), ex.action(), null);
     }
+  }
+
+  /** Performs an action that takes no name of data. */
+  public WebEndpointResponse<?> perform(
+      String name,
+      @Nullable String action,
+      @Nullable String key,
+      @Nullable Boolean force,
+      SecurityContext security) {
+    return perform(name, action, key, null, force, security);
   }
 
   private static String user(SecurityContext security) {

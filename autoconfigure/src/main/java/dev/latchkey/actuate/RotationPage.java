@@ -317,7 +317,7 @@ final class RotationPage {
         status.keysets().isEmpty()
             ? Markup.NONE
             : Markup.of(
-                "<p class=\"soft\">Actions: %s. Those on one key take its ID as <code>\"key\"</code>.</p>",
+                "<p class=\"soft\">Actions: %s. Those on one key take its ID as <code>\"key\"</code>, and forget takes a name as <code>\"data\"</code>.</p>",
                 String.join(
                     ", ", Arrays.stream(KeyAction.values()).map(KeyAction::text).toList())));
   }

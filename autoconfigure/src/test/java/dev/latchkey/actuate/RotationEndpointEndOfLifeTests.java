@@ -9,6 +9,7 @@ import dev.latchkey.key.document.Erased;
 import dev.latchkey.key.document.KekVersion;
 import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.OperatorNeededException;
+import dev.latchkey.key.document.internal.ReferenceNames;
 import dev.latchkey.key.rotation.RotationEvent;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
@@ -28,6 +29,7 @@ import java.security.Principal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -97,6 +99,30 @@ class RotationEndpointEndOfLifeTests {
     act("rotate", null, 200);
     assertThat(act("schedule-destroy", key, 409).at("/error").asString())
         .isEqualTo("Keyset orders: 3 references are still encrypted with key " + key);
+  }
+
+  @Test
+  void forgetsDataWithTheRequestThatARefusalShows() throws Exception {
+    String name = "rows of \"Card\".number";
+    new ReferenceNames(application.getBean(Backend.class).keysets())
+        .change(
+            application.getBean(RotationService.class).keyset("orders").orElseThrow().id(),
+            true,
+            names -> names.registering(Map.of(name, ReferenceNames.Kind.REENCRYPTED)));
+    String key = firstKey();
+    act("rotate", null, 200);
+    String fix = act("schedule-destroy", key, 409).at("/fix").asString();
+    assertThat(application.getBean(RotationEndpoint.class).rotation().attention())
+        .singleElement()
+        .asString()
+        .contains(name);
+    assertThat(act("forget", null, 409).at("/error").asString()).contains("requires \"data\"");
+    send("POST", "{\"action\": \"rotate\", \"data\": \"rows\"}", 400);
+
+    send("POST", fix.substring(fix.indexOf('{'), fix.indexOf('}') + 1), 200);
+
+    act("schedule-destroy", key, 200);
+    assertThat(application.getBean(RotationEndpoint.class).rotation().attention()).isEmpty();
   }
 
   @Test

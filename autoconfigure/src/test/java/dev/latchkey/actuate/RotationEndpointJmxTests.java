@@ -63,6 +63,12 @@ class RotationEndpointJmxTests {
           .isThrownBy(() -> invoke(endpoint, "perform", "orders", "destroy", "7", null))
           .satisfies(
               ex -> assertThat(ex.getTargetException().getMessage()).contains("there is no key 7"));
+      assertThatExceptionOfType(MBeanException.class)
+          .isThrownBy(() -> invoke(endpoint, "forget", "orders", "rows of card.number"))
+          .satisfies(
+              ex ->
+                  assertThat(ex.getTargetException().getMessage())
+                      .contains("there is no data named 'rows of card.number'"));
     }
   }
 

@@ -8,6 +8,7 @@ import dev.latchkey.autoconfigure.key.internal.imports.ImportFrom;
 import dev.latchkey.internal.DurationText;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetTemplate;
+import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.rotation.RotationPolicy;
 import dev.latchkey.key.rotation.internal.KeysetDefinition;
 import dev.latchkey.key.rotation.internal.PropagationRule;
@@ -24,6 +25,9 @@ import org.springframework.util.StringUtils;
 final class KeysetDefinitions {
 
   private static final String JWKS_MODULE = "dev.latchkey.jwks.JwkSetAutoConfiguration";
+
+  private static final String REENCRYPTION_MODULE =
+      "dev.latchkey.reencryption.ReencryptionAutoConfiguration";
 
   private static final Duration SHARED_PROPAGATION = Duration.ofHours(24);
 
@@ -120,8 +124,28 @@ final class KeysetDefinitions {
             .withEnd(prefix, rotation.decryptFor(), rotation.destroyAfter());
     requireTimeToNotice(prefix, rotation.destroyAfter());
     rule.check(name, propagation);
-    return new KeysetDefinition(
-        id, template, policy, keyset.mayBeCreated(), maxStaleness(), keyset.access(), rule);
+    KeysetDefinition definition =
+        new KeysetDefinition(
+            id, template, policy, keyset.mayBeCreated(), maxStaleness(), keyset.access(), rule);
+    if (keyset.reencrypt() != KeysetProperties.Reencrypt.AFTER_ROTATION) {
+      return definition;
+    }
+    requireReencryptable(name, template);
+    return definition.reencryptingAfterRotation();
+  }
+
+  private static void requireReencryptable(String name, KeysetTemplate template) {
+    String setting = "latchkey.keysets.%s.reencrypt is after-rotation".formatted(name);
+    if (!template.family().canReencrypt() && template.family() != PrimitiveFamily.PRF) {
+      throw new LatchkeyException(
+          "%s, but Latchkey cannot re-encrypt outputs of %s".formatted(setting, template.name()),
+          "Remove the property. It applies to AEAD, deterministic AEAD, hybrid and PRF keysets.");
+    }
+    if (!ClassUtils.isPresent(REENCRYPTION_MODULE, null)) {
+      throw new LatchkeyException(
+          "%s, but latchkey-reencryption is not on the class path".formatted(setting),
+          "Add the dependency dev.latchkey:latchkey-reencryption.");
+    }
   }
 
   /** On an embedded store, a destruction can be rehearsed within seconds. */
@@ -158,6 +182,9 @@ final class KeysetDefinitions {
     }
     if (keyset.whenCompromised() != null) {
       return "when-compromised";
+    }
+    if (keyset.reencrypt() != null) {
+      return "reencrypt";
     }
     return keyset.importFrom() != null ? "import-from" : null;
   }

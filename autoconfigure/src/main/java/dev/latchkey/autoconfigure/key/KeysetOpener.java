@@ -11,6 +11,7 @@ import dev.latchkey.key.document.internal.DestructionReceipts;
 import dev.latchkey.key.document.internal.KeysetRepository;
 import dev.latchkey.key.document.internal.PolledKeysetStore;
 import dev.latchkey.key.document.internal.PublicHalves;
+import dev.latchkey.key.document.internal.ReferenceNames;
 import dev.latchkey.key.document.internal.UsageTotals;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.KeysetStatus;
@@ -61,7 +62,7 @@ record KeysetOpener(
                     each ->
                         new Rotator(
                             each,
-                            repository(documents, backend.keyEncryptionKeys(), each.access())
+                            repository(documents, each.access())
                                 .limitedTo(store.maxDocumentSize().toBytes()),
                             registry,
                             time.clock(),
@@ -72,8 +73,7 @@ record KeysetOpener(
                 .toList(),
             backend::type,
             documents::poll);
-    ExecutorService executor =
-        Executors.newFixedThreadPool(CONNECTIONS, DaemonThreads.named("latchkey-open"));
+    ExecutorService executor = executor();
     try {
       rotation.open(executor);
     } finally {
@@ -85,6 +85,11 @@ record KeysetOpener(
             (name, status) ->
                 requireMinimumGeneration(name, status, properties.keysets().get(name)));
     return rotation;
+  }
+
+  /** Threads for requests that are sent for all keysets at startup. */
+  static ExecutorService executor() {
+    return Executors.newFixedThreadPool(CONNECTIONS, DaemonThreads.named("latchkey-open"));
   }
 
   private static void requireMinimumGeneration(
@@ -100,15 +105,16 @@ record KeysetOpener(
     }
   }
 
-  private static KeysetRepository repository(
-      PolledKeysetStore documents, KeyEncryptionKeys keyEncryptionKeys, KeysetAccess access) {
+  private KeysetRepository repository(PolledKeysetStore documents, KeysetAccess access) {
+    KeyEncryptionKeys keyEncryptionKeys = backend.keyEncryptionKeys();
     KeysetStore companions = documents.readingOnlyChanges();
     return switch (access) {
       case OWN ->
           new KeysetRepository(documents, keyEncryptionKeys)
               .countingIn(UsageTotals.nextTo(companions))
               .publishingIn(PublicHalves.nextTo(companions))
-              .filingIn(DestructionReceipts.nextTo(companions));
+              .filingIn(DestructionReceipts.nextTo(companions))
+              .listingIn(new ReferenceNames(backend.keysets()));
       case READ -> new KeysetRepository(documents, keyEncryptionKeys);
       case PUBLIC -> KeysetRepository.of(PublicHalves.nextTo(documents));
     };

@@ -72,6 +72,8 @@ record KeysetProperties(
    * @param whenCompromised What happens to a compromised key once another key is active. By
    *     default, keys for signatures and message authentication are rejected, and other keys are
    *     kept. Can be set for AEAD and streaming AEAD keysets.
+   * @param reencrypt When stored data is re-encrypted: if an operator requests it, or also after
+   *     each rotation. Defaults to 'on-request'. Requires latchkey-reencryption.
    * @param rotation How the keyset rotates.
    * @param jwks How the public keys of a keyset for JWT signatures are served.
    */
@@ -86,6 +88,7 @@ record KeysetProperties(
       @Nullable String importAssociatedData,
       @Name("import") @DefaultValue Map<String, String> imported,
       @Nullable WhenCompromised whenCompromised,
+      @Nullable Reencrypt reencrypt,
       @DefaultValue KeysetRotation rotation,
       @DefaultValue Jwks jwks) {
 
@@ -110,6 +113,14 @@ record KeysetProperties(
     KEEP,
     /** Neither decrypts nor verifies: existing data is refused. */
     REJECT
+  }
+
+  /** When stored data is re-encrypted. */
+  enum Reencrypt {
+    /** If an operator requests it. */
+    ON_REQUEST,
+    /** Also after each rotation, on one instance. */
+    AFTER_ROTATION
   }
 
   /** Whether a keyset may be created. */

@@ -2,6 +2,7 @@ package dev.latchkey.autoconfigure.key;
 
 import dev.latchkey.autoconfigure.internal.EventRelay;
 import dev.latchkey.autoconfigure.internal.RefreshProperties;
+import dev.latchkey.autoconfigure.key.internal.EveryBean;
 import dev.latchkey.autoconfigure.key.internal.ServedJwkSets;
 import dev.latchkey.autoconfigure.key.internal.imports.ImportFrom;
 import dev.latchkey.autoconfigure.key.internal.imports.KeysetImports;
@@ -67,6 +68,7 @@ final class KeysetsConfiguration {
             new StoreContext(environment, time.clock(), null))) {
       RotationService rotation = opener.open(definitions.all().stream().map(imports::add).toList());
       imports.report(name -> rotation.find(name).orElseThrow().status().metadata());
+      imports.moveReferences(rotation);
       return logged(rotation);
     }
   }
@@ -88,15 +90,10 @@ final class KeysetsConfiguration {
   /** Every bean that counts references to keys is asked before a key is destroyed. */
   @Bean
   SmartInitializingSingleton latchkeyKeyReferences(
-      RotationService latchkeyRotationService, ObjectProvider<KeyReferences> references) {
+      RotationService latchkeyRotationService, ListableBeanFactory beans) {
     return () ->
-        references.stream()
-            .forEach(
-                counter ->
-                    latchkeyRotationService
-                        .registry()
-                        .names()
-                        .forEach(name -> latchkeyRotationService.addReferences(name, counter)));
+        EveryBean.of(KeyReferences.class, beans)
+            .forEach(latchkeyRotationService::addReferencesOfBean);
   }
 
   @Bean

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
@@ -30,7 +31,8 @@ import org.springframework.context.SmartLifecycle;
 /**
  * While the application runs, refreshes each keyset and shares the counts of its uses. One poll
  * looks for changes of all keysets of an owner. Each keyset is then refreshed on its own, so a slow
- * store or a slow count of references never delays another.
+ * store never delays another. Steps that wait for the application's databases are taken apart from
+ * the refresh.
  */
 final class RefreshSchedule implements SmartLifecycle {
 
@@ -82,20 +84,39 @@ final class RefreshSchedule implements SmartLifecycle {
       return;
     }
     started = true;
+    completeReferences();
     rotation.byOwner().forEach(this::follow);
     rotation.refreshOnUnknownKey(followers.executor(), interval, Clock.systemUTC());
+  }
+
+  /** All singletons exist, and no request has been served yet. */
+  private void completeReferences() {
+    ExecutorService executor = KeysetOpener.executor();
+    try {
+      rotation.completeReferences(executor);
+    } finally {
+      executor.shutdownNow();
+    }
   }
 
   /** Polls all keysets of an owner together, and then refreshes each on its own. */
   private void follow(String owner, List<Rotator> rotators) {
     List<Following> keysets = new ArrayList<>();
     for (Rotator rotator : rotators) {
+      Following data =
+          repeat(
+              "Data of keyset " + rotator.name(),
+              Pacing.SHORTEST,
+              new DataChecking(rotator),
+              () -> {});
       keysets.add(
           repeat(
               "Keyset " + rotator.name(),
               null,
               () -> {
-                rotator.refresh();
+                if (rotator.refreshKeys()) {
+                  CompletableFuture<?> ignored = data.refresh();
+                }
                 return null;
               },
               () -> {}));
@@ -170,6 +191,27 @@ final class RefreshSchedule implements SmartLifecycle {
   @Override
   public int getPhase() {
     return PHASE;
+  }
+
+  /** Reads the names of the data after startup, and later takes the steps that need a count. */
+  private static final class DataChecking implements Supplier<@Nullable Duration> {
+
+    private final Rotator rotator;
+    private boolean first = true;
+
+    private DataChecking(Rotator rotator) {
+      this.rotator = rotator;
+    }
+
+    @Override
+    public @Nullable Duration get() {
+      boolean needed = !first || rotator.followReferences();
+      first = false;
+      if (needed) {
+        rotator.takePostponedSteps();
+      }
+      return null;
+    }
   }
 
   /** Shares uses immediately, at intervals, and in between if a crash could soon lose some. */

@@ -1,6 +1,7 @@
 package dev.latchkey.autoconfigure.status;
 
 import dev.latchkey.actuate.RotationEndpoint;
+import dev.latchkey.actuate.RotationEndpointJmxExtension;
 import dev.latchkey.actuate.RotationEndpointWebExtension;
 import dev.latchkey.actuate.internal.RotationAudit;
 import dev.latchkey.autoconfigure.internal.ConfiguredPolicies;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
+import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
 import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.EndpointAccessResolver;
 import org.springframework.boot.actuate.endpoint.EndpointId;
@@ -96,6 +98,15 @@ public final class RotationEndpointAutoConfiguration {
                 ? ConfiguredPolicies.in(environment) // without opening a store
                 : policies(backend.getObject(), environment),
         time.clock());
+  }
+
+  @Bean
+  @ConditionalOnAvailableEndpoint(
+      endpoint = RotationEndpoint.class,
+      exposure = EndpointExposure.JMX)
+  @ConditionalOnMissingBean
+  RotationEndpointJmxExtension latchkeyRotationEndpointJmxExtension(RotationEndpoint endpoint) {
+    return new RotationEndpointJmxExtension(endpoint);
   }
 
   private static Map<String, String> policies(

@@ -29,7 +29,11 @@ public enum KeyAction {
   /** Wrap the keyset again, with the newest version of its key-encryption key. */
   REWRAP(false),
   /** Re-encrypt the stored data that the application has registered, on one instance. */
-  REENCRYPT(false);
+  REENCRYPT(false),
+  /**
+   * Remove the name of data that no longer needs the keyset, so that keys end without its count.
+   */
+  FORGET(false);
 
   private final boolean needsKey;
 

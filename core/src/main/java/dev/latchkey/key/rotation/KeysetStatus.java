@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  *     before a compromise could be restored
  * @param wrapping the key-encryption key of the generation in use, or null if it has no name
  * @param reencryption the last re-encryption of stored data that was requested, or null
+ * @param dataProblems what an operator has to do about the data that is encrypted with the keyset
  * @since 0.1
  */
 public record KeysetStatus(
@@ -58,7 +59,54 @@ public record KeysetStatus(
     Map<Long, OpenDestruction> openDestructions,
     List<String> closingCommands,
     @Nullable Wrapping wrapping,
-    @Nullable Reencryption reencryption) {
+    @Nullable Reencryption reencryption,
+    List<String> dataProblems) {
+
+  public KeysetStatus {
+    dataProblems = List.copyOf(dataProblems);
+  }
+
+  /** The status of a keyset whose data needs no operator. */
+  public KeysetStatus(
+      KeysetId id,
+      KeysetAccess access,
+      KeysetTemplate template,
+      RotationPolicy policy,
+      boolean createIfAbsent,
+      long generation,
+      KeysetMetadata metadata,
+      NextStep next,
+      Freshness freshness,
+      boolean frozen,
+      @Nullable String problem,
+      Counts counts,
+      Map<Long, KeyUsage> usage,
+      OptionalLong activeKeyTotal,
+      Map<Long, OpenDestruction> openDestructions,
+      List<String> closingCommands,
+      @Nullable Wrapping wrapping,
+      @Nullable Reencryption reencryption) {
+    this(
+        id,
+        access,
+        template,
+        policy,
+        createIfAbsent,
+        generation,
+        metadata,
+        next,
+        freshness,
+        frozen,
+        problem,
+        counts,
+        usage,
+        activeKeyTotal,
+        openDestructions,
+        closingCommands,
+        wrapping,
+        reencryption,
+        List.of());
+  }
 
   /**
    * What this instance has done since it started.

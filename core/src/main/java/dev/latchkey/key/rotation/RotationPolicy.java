@@ -93,7 +93,7 @@ public record RotationPolicy(
   }
 
   /** This policy with another period. */
-  public RotationPolicy withPeriod(Duration other) {
+  public RotationPolicy withPeriod(@Nullable Duration other) {
     return new RotationPolicy(
         other,
         propagation,

@@ -21,6 +21,7 @@ import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.KeyAction;
+import dev.latchkey.key.rotation.KeyReferences;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.key.rotation.internal.Rotator;
 import dev.latchkey.store.Backend;
@@ -275,6 +276,23 @@ class ImportTests {
             PROPERTY + "=file-store:" + directory.resolve("old"),
             "latchkey.store.file.key=" + directory.resolve("old.key"))
         .run(context -> assertThat(decrypt(context, made[0])).isEqualTo(PLAINTEXT));
+  }
+
+  @Test
+  void takesAlongTheNamesOfEncryptedData() {
+    inStore("old")
+        .withBean("cards", KeyReferences.class, () -> (keyset, key) -> 0)
+        .run(context -> assertThat(context).hasNotFailed());
+
+    inMemory(
+            PROPERTY + "=file-store:" + directory.resolve("old"),
+            "latchkey.store.file.key=" + directory.resolve("old.key"))
+        .run(
+            context ->
+                assertThat(rotator(context).status().dataProblems())
+                    .singleElement()
+                    .asString()
+                    .contains("cannot count references (bean cards)"));
   }
 
   @Test

@@ -3,6 +3,9 @@ package dev.latchkey.reencryption;
 import dev.latchkey.key.rotation.KeysetStatus;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -12,6 +15,7 @@ import tools.jackson.databind.json.JsonMapper;
  * @param by who requested it
  * @param instance the instance that has claimed it; null if any may
  * @param heartbeat how often that instance writes
+ * @param scope what the progress refers to; null if a version that does not know it wrote last
  */
 record JobState(
     int format,
@@ -19,7 +23,8 @@ record JobState(
     Instant startedAt,
     @Nullable String instance,
     Duration heartbeat,
-    JobProgress progress) {
+    JobProgress progress,
+    @Nullable Scope scope) {
 
   private static final JsonMapper JSON = new JsonMapper();
 
@@ -31,16 +36,56 @@ record JobState(
   /** A heartbeat further in the future was written before the store's clock was set back. */
   private static final Duration MAX_AHEAD = Duration.ofMinutes(10);
 
+  /**
+   * What a re-encryption works on.
+   *
+   * @param key the key that was active when it began
+   * @param data a digest of the names of the data of the instance that began it
+   * @param skipped the names of data that no instance has done for this request; null until an
+   *     instance has done all of its own
+   */
+  record Scope(long key, String data, @Nullable List<String> skipped) {}
+
   static JobState requested(String by, Instant now) {
-    return new JobState(FORMAT, by, now, null, Duration.ZERO, JobProgress.NONE);
+    return new JobState(FORMAT, by, now, null, Duration.ZERO, JobProgress.NONE, null);
   }
 
   JobState claimedBy(@Nullable String claimant, Duration interval) {
-    return new JobState(format, by, startedAt, claimant, interval, progress);
+    return new JobState(format, by, startedAt, claimant, interval, progress, scope);
   }
 
   JobState with(JobProgress reached) {
-    return new JobState(format, by, startedAt, instance, heartbeat, reached);
+    return new JobState(format, by, startedAt, instance, heartbeat, reached, scope);
+  }
+
+  /** The same request, from the first row on. */
+  JobState beginning(Scope next) {
+    return new JobState(format, by, startedAt, instance, heartbeat, JobProgress.NONE, next);
+  }
+
+  /** The same, after an instance that lacks some data has done all of its own. */
+  JobState lacking(Set<String> missing) {
+    if (scope == null) {
+      return this;
+    }
+    Collection<String> open = scope.skipped() != null ? scope.skipped() : missing;
+    List<String> still = open.stream().filter(missing::contains).sorted().toList();
+    return new JobState(
+        format,
+        by,
+        startedAt,
+        instance,
+        heartbeat,
+        progress,
+        new Scope(scope.key(), scope.data(), still));
+  }
+
+  List<String> skipped() {
+    return scope == null || scope.skipped() == null ? List.of() : scope.skipped();
+  }
+
+  static String lacks(List<String> skipped) {
+    return "%s wait for an instance that has them".formatted(String.join(", ", skipped));
   }
 
   /**
@@ -55,7 +100,11 @@ record JobState(
             || age.plus(MAX_AHEAD).isNegative());
   }
 
-  KeysetStatus.Reencryption status() {
+  /**
+   * @param skipped the data that is still left out
+   */
+  KeysetStatus.Reencryption status(List<String> skipped) {
+    boolean waits = progress.complete() && !skipped.isEmpty();
     Position position = progress.position();
     Long total = progress.total();
     return new KeysetStatus.Reencryption(
@@ -63,13 +112,13 @@ record JobState(
         startedAt,
         instance,
         position == null ? null : position.data(),
-        progress.complete(),
+        progress.complete() && !waits,
         progress.read(),
         progress.reencrypted(),
         progress.failed(),
-        total == null ? null : Math.max(0, total - progress.read()),
+        total == null || waits ? null : Math.max(0, total - progress.read()),
         progress.perSecond(),
-        progress.problem());
+        waits ? lacks(skipped) : progress.problem());
   }
 
   String write() {

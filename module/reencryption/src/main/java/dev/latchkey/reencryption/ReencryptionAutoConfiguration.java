@@ -2,9 +2,13 @@ package dev.latchkey.reencryption;
 
 import dev.latchkey.autoconfigure.internal.RefreshProperties;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
+import dev.latchkey.autoconfigure.key.internal.EveryBean;
 import dev.latchkey.follow.internal.Followers;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.store.Backend;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -31,18 +35,23 @@ public final class ReencryptionAutoConfiguration {
       Followers followers,
       RefreshProperties refresh,
       ObjectProvider<Backend> backend,
-      @SuppressWarnings("rawtypes") ObjectProvider<Reencryption> beans,
-      ObjectProvider<ReencryptionSource> sources,
+      ListableBeanFactory beans,
       ObjectProvider<Tenants> tenants) {
     return new ReencryptionJobs(
         rotation,
         followers,
         refresh.interval(),
         () -> backend.getObject().keysets(),
-        () -> beans.stream().<Reencryption<?>>map(each -> each),
+        () -> declared(beans),
         () ->
-            sources.stream()
+            EveryBean.of(ReencryptionSource.class, beans).values().stream()
                 .flatMap(source -> source.reencryptions().stream())
                 .map(each -> each.withDefaultTenants(tenants::getIfAvailable)));
+  }
+
+  private static Map<String, Reencryption<?>> declared(ListableBeanFactory beans) {
+    Map<String, Reencryption<?>> declared = new LinkedHashMap<>();
+    EveryBean.of(Reencryption.class, beans).forEach(declared::put);
+    return declared;
   }
 }

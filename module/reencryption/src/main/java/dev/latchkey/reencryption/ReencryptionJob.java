@@ -1,5 +1,7 @@
 package dev.latchkey.reencryption;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.WriteConflictException;
 import dev.latchkey.follow.internal.Followed;
@@ -13,15 +15,19 @@ import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.StoredDocument;
 import dev.latchkey.key.document.internal.CompanionDocuments;
 import dev.latchkey.key.rotation.KeysetStatus;
-import dev.latchkey.key.rotation.internal.DataReencryption;
+import dev.latchkey.key.rotation.internal.data.DataReencryption;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -45,6 +51,8 @@ final class ReencryptionJob implements DataReencryption, Followed {
   private static final Duration LOG_INTERVAL = Duration.ofMinutes(1);
 
   private final KeysetId keyset;
+  private final Keyset keys;
+  private final JobTriggers triggers;
   private final List<Reencryption<?>> data;
   private final KeysetStore documents;
   private final Duration interval;
@@ -52,6 +60,7 @@ final class ReencryptionJob implements DataReencryption, Followed {
   private final Clock clock;
   private volatile @Nullable Following following;
   private volatile @Nullable Stored stored;
+  private volatile boolean looked;
   private volatile @Nullable ReencryptionWork work;
   private @Nullable Thread worker;
   private @Nullable Instant loggedAt;
@@ -65,11 +74,15 @@ final class ReencryptionJob implements DataReencryption, Followed {
    */
   ReencryptionJob(
       KeysetId keyset,
+      Keyset keys,
+      JobTriggers triggers,
       List<Reencryption<?>> data,
       KeysetStore keysets,
       Duration interval,
       Clock clock) {
     this.keyset = keyset;
+    this.keys = keys;
+    this.triggers = triggers;
     this.data = data;
     this.documents = new CompanionDocuments(keysets, ReencryptionDocument.KIND);
     this.interval = interval;
@@ -115,7 +128,27 @@ final class ReencryptionJob implements DataReencryption, Followed {
     if (known == null) {
       return null;
     }
-    return (running == null ? known.state() : known.state().with(running.progress())).status();
+    JobProgress progress = running == null ? null : running.progress();
+    // only the report of the end establishes that nothing is left out
+    JobState state =
+        progress == null || progress.complete() ? known.state() : known.state().with(progress);
+    return state.status(triggers.skipped(state));
+  }
+
+  @Override
+  public List<String> attention() {
+    Stored known = stored;
+    return looked
+        ? triggers.attention(known == null ? null : known.state()).stream().toList()
+        : List.of();
+  }
+
+  @Override
+  public void referencesRemain(long key) {
+    Following engine = following;
+    if (triggers.referencesRemain(key) && engine != null) {
+      engine.wake();
+    }
   }
 
   @Override
@@ -147,12 +180,62 @@ final class ReencryptionJob implements DataReencryption, Followed {
 
   private void resumeIfPossible() {
     Stored found = load();
-    if (found != null && found.state().isClaimable(found.age())) {
-      claim(found.state(), found.generation());
+    if (found == null) {
+      triggers
+          .due(null, Duration.ZERO)
+          .ifPresent(by -> claim(JobState.requested(by, clock.instant()), 0));
+      return;
+    }
+    JobState last = found.state();
+    if (last.isClaimable(found.age())) {
+      claim(last, found.generation());
+    } else if (last.progress().complete()) {
+      triggers
+          .due(last, found.age())
+          .map(by -> JobState.requested(by, clock.instant()))
+          .or(() -> rest(last))
+          .ifPresent(next -> claim(next, found.generation()));
     }
   }
 
-  private void claim(JobState state, long generation) {
+  /** Continues a re-encryption that has left out data which this instance has. */
+  private Optional<JobState> rest(JobState last) {
+    return Collections.disjoint(last.skipped(), keys.ownData())
+        ? Optional.empty()
+        : Optional.of(
+            last.beginning(scope(triggers.precedesRotation(last) ? null : last.skipped())));
+  }
+
+  /** A position says that all before it is done, which holds only for the same data and key. */
+  private JobState resumable(JobState state) {
+    JobState.Scope scope = state.scope();
+    if (scope == null || !scope.data().equals(digest()) || triggers.precedesRotation(state)) {
+      return state.beginning(scope(null));
+    }
+    Position position = state.progress().position();
+    boolean ambiguous = position != null && Collections.frequency(names(), position.data()) > 1;
+    return ambiguous ? state.beginning(scope) : state;
+  }
+
+  private JobState.Scope scope(@Nullable List<String> skipped) {
+    return new JobState.Scope(keys.metadata().active().id(), digest(), skipped);
+  }
+
+  private String digest() {
+    return UUID.nameUUIDFromBytes((names() + " " + new TreeSet<>(keys.ownData())).getBytes(UTF_8))
+        .toString();
+  }
+
+  private List<String> names() {
+    return data.stream()
+        .sorted(Comparator.comparing(Reencryption::what))
+        .flatMap(Reencryption::inOrder)
+        .map(Reencryption::what)
+        .toList();
+  }
+
+  private void claim(JobState found, long generation) {
+    JobState state = resumable(found);
     String instance = instance();
     save(state.claimedBy(instance, heartbeat), generation);
     logger.info(
@@ -181,8 +264,11 @@ final class ReencryptionJob implements DataReencryption, Followed {
     boolean ended = running.hasEnded();
     JobProgress progress = running.progress();
     Stored claimed = Objects.requireNonNull(stored);
+    if (progress.complete()) {
+      keys.readData();
+    }
     try {
-      save(claimed.state().with(progress), claimed.generation());
+      save(reached(claimed.state(), progress), claimed.generation());
     } catch (WriteConflictException ex) {
       Stored found = load();
       if (found == null || !Objects.equals(found.state().instance(), claimed.state().instance())) {
@@ -190,19 +276,41 @@ final class ReencryptionJob implements DataReencryption, Followed {
         end();
         return;
       }
-      save(found.state().with(progress), found.generation()); // the last response was lost
+      save(reached(found.state(), progress), found.generation()); // the last response was lost
     }
-    if (ended) {
+    if (ended || progress.complete()) {
       end();
     }
-    log(progress, ended);
+    if (!progress.complete() || Objects.requireNonNull(stored).state().progress().complete()) {
+      log(progress, ended || progress.complete());
+    } else {
+      resumeIfPossible();
+    }
+  }
+
+  /**
+   * If the keyset has rotated meanwhile, the first rows need it again: any instance starts over.
+   */
+  private JobState reached(JobState state, JobProgress progress) {
+    if (!progress.complete()) {
+      return state.with(progress);
+    }
+    return triggers.precedesRotation(state)
+        ? state.claimedBy(null, heartbeat).beginning(scope(null))
+        : state.with(progress).lacking(keys.missingData());
   }
 
   private void log(JobProgress progress, boolean ended) {
     Instant now = clock.instant();
     if (ended || !Durations.isWithin(LOG_INTERVAL, loggedAt, now)) {
       loggedAt = now;
-      logger.info("{}: {}{}", description(), progress.complete() ? "done: " : "", progress);
+      List<String> skipped =
+          progress.complete() ? Objects.requireNonNull(stored).state().skipped() : List.of();
+      if (skipped.isEmpty()) {
+        logger.info("{}: {}{}", description(), progress.complete() ? "done: " : "", progress);
+      } else {
+        logger.warn("{}: {}, but {}", description(), progress, JobState.lacks(skipped));
+      }
     }
   }
 
@@ -225,7 +333,7 @@ final class ReencryptionJob implements DataReencryption, Followed {
     try {
       thread.join(BATCH_TIMEOUT.toMillis());
       save(
-          claimed.state().claimedBy(null, heartbeat).with(running.progress()),
+          reached(claimed.state().claimedBy(null, heartbeat), running.progress()),
           claimed.generation());
       logger.info("{}: left to other instances after {}", description(), running.progress());
     } catch (InterruptedException ex) {
@@ -248,11 +356,31 @@ final class ReencryptionJob implements DataReencryption, Followed {
   private @Nullable Stored load() {
     StoredDocument document = documents.load(keyset).orElse(null);
     if (document == null) {
+      looked = true;
       return null;
     }
     Duration age = Duration.between(document.createdAt(), document.readAt());
-    stored = new Stored(parse(document), document.generation(), age);
-    return stored;
+    Stored found = new Stored(parse(document), document.generation(), age);
+    if (isNewEnd(found) && !found.state().skipped().isEmpty()) {
+      keys.readData(); // the names may be newer than those that this instance knows
+    }
+    accept(found);
+    return found;
+  }
+
+  private void accept(Stored next) {
+    if (isNewEnd(next)) {
+      triggers.completed();
+      keys.reencrypted();
+    }
+    stored = next;
+    looked = true;
+  }
+
+  private boolean isNewEnd(Stored next) {
+    Stored before = stored;
+    return next.state().progress().complete()
+        && (before == null || before.generation() != next.generation());
   }
 
   private JobState parse(StoredDocument document) {
@@ -268,6 +396,6 @@ final class ReencryptionJob implements DataReencryption, Followed {
 
   private void save(JobState state, long generation) {
     StoredDocument saved = documents.save(keyset, state.write(), generation);
-    stored = new Stored(state, saved.generation(), Duration.ZERO);
+    accept(new Stored(state, saved.generation(), Duration.ZERO));
   }
 }

@@ -3,18 +3,23 @@ package dev.latchkey.reencryption;
 import dev.latchkey.follow.internal.Followers;
 import dev.latchkey.follow.internal.Following;
 import dev.latchkey.key.document.KeysetStore;
-import dev.latchkey.key.rotation.KeysetStatus;
+import dev.latchkey.key.rotation.internal.KeysetDefinition;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.key.rotation.internal.Rotator;
+import dev.latchkey.key.rotation.internal.data.DataReencryption;
+import dev.latchkey.key.rotation.internal.data.ReferenceSource;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.context.SmartLifecycle;
 
@@ -28,7 +33,7 @@ final class ReencryptionJobs implements SmartInitializingSingleton, SmartLifecyc
   private final Followers followers;
   private final Duration interval;
   private final Supplier<KeysetStore> store;
-  private final Supplier<Stream<Reencryption<?>>> beans;
+  private final Supplier<Map<String, Reencryption<?>>> beans;
   private final Supplier<Stream<Reencryption<?>>> found;
   private final List<ReencryptionJob> jobs = new ArrayList<>();
   private volatile boolean running;
@@ -36,7 +41,7 @@ final class ReencryptionJobs implements SmartInitializingSingleton, SmartLifecyc
   /**
    * @param interval how often an instance looks for work
    * @param store stores the keysets, and the progress next to them
-   * @param beans data whose references Latchkey counts already
+   * @param beans data that is declared as beans, by their names
    * @param found further data
    */
   ReencryptionJobs(
@@ -44,7 +49,7 @@ final class ReencryptionJobs implements SmartInitializingSingleton, SmartLifecyc
       Followers followers,
       Duration interval,
       Supplier<KeysetStore> store,
-      Supplier<Stream<Reencryption<?>>> beans,
+      Supplier<Map<String, Reencryption<?>>> beans,
       Supplier<Stream<Reencryption<?>>> found) {
     this.rotation = rotation;
     this.followers = followers;
@@ -58,19 +63,44 @@ final class ReencryptionJobs implements SmartInitializingSingleton, SmartLifecyc
   @Override
   public void afterSingletonsInstantiated() {
     List<Reencryption<?>> more = found.get().toList();
-    more.forEach(each -> rotation.addReferences(each.keyset(), each));
+    Map<String, Reencryption<?>> declared = beans.get();
+    declared.forEach((name, each) -> count(each, name));
+    more.forEach(each -> count(each, null));
+    List<Reencryption<?>> all = Stream.concat(declared.values().stream(), more.stream()).toList();
+    countWhatOthersWaitFor(all);
     Map<String, List<Reencryption<?>>> byKeyset =
-        Stream.concat(beans.get(), more.stream())
+        all.stream()
             .collect(
                 Collectors.groupingBy(Reencryption::keyset, TreeMap::new, Collectors.toList()));
     byKeyset.forEach((keyset, data) -> rotation.find(keyset).ifPresent(it -> register(it, data)));
   }
 
+  private void count(Reencryption<?> data, @Nullable String bean) {
+    rotation.addReferences(
+        data.keyset(), new ReferenceSource(data, bean, true, data::hasUniqueConstraint));
+  }
+
+  /** Data that is only named by {@link Reencryption#after} needs its keys, too. */
+  private void countWhatOthersWaitFor(List<Reencryption<?>> all) {
+    Set<List<String>> counted = new HashSet<>();
+    all.forEach(each -> counted.add(List.of(each.keyset(), each.what())));
+    for (Reencryption<?> each : all.stream().flatMap(Reencryption::inOrder).toList()) {
+      if (counted.add(List.of(each.keyset(), each.what()))) {
+        count(each, null);
+      }
+    }
+  }
+
   private void register(Rotator rotator, List<Reencryption<?>> data) {
-    KeysetStatus keyset = rotator.status();
+    KeysetDefinition keyset = rotator.definition();
     if (keyset.access().owns()) {
+      DataReencryption.Keyset keys = rotator.forReencryption();
+      JobTriggers triggers =
+          new JobTriggers(
+              keys, keyset.reencryptsAfterRotation(), keyset.template().family().outputsChange());
       ReencryptionJob job =
-          new ReencryptionJob(keyset.id(), data, store.get(), interval, Clock.systemUTC());
+          new ReencryptionJob(
+              keyset.id(), keys, triggers, data, store.get(), interval, Clock.systemUTC());
       rotator.reencryptWith(job);
       jobs.add(job);
     }

@@ -11,12 +11,14 @@ import dev.latchkey.annotation.RotatingKey;
 import dev.latchkey.autoconfigure.RotatingKeyAutoConfiguration;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import dev.latchkey.follow.internal.Followers;
+import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.live.Reencryptor;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.RotationRefusedException;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.key.rotation.internal.Rotator;
+import dev.latchkey.key.rotation.internal.data.DataReencryption;
 import dev.latchkey.memory.internal.MemoryKeysetStore;
 import dev.latchkey.test.internal.RotatingKeyset;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -30,6 +32,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -256,12 +259,39 @@ class ReencryptionJobTests {
   }
 
   private ReencryptionJob job(RotatingKeyset keyset, MemoryKeysetStore store) {
+    DataReencryption.Keyset keys = new OneShelf(keyset);
     return new ReencryptionJob(
         RotatingKeyset.ID,
+        keys,
+        new JobTriggers(keys, false, false),
         List.of(Reencryption.of(keyset.reencryptor(), shelf.ciphertexts()).withBatch(1)),
         store,
         Duration.ofMinutes(1),
         Clock.systemUTC());
+  }
+
+  private record OneShelf(RotatingKeyset keyset) implements DataReencryption.Keyset {
+
+    @Override
+    public KeysetMetadata metadata() {
+      return keyset.registry().snapshot("orders").metadata();
+    }
+
+    @Override
+    public Set<String> ownData() {
+      return Set.of("jars on the shelf");
+    }
+
+    @Override
+    public Set<String> missingData() {
+      return Set.of();
+    }
+
+    @Override
+    public void readData() {}
+
+    @Override
+    public void reencrypted() {}
   }
 
   static List<Object> ids() {

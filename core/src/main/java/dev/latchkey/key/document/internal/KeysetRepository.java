@@ -40,6 +40,7 @@ public final class KeysetRepository {
   private final Optional<UsageTotals> usage;
   private final Optional<PublicHalves> publicHalves;
   private final Optional<DestructionReceipts> receipts;
+  private final Optional<ReferenceNames> referenceNames;
   private final long maxDocumentSize;
 
   public KeysetRepository(KeysetStore store, KeyEncryptionKeys keyEncryptionKeys) {
@@ -47,6 +48,7 @@ public final class KeysetRepository {
         store,
         keyEncryptionKeys,
         (keyset, stored) -> document(store, keyEncryptionKeys, keyset).open(stored),
+        Optional.empty(),
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
@@ -60,6 +62,7 @@ public final class KeysetRepository {
       Optional<UsageTotals> usage,
       Optional<PublicHalves> publicHalves,
       Optional<DestructionReceipts> receipts,
+      Optional<ReferenceNames> referenceNames,
       long maxDocumentSize) {
     this.store = store;
     this.keyEncryptionKeys = keyEncryptionKeys;
@@ -67,6 +70,7 @@ public final class KeysetRepository {
     this.usage = usage;
     this.publicHalves = publicHalves;
     this.receipts = receipts;
+    this.referenceNames = referenceNames;
     this.maxDocumentSize = maxDocumentSize;
   }
 
@@ -76,6 +80,7 @@ public final class KeysetRepository {
         halves.documents(),
         NotTheOwner.INSTANCE,
         halves::open,
+        Optional.empty(),
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
@@ -91,13 +96,21 @@ public final class KeysetRepository {
         Optional.of(usage),
         publicHalves,
         receipts,
+        referenceNames,
         maxDocumentSize);
   }
 
   /** This repository with the place where public halves of keysets are published. */
   public KeysetRepository publishingIn(PublicHalves halves) {
     return new KeysetRepository(
-        store, keyEncryptionKeys, opener, usage, Optional.of(halves), receipts, maxDocumentSize);
+        store,
+        keyEncryptionKeys,
+        opener,
+        usage,
+        Optional.of(halves),
+        receipts,
+        referenceNames,
+        maxDocumentSize);
   }
 
   /** This repository with the place where receipts of destroyed keys are stored. */
@@ -109,12 +122,37 @@ public final class KeysetRepository {
         usage,
         publicHalves,
         Optional.of(receipts),
+        referenceNames,
         maxDocumentSize);
+  }
+
+  /** This repository with the place where the names of encrypted data are stored. */
+  public KeysetRepository listingIn(ReferenceNames names) {
+    return new KeysetRepository(
+        store,
+        keyEncryptionKeys,
+        opener,
+        usage,
+        publicHalves,
+        receipts,
+        Optional.of(names),
+        maxDocumentSize);
+  }
+
+  public Optional<ReferenceNames> referenceNames() {
+    return referenceNames;
   }
 
   public KeysetRepository limitedTo(long maxDocumentSize) {
     return new KeysetRepository(
-        store, keyEncryptionKeys, opener, usage, publicHalves, receipts, maxDocumentSize);
+        store,
+        keyEncryptionKeys,
+        opener,
+        usage,
+        publicHalves,
+        receipts,
+        referenceNames,
+        maxDocumentSize);
   }
 
   public long maxDocumentSize() {

@@ -15,11 +15,17 @@ import tools.jackson.core.JacksonException;
  * @param store where it is stored, by the id of its keyset
  * @param type its content; the constructor rejects what this version cannot read
  * @param name what it is, for messages
+ * @param remedy what to do if it cannot be read
  */
-record SharedDocument<T>(KeysetStore store, Class<T> type, String name) {
+record SharedDocument<T>(KeysetStore store, Class<T> type, String name, String remedy) {
 
   /** How often a write is tried if other instances write at the same time. */
   private static final int ATTEMPTS = 10;
+
+  /** A document whose loss does no harm. */
+  SharedDocument(KeysetStore store, Class<T> type, String name) {
+    this(store, type, name, "Remove it to start again; nothing is overwritten.");
+  }
 
   /** Reads it. */
   Optional<T> load(KeysetId keyset) {
@@ -58,12 +64,17 @@ record SharedDocument<T>(KeysetStore store, Class<T> type, String name) {
 
   private T parse(KeysetId keyset, StoredDocument stored) {
     try {
-      return DocumentJson.COMPACT.readValue(stored.content(), type);
+      return Optional.ofNullable(DocumentJson.COMPACT.readValue(stored.content(), type))
+          .orElseThrow(() -> unreadable(keyset));
     } catch (JacksonException ex) {
-      throw new LatchkeyException(
-          "%s is not %s that this version of Latchkey can read"
-              .formatted(store.location(keyset), name),
-          "Remove it to start again; nothing is overwritten.");
+      throw unreadable(keyset);
     }
+  }
+
+  private LatchkeyException unreadable(KeysetId keyset) {
+    return new LatchkeyException(
+        "%s is not %s that this version of Latchkey can read"
+            .formatted(store.location(keyset), name),
+        remedy);
   }
 }

@@ -92,6 +92,10 @@ final class FollowedKeyset {
     return clock.instant();
   }
 
+  Clock clock() {
+    return clock;
+  }
+
   ClockTrust trust() {
     return trust;
   }

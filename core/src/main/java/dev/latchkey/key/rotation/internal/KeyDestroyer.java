@@ -12,6 +12,7 @@ import dev.latchkey.key.document.Erased;
 import dev.latchkey.key.document.OperatorNeededException;
 import dev.latchkey.key.rotation.KeysetStatus.OpenDestruction;
 import dev.latchkey.key.rotation.RotationRefusedException;
+import dev.latchkey.key.rotation.internal.DataChecks.Findings;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -32,13 +33,13 @@ final class KeyDestroyer {
   static final Duration INTERVAL = Duration.ofMinutes(10);
 
   private final FollowedKeyset keyset;
-  private final References references;
+  private final DataChecks data;
   private final Map<Long, OpenDestruction> open = new ConcurrentHashMap<>();
-  private @Nullable Instant lastChecked;
+  private final Map<Long, Instant> lastChecked = new ConcurrentHashMap<>();
 
-  KeyDestroyer(FollowedKeyset keyset, References references) {
+  KeyDestroyer(FollowedKeyset keyset, DataChecks data) {
     this.keyset = keyset;
-    this.references = references;
+    this.data = data;
   }
 
   /** What the destruction of each key waits for, as far as this instance has tried. */
@@ -55,9 +56,9 @@ final class KeyDestroyer {
    * @throws WriteConflictException if another instance wrote at the same time
    * @throws dev.latchkey.StoreUnavailableException if the store does not answer
    */
-  void destroy(long key, String by, boolean onTrust) {
+  void destroy(long key, String by, boolean onTrust, Findings findings) {
     try {
-      erase(key, by, onTrust);
+      erase(key, by, onTrust, findings);
       open.remove(key);
     } catch (OperatorNeededException ex) {
       waitFor(key, ex, ex.commands());
@@ -81,17 +82,17 @@ final class KeyDestroyer {
   }
 
   /** Resumes open destructions if it is time to check. One that fails does not stop the others. */
-  void resume(Instant now) {
-    List<KeyMetadata> begun =
-        keyset.metadata().keys().stream().filter(KeyMetadata::destructionIsOpen).toList();
-    open.keySet().removeIf(id -> begun.stream().noneMatch(key -> key.id() == id));
-    if (begun.isEmpty() || Durations.isWithin(INTERVAL, lastChecked, now)) {
-      return;
-    }
-    lastChecked = now;
-    for (KeyMetadata key : begun) {
+  void resume(Instant now, Findings findings) {
+    List<Long> begun = begun().stream().map(KeyMetadata::id).toList();
+    open.keySet().retainAll(begun);
+    lastChecked.keySet().retainAll(begun);
+    for (KeyMetadata key : due(now)) {
+      if (key.state() != KeyState.DESTROYED && !data.canTell(key.id(), findings)) {
+        continue;
+      }
+      lastChecked.put(key.id(), now);
       try {
-        destroy(key.id(), Objects.requireNonNull(key.destruction()).by(), false);
+        destroy(key.id(), Objects.requireNonNull(key.destruction()).by(), false, findings);
       } catch (WriteConflictException ex) {
         keyset.events().overtaken();
         return;
@@ -101,11 +102,30 @@ final class KeyDestroyer {
     }
   }
 
-  private void erase(long key, String by, boolean onTrust) {
+  /** A key whose destruction is due to be resumed, and needs a count first. */
+  Optional<Long> uncounted(Instant now) {
+    return due(now).stream()
+        .filter(key -> key.state() != KeyState.DESTROYED)
+        .map(KeyMetadata::id)
+        .filter(id -> !data.references().found().contains(id))
+        .findFirst();
+  }
+
+  private List<KeyMetadata> due(Instant now) {
+    return begun().stream()
+        .filter(key -> !Durations.isWithin(INTERVAL, lastChecked.get(key.id()), now))
+        .toList();
+  }
+
+  private List<KeyMetadata> begun() {
+    return keyset.metadata().keys().stream().filter(KeyMetadata::destructionIsOpen).toList();
+  }
+
+  private void erase(long key, String by, boolean onTrust, Findings findings) {
     Fence fence = fence(key);
     if (fence == null) {
       if (key(key).state() != KeyState.DESTROYED) {
-        requireUnreferenced(key);
+        requireUnreferenced(key, findings);
       }
       String retained = keyset.repository().fence(keyset.definition().id());
       keyset.write(editor -> editor.destroy(key, by, retained));
@@ -135,16 +155,14 @@ final class KeyDestroyer {
    * The last count of references: afterwards the key is gone. For a key whose bytes came back with
    * a backup of the store, references can no longer be counted.
    */
-  private void requireUnreferenced(long key) {
-    references
-        .to(key)
+  private void requireUnreferenced(long key, Findings findings) {
+    data.needFor(key, findings)
         .ifPresent(
             found -> {
               throw keyset.refused(
                   new Step.Block(
-                      found,
-                      "Re-encrypt that data first. Force does not override this: the data would be"
-                          + " lost."));
+                      found.reason(),
+                      found.fix() + " Force does not override this: the data would be lost."));
             });
   }
 

@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param origin what it starts with if the store says that it never existed
  * @param outputsFollow whether stored outputs are computed again after a rotation, as those of a
  *     blind index are
+ * @param reencryptsAfterRotation whether an instance re-encrypts stored data without a request
  */
 public record KeysetDefinition(
     KeysetId id,
@@ -42,7 +43,8 @@ public record KeysetDefinition(
     KeysetAccess access,
     PropagationRule reach,
     KeysetOrigin origin,
-    boolean outputsFollow) {
+    boolean outputsFollow,
+    boolean reencryptsAfterRotation) {
 
   /** A keyset that starts with new keys. */
   public KeysetDefinition(
@@ -62,6 +64,7 @@ public record KeysetDefinition(
         access,
         reach,
         KeysetEditor::create,
+        false,
         false);
   }
 
@@ -100,7 +103,16 @@ public record KeysetDefinition(
   /** The same keyset, starting with other keys. */
   public KeysetDefinition startingFrom(KeysetOrigin keys) {
     return new KeysetDefinition(
-        id, template, policy, createIfAbsent, maxStaleness, access, reach, keys, outputsFollow);
+        id,
+        template,
+        policy,
+        createIfAbsent,
+        maxStaleness,
+        access,
+        reach,
+        keys,
+        outputsFollow,
+        reencryptsAfterRotation);
   }
 
   /** The same keyset, whose stored outputs follow its rotations: by default, it rotates. */
@@ -114,6 +126,37 @@ public record KeysetDefinition(
         access,
         reach,
         origin,
+        true,
+        reencryptsAfterRotation);
+  }
+
+  /** The same keyset, whose outputs must not change: it rotates only by force. */
+  KeysetDefinition withFixedOutputs() {
+    return new KeysetDefinition(
+        id,
+        template,
+        policy.withPeriod(null),
+        createIfAbsent,
+        maxStaleness,
+        access,
+        reach,
+        origin,
+        false,
+        reencryptsAfterRotation);
+  }
+
+  /** The same keyset, whose stored data is re-encrypted after each rotation. */
+  public KeysetDefinition reencryptingAfterRotation() {
+    return new KeysetDefinition(
+        id,
+        template,
+        policy,
+        createIfAbsent,
+        maxStaleness,
+        access,
+        reach,
+        origin,
+        outputsFollow,
         true);
   }
 

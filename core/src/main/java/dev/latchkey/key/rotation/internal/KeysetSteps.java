@@ -3,16 +3,21 @@ package dev.latchkey.key.rotation.internal;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.WriteConflictException;
 import dev.latchkey.internal.DurationText;
+import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeyUsage;
 import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus;
+import dev.latchkey.key.rotation.KeysetStatus.NextStep.Action;
 import dev.latchkey.key.rotation.RotationRefusedException;
+import dev.latchkey.key.rotation.internal.DataChecks.Findings;
+import dev.latchkey.key.rotation.internal.data.DataReencryption;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Takes the steps of one keyset: those that are due, and those that an operator requests. */
@@ -21,16 +26,18 @@ final class KeysetSteps {
   /** How often one request is tried if other instances write at the same time. */
   private static final int ATTEMPTS = 5;
 
+  private static final Set<KeyAction> ENDS_USE =
+      Set.of(KeyAction.DISABLE, KeyAction.SCHEDULE_DESTROY, KeyAction.DESTROY);
+
   private final FollowedKeyset keyset;
   private final PublicHalfPublisher publicHalf;
   private final SharedUsage usage;
-  private final References references;
+  private final DataChecks data;
   private final KeyDestroyer destroyer;
   private final OldGenerations oldGenerations;
   private final Rewrapper rewrapper;
   private final Restorer restorer;
   private final Duration recentUse;
-  private volatile @Nullable DataReencryption reencryption;
 
   /**
    * @param recentUse how long after its last use a key is not disabled or scheduled without force
@@ -39,7 +46,7 @@ final class KeysetSteps {
       FollowedKeyset keyset,
       PublicHalfPublisher publicHalf,
       SharedUsage usage,
-      References references,
+      DataChecks data,
       KeyDestroyer destroyer,
       OldGenerations oldGenerations,
       Rewrapper rewrapper,
@@ -47,7 +54,7 @@ final class KeysetSteps {
     this.keyset = keyset;
     this.publicHalf = publicHalf;
     this.usage = usage;
-    this.references = references;
+    this.data = data;
     this.destroyer = destroyer;
     this.oldGenerations = oldGenerations;
     this.rewrapper = rewrapper;
@@ -56,13 +63,72 @@ final class KeysetSteps {
   }
 
   Step next(Instant storeNow) {
-    return planner(storeNow)
-        .next(usage.atLeast(keyset.metadata().active().id()), references.found());
+    Step next =
+        planner(storeNow)
+            .next(usage.atLeast(keyset.metadata().active().id()), data.references().found());
+    Optional<Step.Block> obstacle =
+        next.endsUse()
+            ? data.registered().gap()
+            : next.action() == Action.NONE ? data.uniqueness().obstacle() : Optional.empty();
+    return next.block() != null ? next : obstacle.map(next::blocked).orElse(next);
+  }
+
+  /** The keyset as it is configured, unless a unique index prevents its rotation. */
+  KeysetDefinition definition() {
+    return data.uniqueness().obstacle().isPresent()
+        ? keyset.definition().withFixedOutputs()
+        : keyset.definition();
+  }
+
+  /**
+   * Asks the databases until a step that is due can be taken. Needs no lock, and writes nothing.
+   *
+   * @return what allows that step; empty if there is none
+   */
+  Optional<Findings> prepare(Instant storeNow) {
+    if (data.uniqueness().isOutdated()) {
+      return Optional.of(data.askForUniqueness());
+    }
+    for (int key = keyset.metadata().keys().size(); key > 0; key--) {
+      Step step = next(storeNow);
+      if (step.isDue(storeNow) && step.promotes()) {
+        return Optional.of(data.askForUniqueness());
+      }
+      Optional<Findings> counted =
+          (step.isDue(storeNow) && step.endsUse()
+                  ? Optional.ofNullable(step.key())
+                  : destroyer.uncounted(keyset.now()))
+              .map(data::count);
+      if (counted.isEmpty() || counted.get().needed() == null) {
+        return counted;
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** The same for a request. */
+  Findings prepare(KeyAction action, @Nullable Long key, boolean force) {
+    if (!keyset.definition().access().owns()) {
+      return Findings.ASK;
+    }
+    if (action == KeyAction.ROTATE && !force) {
+      return data.askForUniqueness().orAsk();
+    }
+    if (key != null && ENDS_USE.contains(action)) {
+      Step dryRun =
+          planner(keyset.held().storeTime(keyset.now()))
+              .requested(action, key, force, id -> Optional.empty(), id -> Optional.empty());
+      if (dryRun.block() == null
+          && keyset.metadata().state(key).orElse(null) != KeyState.DESTROYED) {
+        return data.count(key).orAsk();
+      }
+    }
+    return Findings.ASK;
   }
 
   private RotationPlanner planner(Instant storeNow) {
     return new RotationPlanner(
-        keyset.definition(),
+        definition(),
         publicHalf.metadata(storeNow),
         keyset.size(),
         storeNow,
@@ -76,18 +142,27 @@ final class KeysetSteps {
    *
    * @return whether there was one
    */
-  boolean takeDue(Instant storeNow) {
+  boolean takeDue(Instant storeNow, Findings findings) {
     for (int key = keyset.metadata().keys().size(); key > 0; key--) {
       Step step = next(storeNow);
       if (!step.isDue(storeNow)) {
         return false;
       }
-      if (!step.endsUse() || references.to(Objects.requireNonNull(step.key())).isEmpty()) {
+      if (step.endsUse() && !data.canTell(Objects.requireNonNull(step.key()), findings)) {
+        return false;
+      }
+      if (isAllowed(step, findings)) {
         take(step);
         return true;
       }
     }
     return false;
+  }
+
+  private boolean isAllowed(Step step, Findings findings) {
+    return step.endsUse()
+        ? data.needFor(Objects.requireNonNull(step.key()), findings).isEmpty()
+        : !step.promotes() || data.allowsRotation(findings);
   }
 
   private void take(Step step) {
@@ -112,8 +187,12 @@ final class KeysetSteps {
    *
    * @see Rotator#perform(KeyAction, Long, boolean, String)
    */
-  Optional<String> perform(KeyAction action, @Nullable Long key, boolean force, String by) {
+  Optional<String> perform(
+      KeyAction action, @Nullable Long key, boolean force, String by, Findings findings) {
     requireOwned(action);
+    if (action == KeyAction.FORGET) {
+      forget(null, by);
+    }
     if (action == KeyAction.REENCRYPT) {
       reencrypt(by);
       return Optional.empty();
@@ -121,13 +200,17 @@ final class KeysetSteps {
     Optional<String> note;
     if (action == KeyAction.RESTORE) {
       note = restorer.restore(force);
+      data.registered().exchange(); // the backup may lack names, too
     } else {
       keyset.followProved();
       publishIfPossible();
       if (action == KeyAction.REWRAP) {
         rewrapper.look();
       }
-      note = performOnNewest(action, key, force, by);
+      if (action == KeyAction.ROTATE && !force) {
+        boolean ignored = data.allowsRotation(findings); // the planner sees the result
+      }
+      note = performOnNewest(action, key, force, by, findings);
       if (action == KeyAction.REWRAP) {
         rewrapper.rewrappedByOperator();
       }
@@ -139,20 +222,25 @@ final class KeysetSteps {
     return note;
   }
 
+  void forget(@Nullable String name, String by) {
+    requireOwned(KeyAction.FORGET);
+    data.registered().forget(name, by);
+  }
+
   void reencryptWith(DataReencryption reencryption) {
     if (keyset.definition().template().family() == PrimitiveFamily.PRF) {
       keyset.outputsFollow();
     }
-    this.reencryption = reencryption;
+    data.reencryptWith(reencryption);
   }
 
   KeysetStatus.@Nullable Reencryption reencryption() {
-    DataReencryption registered = reencryption;
+    DataReencryption registered = data.reencryption();
     return registered == null ? null : registered.status();
   }
 
   private void reencrypt(String by) {
-    DataReencryption registered = reencryption;
+    DataReencryption registered = data.reencryption();
     if (registered == null) {
       throw new RotationRefusedException(
           "Keyset %s: no stored data is registered for re-encryption"
@@ -165,13 +253,14 @@ final class KeysetSteps {
   }
 
   private Optional<String> performOnNewest(
-      KeyAction action, @Nullable Long key, boolean force, String by) {
+      KeyAction action, @Nullable Long key, boolean force, String by, Findings findings) {
     long active = keyset.metadata().active().id();
     for (int attempt = 1; ; attempt++) {
       Step step =
           planner(keyset.held().reading().readAt())
-              .requested(action, key, force, references::to, this::recentUse);
-      Step.Block block = step.block();
+              .requested(action, key, force, id -> data.needFor(id, findings), this::recentUse);
+      Step.Block block =
+          step.promotes() ? data.uniqueness().obstacle().orElse(step.block()) : step.block();
       if (block != null && !(force && block.overridable())) {
         throw keyset.refused(block);
       }
@@ -180,7 +269,7 @@ final class KeysetSteps {
           if (force && attempt == 1) {
             keyset.events().destructionForced(Objects.requireNonNull(key));
           }
-          destroyer.destroy(Objects.requireNonNull(key), by, force); // logs its own progress
+          destroyer.destroy(Objects.requireNonNull(key), by, force, findings); // logs itself
         } else {
           take(step);
           keyset.events().performed(action, key, force);
@@ -224,7 +313,7 @@ final class KeysetSteps {
   /** What an operator should know who ended the use of a key: others may still need it. */
   private Optional<String> risk(KeyAction action, @Nullable Long key) {
     boolean endsUse = action == KeyAction.DISABLE || action == KeyAction.SCHEDULE_DESTROY;
-    boolean counted = references.areCounted();
+    boolean counted = data.references().areCounted();
     if (key == null || !endsUse || (counted && isKnownToBeUnused(key))) {
       return Optional.empty();
     }

@@ -1,12 +1,16 @@
 package dev.latchkey.key.rotation.internal;
 
+import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.DurationText;
 import dev.latchkey.internal.Durations;
 import dev.latchkey.key.KeysetId;
-import dev.latchkey.key.rotation.KeyReferences;
+import dev.latchkey.key.rotation.internal.Step.Block;
+import dev.latchkey.key.rotation.internal.data.ReferenceSource;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,79 +21,149 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Counts the references to the keys of one keyset, and remembers the keys that have some. */
+/**
+ * Counts the references to the keys of one keyset on this instance, and remembers the keys that
+ * have some. It never remembers a count of zero.
+ */
 final class References {
 
   private static final Logger logger = LoggerFactory.getLogger(References.class);
 
-  /** A count that takes longer is logged, since it delays the refresh of the keyset. */
+  /** A count that takes longer is logged, since it burdens the database. */
   private static final Duration SLOW = Duration.ofSeconds(10);
 
-  /** How long a count stays valid. */
+  /** How long a key that has references is not counted again. */
   private static final Duration VALID = Duration.ofMinutes(10);
+
+  /** How long a finding is shown if the key is not counted again. */
+  private static final Duration SHOWN = Duration.ofHours(1);
 
   private final KeysetId keyset;
   private final Clock clock;
-  private final List<KeyReferences> sources = new CopyOnWriteArrayList<>();
-  private final Map<Long, Instant> found = new ConcurrentHashMap<>();
+  private final List<ReferenceSource> sources = new CopyOnWriteArrayList<>();
+  private final Map<Long, Found> found = new ConcurrentHashMap<>();
+  private volatile Map<String, ReferenceSource> listed = Map.of();
+
+  /**
+   * Why a key may still be needed.
+   *
+   * @param failed whether the source could not count
+   */
+  record Found(Block block, ReferenceSource source, boolean failed, Instant at) {}
 
   References(KeysetId keyset, Clock clock) {
     this.keyset = keyset;
     this.clock = clock;
   }
 
-  void add(KeyReferences source) {
-    sources.add(source);
+  /** A bean is added once. If it is offered twice, the offer that can re-encrypt wins. */
+  synchronized void add(ReferenceSource source) {
+    String bean = source.bean();
+    if (bean != null && source.unique() != null) {
+      sources.removeIf(each -> bean.equals(each.bean()));
+    }
+    if (bean == null || sources.stream().noneMatch(each -> bean.equals(each.bean()))) {
+      sources.add(source);
+    }
+    Map<String, ReferenceSource> named = new LinkedHashMap<>();
+    for (ReferenceSource each : sources.stream().filter(ReferenceSource::listed).toList()) {
+      String name = each.name();
+      for (int number = 2; named.putIfAbsent(name, each) != null; number++) {
+        name = "%s (%s)".formatted(each.name(), number); // such as one table in two databases
+      }
+    }
+    listed = Collections.unmodifiableMap(named);
+  }
+
+  boolean isEmpty() {
+    return sources.isEmpty();
+  }
+
+  /** The sources whose names are stored next to the keyset, by those names. */
+  Map<String, ReferenceSource> listed() {
+    return listed;
   }
 
   /** Whether anything counts those to this keyset, so that a count of 0 is evidence. */
   boolean areCounted() {
-    return sources.stream().anyMatch(source -> source.covers(keyset));
+    return sources.stream().anyMatch(source -> source.counter().covers(keyset));
   }
 
-  /** Counts what is still encrypted with a key: the first source that finds something, in words. */
-  Optional<String> to(long key) {
-    Optional<String> first =
-        sources.stream().flatMap(source -> to(key, source).stream()).findFirst();
-    if (first.isPresent()) {
-      found.put(key, clock.instant());
-    } else {
-      found.remove(key);
+  /** Counts what is still encrypted with a key, up to the first source that finds something. */
+  Optional<Found> to(long key) {
+    for (ReferenceSource source : sources) {
+      Optional<Found> some = to(key, source);
+      if (some.isPresent()) {
+        found.put(key, some.get());
+        return some;
+      }
     }
-    return first;
+    found.remove(key);
+    return Optional.empty();
   }
 
-  private Optional<String> to(long key, KeyReferences source) {
+  private Optional<Found> to(long key, ReferenceSource source) {
+    String what = source.counter().what();
     Instant start = clock.instant();
     try {
-      long count = source.count(keyset, key);
-      return count == 0
-          ? Optional.empty()
-          : Optional.of(
-              "%s %s are still encrypted with key %s".formatted(count, source.what(), key));
+      long count = source.counter().count(keyset, key);
+      if (count == 0) {
+        return Optional.empty();
+      }
+      Block block =
+          new Block(
+              "%s %s are still encrypted with key %s".formatted(count, what, key),
+              "Re-encrypt that data first.");
+      return Optional.of(new Found(block, source, false, clock.instant()));
     } catch (RuntimeException ex) {
-      return Optional.of(
-          "%s cannot be counted, so that some may still be encrypted with key %s"
-              .formatted(source.what(), key));
+      Block block =
+          failure(
+              "%s cannot be counted, so that some may still be encrypted with key %s"
+                  .formatted(source.name(), key),
+              ex);
+      if (!last(key).map(Found::block).equals(Optional.of(block))) {
+        logger.warn("Keyset {}: {}. {}", keyset.name(), block.reason(), block.fix());
+      }
+      return Optional.of(new Found(block, source, true, clock.instant()));
     } finally {
       Duration taken = Duration.between(start, clock.instant());
       if (taken.compareTo(SLOW) > 0) {
         logger.warn(
-            "Keyset {}: counting {} encrypted with key {} took {} and delayed its refresh."
-                + " Add an index, or return a count that a job of your own determined",
+            "Keyset {}: counting {} encrypted with key {} took {}. Add an index on the column",
             keyset.name(),
-            source.what(),
+            what,
             key,
             DurationText.of(taken));
       }
     }
   }
 
+  /** Only our own messages are known to contain no value. */
+  static Block failure(String what, RuntimeException ex) {
+    return ex instanceof LatchkeyException known
+        ? new Block("%s: %s".formatted(what, known.getMessage()), known.action())
+        : new Block(
+            "%s: %s".formatted(what, ex.getClass().getName()),
+            "Remove the cause of that exception.");
+  }
+
+  /** What the last count of a key found, unless that was long ago. */
+  Optional<Found> last(long key) {
+    return Optional.ofNullable(found.get(key))
+        .filter(it -> Durations.isWithin(SHOWN, it.at(), clock.instant()));
+  }
+
+  /** The keys that recently had references. */
   Set<Long> found() {
     Instant now = clock.instant();
     return found.entrySet().stream()
-        .filter(each -> Durations.isWithin(VALID, each.getValue(), now))
+        .filter(each -> Durations.isWithin(VALID, each.getValue().at(), now))
         .map(Map.Entry::getKey)
         .collect(Collectors.toUnmodifiableSet());
+  }
+
+  /** The data has changed, so that every key is worth counting again. */
+  void expire() {
+    found.clear();
   }
 }

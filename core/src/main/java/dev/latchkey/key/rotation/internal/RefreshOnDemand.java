@@ -77,7 +77,7 @@ final class RefreshOnDemand {
     }
     lastAsked = now;
     try {
-      running = CompletableFuture.runAsync(rotator::refresh, refreshThread);
+      running = CompletableFuture.runAsync(rotator::refreshKeys, refreshThread);
     } catch (RejectedExecutionException ex) {
       return null; // the application is stopping
     }

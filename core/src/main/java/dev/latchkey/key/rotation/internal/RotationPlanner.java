@@ -242,7 +242,7 @@ final class RotationPlanner {
       KeyAction action,
       @Nullable Long id,
       boolean force,
-      LongFunction<Optional<String>> references,
+      LongFunction<Optional<Block>> references,
       LongFunction<Optional<Block>> recentUse) {
     if (action == KeyAction.ROTATE) {
       return rotate();
@@ -275,7 +275,7 @@ final class RotationPlanner {
       case CANCEL_DESTROY ->
           move(key, EnumSet.of(DESTROY_SCHEDULED), key.stateBeforeDestroyScheduled());
       case DESTROY -> destroy(key);
-      case ROTATE, RESTORE, REWRAP, REENCRYPT ->
+      case ROTATE, RESTORE, REWRAP, REENCRYPT, FORGET ->
           throw new IllegalArgumentException(action + " concerns no key");
     };
   }
@@ -341,7 +341,7 @@ final class RotationPlanner {
   private static Step unneeded(
       KeyMetadata key,
       Step step,
-      LongFunction<Optional<String>> references,
+      LongFunction<Optional<Block>> references,
       LongFunction<Optional<Block>> recentUse) {
     return step.block() != null
         ? step
@@ -350,8 +350,9 @@ final class RotationPlanner {
             .map(
                 need ->
                     new Block(
-                        need,
-                        "Re-encrypt that data first. With \"force\": true, the key ends anyway, and"
+                        need.reason(),
+                        need.fix()
+                            + " With \"force\": true, the key ends anyway, and"
                             + " that data does not decrypt until you undo the action.",
                         null,
                         true))

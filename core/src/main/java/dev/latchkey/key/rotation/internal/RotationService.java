@@ -6,6 +6,7 @@ import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.KeyReferences;
 import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.RotationStatus;
+import dev.latchkey.key.rotation.internal.data.ReferenceSource;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -198,6 +199,15 @@ public final class RotationService implements RotationStatus {
    * @throws LatchkeyException if there is no such keyset
    */
   public void addReferences(String keyset, KeyReferences source) {
+    addReferences(keyset, ReferenceSource.of(source));
+  }
+
+  /**
+   * The same for a source that is described further.
+   *
+   * @throws LatchkeyException if there is no such keyset
+   */
+  public void addReferences(String keyset, ReferenceSource source) {
     Rotator rotator = rotators.get(keyset);
     if (rotator == null) {
       throw new LatchkeyException(
@@ -205,6 +215,30 @@ public final class RotationService implements RotationStatus {
           "Configured keysets: %s.".formatted(String.join(", ", rotators.keySet())));
     }
     rotator.addReferences(source);
+  }
+
+  /**
+   * Adds a bean to every keyset. If it covers some keysets, its name is stored only with those.
+   * Otherwise it may count any of them.
+   */
+  public void addReferencesOfBean(String bean, KeyReferences counter) {
+    List<Rotator> covered =
+        rotators.values().stream().filter(it -> counter.covers(it.definition().id())).toList();
+    for (Rotator each : rotators.values()) {
+      boolean listed = covered.isEmpty() || covered.contains(each);
+      each.addReferences(new ReferenceSource(counter, bean, listed, null));
+    }
+  }
+
+  /**
+   * Declares that all references were added, and stores their names in parallel. Until then, no key
+   * ends. Never throws because of the store.
+   */
+  public void completeReferences(Executor executor) {
+    inParallel(
+        executor,
+        rotators.values().stream().filter(Rotator::completeReferences).toList(),
+        Rotator::followReferences);
   }
 
   public Optional<Rotator> find(String name) {

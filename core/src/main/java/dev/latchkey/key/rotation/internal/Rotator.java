@@ -7,6 +7,7 @@ import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.document.internal.KeysetReading;
 import dev.latchkey.key.document.internal.KeysetRepository;
+import dev.latchkey.key.document.internal.ReferenceNames;
 import dev.latchkey.key.internal.KeysetSnapshot;
 import dev.latchkey.key.internal.TinkKeys;
 import dev.latchkey.key.live.internal.KeysetRegistry;
@@ -17,6 +18,9 @@ import dev.latchkey.key.rotation.KeysetStatus.NextStep;
 import dev.latchkey.key.rotation.RotationEvent;
 import dev.latchkey.key.rotation.RotationPolicy;
 import dev.latchkey.key.rotation.RotationRefusedException;
+import dev.latchkey.key.rotation.internal.DataChecks.Findings;
+import dev.latchkey.key.rotation.internal.data.DataReencryption;
+import dev.latchkey.key.rotation.internal.data.ReferenceSource;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,7 +44,7 @@ public final class Rotator {
   private final FollowedKeyset keyset;
   private final PublicHalfPublisher publicHalf;
   private final SharedUsage usage;
-  private final References references;
+  private final DataChecks data;
   private final KeyDestroyer destroyer;
   private final OldGenerations oldGenerations;
   private final Rewrapper rewrapper;
@@ -118,13 +122,13 @@ public final class Rotator {
         new FollowedKeyset(definition, repository, registry, clock, trust, events, successorRule);
     this.publicHalf = new PublicHalfPublisher(keyset);
     this.usage = new SharedUsage(definition, repository, registry.usage(definition.id().name()));
-    this.references = new References(definition.id(), clock);
-    this.destroyer = new KeyDestroyer(keyset, references);
+    this.data = new DataChecks(keyset);
+    this.destroyer = new KeyDestroyer(keyset, data);
     this.oldGenerations = new OldGenerations(keyset);
     this.rewrapper = new Rewrapper(keyset);
     this.steps =
         new KeysetSteps(
-            keyset, publicHalf, usage, references, destroyer, oldGenerations, rewrapper, recentUse);
+            keyset, publicHalf, usage, data, destroyer, oldGenerations, rewrapper, recentUse);
   }
 
   public String name() {
@@ -176,20 +180,51 @@ public final class Rotator {
   /**
    * Loads the newest generation, brings it into use, and takes the step that is due: by the store's
    * clock, and only if the generation is proven to be the store's newest. Never throws because of
-   * the store.
+   * the store. Waits for the application's databases if a step depends on them.
    */
-  public synchronized void refresh() {
+  public void refresh() {
+    refresh(Findings.ASK);
+  }
+
+  /**
+   * The same without the steps that depend on a database.
+   *
+   * @return whether there are such steps, for {@link #takePostponedSteps()}
+   */
+  public boolean refreshKeys() {
+    refresh(Findings.NONE);
+    return data.takePostponed();
+  }
+
+  /** Asks the databases, and takes the steps that they allow. Refreshes continue meanwhile. */
+  public void takePostponedSteps() {
+    for (int round = 2 * keyset.metadata().keys().size(); round > 0; round--) {
+      Findings findings = steps.prepare(keyset.held().storeTime(keyset.now())).orElse(null);
+      if (findings == null) {
+        return;
+      }
+      refresh(findings);
+      if (keyset.held().snapshot().generation() == findings.generation()) {
+        return;
+      }
+    }
+  }
+
+  private synchronized void refresh(Findings findings) {
     usage.counters().recordLastUses(keyset.now());
     try {
       KeysetReading newest = keyset.follow();
       Instant storeNow = newest.readAt();
+      if (newest.proved() && definition.access().owns()) {
+        data.follow(findings);
+      }
       boolean beforeStep = newest.proved() && steps.next(storeNow).isDue(storeNow);
       LatchkeyException unpublished = publicHalf.followIfNeeded(beforeStep);
-      if (newest.proved() && steps.takeDue(storeNow)) {
+      if (newest.proved() && steps.takeDue(storeNow, findings)) {
         unpublished = publicHalf.tryToFollow();
       }
       if (newest.proved() && definition.access().owns() && keyset.trust().doubt() == null) {
-        destroyer.resume(keyset.now());
+        destroyer.resume(keyset.now(), findings);
       }
       if (newest.proved() && definition.access().owns()) {
         rewrapper.follow(keyset.now());
@@ -249,15 +284,67 @@ public final class Rotator {
    * @throws dev.latchkey.StoreUnavailableException if the store does not respond, or its response
    *     is not proven to be its newest
    */
-  public synchronized Optional<String> perform(
-      KeyAction action, @Nullable Long key, boolean force, String by) {
-    Optional<String> note = steps.perform(action, key, force, by);
-    keyset.receipts().follow(keyset.metadata());
-    return note;
+  public Optional<String> perform(KeyAction action, @Nullable Long key, boolean force, String by) {
+    Findings findings = steps.prepare(action, key, force);
+    synchronized (this) {
+      Optional<String> note = steps.perform(action, key, force, by, findings);
+      keyset.receipts().follow(keyset.metadata());
+      return note;
+    }
+  }
+
+  /**
+   * Removes the stored name of data, so that keys end without a count of it.
+   *
+   * @throws RotationRefusedException unless the name is stored, and this instance lacks the data
+   */
+  public void forget(String name, String by) {
+    steps.forget(name, by);
   }
 
   public void addReferences(KeyReferences source) {
-    references.add(source);
+    addReferences(ReferenceSource.of(source));
+  }
+
+  public void addReferences(ReferenceSource source) {
+    data.references().add(source);
+  }
+
+  /** Adds the names of data from the store that the keyset was moved out of. */
+  public void inheritReferences(ReferenceNames.Names names) {
+    data.registered().inherit(names);
+  }
+
+  /**
+   * Declares that all references were added. Until then, no key ends.
+   *
+   * @return whether there are names for {@link #followReferences()} to store
+   */
+  boolean completeReferences() {
+    data.registered().complete();
+    return definition.access().owns() && data.registered().hasNames();
+  }
+
+  /**
+   * Stores the names of this instance's data and reads those of all, unless that is done. Never
+   * throws because of the store: the next refresh tries again.
+   *
+   * @return whether a database is to be asked, by {@link #takePostponedSteps()}
+   */
+  public boolean followReferences() {
+    if (definition.access().owns()) {
+      data.follow(Findings.NONE);
+    }
+    return data.takePostponed();
+  }
+
+  public KeysetDefinition definition() {
+    return definition;
+  }
+
+  /** The keyset, as a re-encryption of its data sees it. */
+  public DataReencryption.Keyset forReencryption() {
+    return data;
   }
 
   public void reencryptWith(DataReencryption reencryption) {
@@ -320,7 +407,7 @@ public final class Rotator {
         definition.id(),
         definition.access(),
         definition.template(),
-        keyset.definition().policy(),
+        steps.definition().policy(),
         definition.createIfAbsent(),
         held.snapshot().generation(),
         metadata,
@@ -334,7 +421,8 @@ public final class Rotator {
         destroyer.open(),
         oldGenerations.commands(),
         rewrapper.wrapping(),
-        steps.reencryption());
+        steps.reencryption(),
+        data.attention());
   }
 
   private @Nullable String problem() {

@@ -3,6 +3,7 @@ package dev.latchkey.key.rotation.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.key.KeysetId;
+import dev.latchkey.key.rotation.internal.data.ReferenceSource;
 import dev.latchkey.test.MutableClock;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,7 +17,7 @@ class ReferencesTests {
   void remembersACountUntilTheClockHasMovedTenMinutes(Duration moved, boolean remembered) {
     MutableClock clock = new MutableClock(Instant.EPOCH);
     References references = new References(new KeysetId("shop", "orders"), clock);
-    references.add((keyset, key) -> 1);
+    references.add(ReferenceSource.of((keyset, key) -> 1));
     references.to(7);
 
     clock.advance(moved);

@@ -7,6 +7,7 @@ import java.util.Map;
 
 /**
  * Renders the privileges that an application needs on the table of keysets. It never deletes rows.
+ * Even an owner that creates no keyset inserts the documents next to it.
  *
  * @param table name of the table, which may include its schema
  * @since 0.1
@@ -17,11 +18,8 @@ public record JdbcPolicies(String table) implements StorePolicies {
   public Map<String, String> texts(Access access) {
     Map<String, String> texts = new LinkedHashMap<>();
     boolean writes = access.keysets().stream().anyMatch(JdbcPolicies::isOwn);
-    boolean creates = access.keysets().stream().anyMatch(it -> isOwn(it) && it.createIfAbsent());
     if (!access.keysets().isEmpty()) {
-      texts.put(
-          "application",
-          grant(creates ? "SELECT, INSERT, UPDATE" : writes ? "SELECT, UPDATE" : "SELECT", table));
+      texts.put("application", grant(writes ? "SELECT, INSERT, UPDATE" : "SELECT", table));
     }
     if (writes) {
       texts.put("consumer", grant("SELECT", table));

@@ -60,7 +60,8 @@ class PrivilegesIntegrationTests {
     sql.execute("REVOKE INSERT ON granted FROM granted_user");
     assertThatCode(() -> store.save(ORDERS, "third", 2)).doesNotThrowAnyException();
     assertDenied(() -> store.save(new KeysetId("shop", "more"), "first", 0));
-    assertThat(grant(KeysetAccess.OWN, false)).startsWith("GRANT SELECT, UPDATE ON granted TO ");
+    assertThat(grant(KeysetAccess.OWN, false))
+        .startsWith("GRANT SELECT, INSERT, UPDATE ON granted TO ");
   }
 
   private static KeysetStore open(DriverManagerDataSource user) {

@@ -1,6 +1,7 @@
 package dev.latchkey.vault.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.crypto.tink.PublicKeySign;
 import com.google.crypto.tink.PublicKeyVerify;
@@ -22,6 +23,7 @@ import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.key.rotation.internal.Rotator;
+import dev.latchkey.key.rotation.internal.data.ReferenceSource;
 import dev.latchkey.store.Backend;
 import dev.latchkey.store.StorePolicies;
 import dev.latchkey.test.BaoServer;
@@ -131,10 +133,18 @@ final class VaultPolicyIntegrationTests {
                 .policies(false)
                 .application()
                 .lines()
-                .filter(line -> !isForProof(line))
+                .filter(line -> !isForProof(line) && !line.contains(".references"))
                 .toList())
         .noneMatch(line -> line.contains("create"))
         .noneMatch(line -> line.contains("/keys/") && line.contains("update"));
+  }
+
+  @Test
+  void rotatesAndShowsTheMissingLineUnderAPolicyWithoutReferences() {
+    Place place = new Place();
+    String older = place.policies(true).application().replaceAll(".*\\.references.*\n", "");
+
+    assertThat(place.failure(place.token(older), place::rotateWithoutNames)).isNull();
   }
 
   @Test
@@ -207,6 +217,7 @@ final class VaultPolicyIntegrationTests {
             path "secret/data/latchkey/shop/orders" { capabilities = ["create", "read", "update"] }
             path "secret/data/latchkey/shop/orders.usage" { capabilities = ["create", "read", "update"] }
             path "secret/data/latchkey/shop/orders.receipts" { capabilities = ["create", "read", "update"] }
+            path "secret/data/latchkey/shop/orders.references" { capabilities = ["create", "read", "update"] }
             path "secret/metadata/latchkey/shop/orders" { capabilities = ["read"] }
             path "transit/encrypt/latchkey.shop.orders" { capabilities = ["update"] }
             path "transit/decrypt/latchkey.shop.orders" { capabilities = ["update"] }
@@ -214,6 +225,7 @@ final class VaultPolicyIntegrationTests {
             path "secret/data/latchkey/shop/receipts" { capabilities = ["read", "update"] }
             path "secret/data/latchkey/shop/receipts.usage" { capabilities = ["read", "update"] }
             path "secret/data/latchkey/shop/receipts.receipts" { capabilities = ["read", "update"] }
+            path "secret/data/latchkey/shop/receipts.references" { capabilities = ["create", "read", "update"] }
             path "secret/data/latchkey/shop/receipts.public" { capabilities = ["read", "update"] }
             path "secret/metadata/latchkey/shop/receipts" { capabilities = ["read"] }
             path "transit/encrypt/latchkey.shop.receipts" { capabilities = ["update"] }
@@ -379,6 +391,7 @@ final class VaultPolicyIntegrationTests {
     /** Starts, signs, rotates, restarts and verifies. Returns what failed, or null. */
     private @Nullable Throwable failureOfOwner(String policy, String create) {
       String token = token(policy);
+      server.delete(namespace + mount + "/metadata/latchkey/shop/receipts.references");
       for (int start = 0; start < 2; start++) {
         Throwable failure =
             failure(token, this::rotate, "latchkey.keysets.receipts.create=" + create);
@@ -406,6 +419,27 @@ final class VaultPolicyIntegrationTests {
       sign(context);
       assertThat(receipts.shareUsage()).isTrue();
       fileReceipt(context.getBean(Backend.class));
+      receipts.addReferences(
+          new ReferenceSource((keyset, key) -> 0, "bean" + signatures.size(), true, null));
+      receipts.followReferences();
+      assertThat(receipts.status().dataProblems()).noneMatch(text -> text.contains("denied"));
+    }
+
+    /** Rotates under a policy without the rule for the names of data. */
+    private void rotateWithoutNames(AssertableApplicationContext context) {
+      Rotator receipts = context.getBean(RotationService.class).find("receipts").orElseThrow();
+      long old = receipts.status().metadata().active().id();
+      receipts.perform(KeyAction.ROTATE, null, true);
+      receipts.refresh();
+      assertThat(receipts.status().problem()).isNull();
+      assertThat(receipts.status().dataProblems())
+          .singleElement()
+          .asString()
+          .contains(
+              "path \"%s/data/latchkey/shop/receipts.references\" { capabilities = [\"create\", \"read\", \"update\"] }"
+                  .formatted(mount));
+      assertThatThrownBy(() -> receipts.perform(KeyAction.DISABLE, old, false))
+          .hasMessageContaining("it is unknown which data");
     }
 
     /** Without permission to write the change mark, a rotation succeeds but is noticed later. */

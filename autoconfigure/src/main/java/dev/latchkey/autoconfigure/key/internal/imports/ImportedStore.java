@@ -7,6 +7,8 @@ import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.document.internal.KeysetReading;
 import dev.latchkey.key.document.internal.KeysetRepository;
+import dev.latchkey.key.document.internal.ReferenceNames;
+import dev.latchkey.key.document.internal.ReferenceNames.Names;
 import dev.latchkey.key.internal.KeysetSnapshot;
 import dev.latchkey.store.Backend;
 import dev.latchkey.store.StoreContext;
@@ -64,6 +66,19 @@ final class ImportedStore implements AutoCloseable {
       throw new LatchkeyException(
           from.named(String.valueOf(ex.getMessage())), from.named(ex.action()), ex);
     }
+  }
+
+  /**
+   * The names of the data that was registered for a keyset.
+   *
+   * @throws LatchkeyException if they can't be read
+   */
+  Names references(KeysetId keyset) {
+    ReferenceNames names = new ReferenceNames(backend.get().keysets());
+    Names own = names.load(keyset);
+    return !own.equals(Names.NONE) || backend.get().shared()
+        ? own
+        : names.load(new KeysetId(UnnamedApplication.OWNER, keyset.name()));
   }
 
   private Optional<KeysetSnapshot> find(KeysetId keyset) {

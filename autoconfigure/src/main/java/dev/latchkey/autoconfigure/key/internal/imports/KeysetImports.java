@@ -9,6 +9,8 @@ import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.internal.KeysetEditor;
 import dev.latchkey.key.internal.KeysetOrigin;
 import dev.latchkey.key.rotation.internal.KeysetDefinition;
+import dev.latchkey.key.rotation.internal.RotationService;
+import dev.latchkey.key.rotation.internal.Rotator;
 import dev.latchkey.store.StoreContext;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -66,6 +68,11 @@ public final class KeysetImports implements AutoCloseable {
   /** Reports the outcome of each import once the keysets are open. */
   public void report(Function<String, KeysetMetadata> held) {
     origins.forEach((name, origin) -> origin.report(held.apply(name)));
+  }
+
+  /** Takes along the names of the data of each keyset that has just moved out of another store. */
+  public void moveReferences(RotationService rotation) {
+    origins.forEach((name, origin) -> origin.moveReferences(rotation.find(name).orElseThrow()));
   }
 
   @Override
@@ -142,6 +149,22 @@ public final class KeysetImports implements AutoCloseable {
             "Keyset {} already exists: ignoring {}.import-from; remove it",
             held.name(),
             from.property());
+      }
+    }
+
+    void moveReferences(Rotator moved) {
+      if (store == null || started == null) {
+        return;
+      }
+      try {
+        moved.inheritReferences(store.references(moved.definition().id()));
+      } catch (LatchkeyException ex) {
+        logger.warn(
+            "Keyset {}: could not read which data was registered in {}: {}. Start every variant of"
+                + " the application once before a key ends",
+            moved.name(),
+            from,
+            ex.getMessage());
       }
     }
 

@@ -70,7 +70,9 @@ public final class VaultKeysetStore implements KeysetStore {
     this.connection = connection;
     this.mount = mount;
     this.path = path;
-    this.values = new VersionedKeyValues(connection, mount, ResponseLimit.DOCUMENT);
+    this.values =
+        new VersionedKeyValues(
+            connection, mount, ResponseLimit.DOCUMENT, it -> it.endsWith(".references"));
     this.changes = new DocumentChanges(connection, mount, path, values);
   }
 

@@ -14,6 +14,7 @@ import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -30,12 +31,23 @@ public final class VersionedKeyValues {
   private final VaultConnection connection;
   private final String mount;
   private final ResponseLimit limit;
+  private final Predicate<String> ownsRule;
   private volatile @Nullable Boolean hashiCorp;
 
   /**
    * @param limit for the values that are read
    */
   public VersionedKeyValues(VaultConnection connection, String mount, ResponseLimit limit) {
+    this(connection, mount, limit, path -> false);
+  }
+
+  /**
+   * @param ownsRule whether a path is always created, read and updated, so that a denial shows the
+   *     whole rule and not one capability after another
+   */
+  public VersionedKeyValues(
+      VaultConnection connection, String mount, ResponseLimit limit, Predicate<String> ownsRule) {
+    this.ownsRule = ownsRule;
     this.connection = connection;
     this.mount = mount;
     this.limit = limit;
@@ -218,7 +230,7 @@ public final class VersionedKeyValues {
         apiPath(path),
         "Mount one (`%s`), or correct the mount."
             .formatted(Mount.commandToMountKeyValue(connection, mount)),
-        capabilities);
+        ownsRule.test(path) ? new String[] {"create", "read", "update"} : capabilities);
   }
 
   /** The engine reports a missing version the same way as a missing path. */

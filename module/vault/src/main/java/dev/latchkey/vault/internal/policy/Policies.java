@@ -133,6 +133,7 @@ public record Policies(
       lines.add(PolicyLine.allowing(document(keyset), document));
       lines.add(PolicyLine.allowing(document(keyset) + ".usage", document));
       lines.add(PolicyLine.allowing(document(keyset) + ".receipts", document));
+      lines.add(PolicyLine.allowing(document(keyset) + ".references", "create", "read", "update"));
       if (keyset.publicKeys()) {
         lines.add(PolicyLine.allowing(publicHalf(keyset), document));
       }

@@ -1,0 +1,138 @@
+package dev.latchkey.key.document.internal;
+
+import dev.latchkey.StoreUnavailableException;
+import dev.latchkey.key.KeysetId;
+import dev.latchkey.key.document.KeysetStore;
+import dev.latchkey.key.document.StoredDocument;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+
+/**
+ * The names of all data that any instance has registered for a keyset, such as {@code rows of
+ * customer.iban}. Stored in plaintext, in a document next to that of the keyset: anyone who removes
+ * a name lets an instance without that data end keys that the data needs.
+ */
+public final class ReferenceNames {
+
+  private final SharedDocument<Names> document;
+
+  /**
+   * @param keysets a store that serves no read from an earlier poll
+   */
+  public ReferenceNames(KeysetStore keysets) {
+    this.document =
+        new SharedDocument<>(
+            new ProvenReads(new CompanionDocuments(keysets, "references")),
+            Names.class,
+            "a list of encrypted data",
+            "If a newer version wrote it, upgrade this instance. Otherwise restore it from a backup,"
+                + " or remove it and start every variant of the application once.");
+  }
+
+  /**
+   * Reads the names.
+   *
+   * @throws dev.latchkey.LatchkeyException if they cannot be read, or the read is not proven
+   */
+  public Names load(KeysetId keyset) {
+    return document.load(keyset).orElse(Names.NONE);
+  }
+
+  /**
+   * Changes the names, and writes them if that makes a difference.
+   *
+   * @param create whether to create the document even if it holds no name
+   * @return what is stored now
+   * @throws dev.latchkey.LatchkeyException if they cannot be read or written
+   */
+  public Names change(KeysetId keyset, boolean create, UnaryOperator<Names> change) {
+    boolean needed = create || !change.apply(Names.NONE).equals(Names.NONE);
+    return document
+        .change(keyset, needed ? Optional.of(Names.NONE) : Optional.empty(), change)
+        .orElse(Names.NONE);
+  }
+
+  /** What an instance can do with data. */
+  public enum Kind {
+    /** Count it. */
+    COUNTED,
+    /** Count and re-encrypt it. */
+    REENCRYPTED,
+    /** The same for a column that had a unique constraint when an instance last asked. */
+    UNIQUE
+  }
+
+  /**
+   * The content of the document.
+   *
+   * @param forgotten the names that an operator removed. Any other name that is gone was lost with
+   *     a restore from backup
+   */
+  public record Names(int format, Map<String, Kind> data, Set<String> forgotten) {
+
+    public static final Names NONE = new Names(1, Map.of(), Set.of());
+
+    public Names {
+      if (format != 1) {
+        throw new IllegalArgumentException("unknown format");
+      }
+      data = Collections.unmodifiableMap(new TreeMap<>(Map.copyOf(data)));
+      forgotten = Collections.unmodifiableSet(new TreeSet<>(forgotten));
+    }
+
+    /** These names and those that an instance has now, even if they were forgotten. */
+    public Names registering(Map<String, Kind> present) {
+      Map<String, Kind> all = new TreeMap<>(data);
+      all.putAll(present);
+      Set<String> still = new TreeSet<>(forgotten);
+      still.removeAll(present.keySet());
+      return new Names(format, all, still);
+    }
+
+    /** These names and those that were stored earlier, unless they were forgotten. */
+    public Names keeping(Names earlier) {
+      Map<String, Kind> all = new TreeMap<>(earlier.data);
+      all.keySet().removeAll(forgotten);
+      all.putAll(data);
+      return new Names(format, all, forgotten);
+    }
+
+    public Names forgetting(String name) {
+      Map<String, Kind> rest = new TreeMap<>(data);
+      rest.remove(name);
+      Set<String> more = new TreeSet<>(forgotten);
+      more.add(name);
+      return new Names(format, rest, more);
+    }
+  }
+
+  /** An outdated list may lack a name, so it is refused. */
+  private record ProvenReads(KeysetStore store) implements KeysetStore {
+
+    @Override
+    public Optional<StoredDocument> load(KeysetId keyset) {
+      Optional<StoredDocument> stored = store.load(keyset);
+      if (stored.isPresent() && !stored.get().proved()) {
+        throw new StoreUnavailableException(
+            "%s returned a version that is not proven to be its newest".formatted(location(keyset)),
+            "Wait until the store's node has caught up with the active node.");
+      }
+      return stored;
+    }
+
+    @Override
+    public StoredDocument save(KeysetId keyset, String content, long expectedGeneration) {
+      return store.save(keyset, content, expectedGeneration);
+    }
+
+    @Override
+    public String location(KeysetId keyset) {
+      return store.location(keyset);
+    }
+  }
+}

@@ -1,0 +1,247 @@
+package dev.latchkey.key.rotation.internal;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.StoreUnavailableException;
+import dev.latchkey.internal.Durations;
+import dev.latchkey.key.KeysetId;
+import dev.latchkey.key.document.internal.ReferenceNames;
+import dev.latchkey.key.document.internal.ReferenceNames.Kind;
+import dev.latchkey.key.document.internal.ReferenceNames.Names;
+import dev.latchkey.key.rotation.internal.Step.Block;
+import dev.latchkey.key.rotation.internal.data.ReferenceSource;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Compares the data that this instance counts with all data that any instance has registered for
+ * the keyset. A count of zero means something only if this instance lacks none of it.
+ *
+ * <p>The names are read before every step that depends on them. Otherwise they are read only when
+ * the keyset has changed or something is missing, so that they cost no request at rest.
+ */
+final class RegisteredData {
+
+  private static final Logger logger = LoggerFactory.getLogger(RegisteredData.class);
+
+  /** While something is missing, the pause between reads doubles up to this many refreshes. */
+  private static final int LONGEST_PAUSE = 60;
+
+  private static final Duration LONGEST_INTERVAL = Duration.ofHours(1);
+
+  private final FollowedKeyset keyset;
+  private final References references;
+  private final @Nullable ReferenceNames store;
+  private final Map<String, Kind> asked = new ConcurrentHashMap<>();
+
+  private volatile boolean complete;
+  private volatile Names known = Names.NONE;
+  private volatile @Nullable LatchkeyException failure;
+  private boolean mustExist;
+  private @Nullable Read read;
+  private int pause;
+  private int skipped;
+
+  /** The circumstances of the last read. */
+  private record Read(long generation, Set<String> own, Instant at, Optional<String> gap) {}
+
+  RegisteredData(FollowedKeyset keyset, References references) {
+    this.keyset = keyset;
+    this.references = references;
+    this.store = keyset.repository().referenceNames().orElse(null);
+    this.complete = store == null;
+  }
+
+  /** From now on, this instance has all data that it will have. */
+  void complete() {
+    complete = true;
+  }
+
+  /** Adds the names of a store that the keyset was moved out of. */
+  synchronized void inherit(Names earlier) {
+    known = known.keeping(earlier);
+  }
+
+  /** Whether there is a name to store. */
+  boolean hasNames() {
+    return !references.listed().isEmpty() || !known.data().isEmpty();
+  }
+
+  /** Notes what the database said about a column, for the next write. */
+  void isUnique(String name, boolean unique) {
+    asked.put(name, unique ? Kind.UNIQUE : Kind.REENCRYPTED);
+  }
+
+  /** Stores and reads the names if there is a reason to. Never throws because of the store. */
+  synchronized void follow() {
+    Read last = read;
+    if (last == null
+        || last.generation() != generation()
+        || !last.own().equals(references.listed().keySet())
+        || failure instanceof StoreUnavailableException
+        || (failure == null && !withOwn(known).equals(known))) {
+      exchange();
+    } else if (gap().isPresent()
+        && (skipped++ >= pause || !Durations.isWithin(LONGEST_INTERVAL, last.at(), keyset.now()))) {
+      pause = Math.min(LONGEST_PAUSE, 2 * pause + 1);
+      exchange();
+    }
+  }
+
+  /**
+   * Reads the names now, before a key ends. The document must exist: if this instance may not
+   * create it, neither could one that has data.
+   */
+  synchronized Optional<Block> verify() {
+    mustExist = true;
+    exchange();
+    return gap();
+  }
+
+  /** Stores the names of this instance, and reads those of all. */
+  synchronized void exchange() {
+    if (store == null || !complete) {
+      return;
+    }
+    try {
+      known = store.change(id(), mustExist, this::withOwn);
+      failure = null;
+    } catch (LatchkeyException ex) {
+      failure = ex;
+    } catch (RuntimeException ex) { // an application's own store must not prevent startup by this
+      failure =
+          new LatchkeyException(
+              "its store threw " + ex.getClass().getName(),
+              "Let the store keep the document %s.".formatted(id().companion("references")),
+              ex);
+    }
+    Optional<Block> gap = gap();
+    Optional<String> reason = gap.map(Block::reason);
+    if (read == null || !read.gap().equals(reason)) {
+      pause = 0;
+      gap.ifPresent(it -> logger.warn("Keyset {}: {}", id().name(), text(it)));
+    }
+    skipped = 0;
+    read = new Read(generation(), references.listed().keySet(), keyset.now(), reason);
+  }
+
+  /** Also puts back names that the store has lost. */
+  private Names withOwn(Names stored) {
+    Names all = stored.keeping(known);
+    Map<String, Kind> own = new TreeMap<>();
+    references
+        .listed()
+        .forEach((name, source) -> own.put(name, kind(name, source, all.data().get(name))));
+    return store == null ? stored : all.registering(own);
+  }
+
+  private Kind kind(String name, ReferenceSource source, @Nullable Kind stored) {
+    Kind offered = source.unique() == null ? Kind.COUNTED : Kind.REENCRYPTED;
+    return asked.getOrDefault(
+        name, stored != null && stored.compareTo(offered) > 0 ? stored : offered);
+  }
+
+  /** The data that only other instances have, as of the last read. */
+  Map<String, Kind> missing() {
+    Map<String, Kind> missing = new TreeMap<>(known.data());
+    missing.keySet().removeAll(references.listed().keySet());
+    return missing;
+  }
+
+  /** Why the last read or write failed, or null. */
+  @Nullable LatchkeyException failure() {
+    return failure;
+  }
+
+  /** Why this instance cannot count everything, as of the last read. */
+  Optional<Block> gap() {
+    if (!complete) {
+      return Optional.of(
+          new Block(
+              "the application has not registered its data yet", "Wait until it has started."));
+    }
+    LatchkeyException failed = failure;
+    if (failed != null) {
+      return Optional.of(
+          References.failure("it is unknown which data is encrypted with it", failed));
+    }
+    Set<String> missing = missing().keySet();
+    if (missing.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Block(
+            "this instance cannot count %s, which another instance registered"
+                .formatted(String.join(", ", missing)),
+            "Use an instance that has that data. If none of it needs this keyset any longer, send %s."
+                .formatted(
+                    missing.stream()
+                        .map(RegisteredData::requestToForget)
+                        .collect(Collectors.joining(" and ")))));
+  }
+
+  /** What an operator should know. A refresh reports an outage. */
+  Optional<String> attention() {
+    return !complete || failure instanceof StoreUnavailableException
+        ? Optional.empty()
+        : gap().map(RegisteredData::text);
+  }
+
+  private static String text(Block gap) {
+    return "no key is disabled or destroyed here: %s. %s".formatted(gap.reason(), gap.fix());
+  }
+
+  private static String requestToForget(String name) {
+    return "{\"action\": \"forget\", \"data\": %s}"
+        .formatted(JsonMapper.shared().writeValueAsString(name));
+  }
+
+  /**
+   * Removes a name, so that keys end without a count of that data.
+   *
+   * @throws dev.latchkey.key.rotation.RotationRefusedException unless it is stored, and this
+   *     instance lacks the data
+   */
+  synchronized void forget(@Nullable String name, String by) {
+    exchange();
+    LatchkeyException failed = failure;
+    if (failed != null) {
+      throw failed;
+    }
+    if (name != null && references.listed().containsKey(name)) {
+      throw keyset.refused(
+          new Block(
+              "this instance counts %s, and would register them again".formatted(name),
+              "Remove that data from the application first."));
+    }
+    if (store == null || name == null || !missing().containsKey(name)) {
+      throw keyset.refused(
+          new Block(
+              name == null
+                  ? "\"forget\" requires \"data\", the name to forget"
+                  : "there is no data named '%s'".formatted(name),
+              gap()
+                  .map(Block::fix)
+                  .orElse("There is nothing to forget: no data is missing here.")));
+    }
+    known = store.change(id(), true, stored -> withOwn(stored).forgetting(name));
+    logger.warn("Keyset {}: no longer counts {} (requested by {})", id().name(), name, by);
+  }
+
+  private long generation() {
+    return keyset.held().snapshot().generation();
+  }
+
+  private KeysetId id() {
+    return keyset.definition().id();
+  }
+}

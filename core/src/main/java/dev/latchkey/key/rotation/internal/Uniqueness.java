@@ -1,0 +1,135 @@
+package dev.latchkey.key.rotation.internal;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.StoreUnavailableException;
+import dev.latchkey.internal.Durations;
+import dev.latchkey.key.document.internal.ReferenceNames.Kind;
+import dev.latchkey.key.rotation.internal.Step.Block;
+import dev.latchkey.key.rotation.internal.data.ReferenceSource;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Knows whether a unique constraint relies on equal outputs of a keyset. After a rotation, such a
+ * constraint accepts a value a second time, so the keyset rotates only by force. A column that
+ * cannot be asked is treated like a unique one.
+ */
+final class Uniqueness {
+
+  /** How often the database is asked again while the result prevents rotations. */
+  private static final Duration INTERVAL = Duration.ofMinutes(10);
+
+  private static final String FORCE =
+      "To rotate anyway, pause writes to it, rotate with \"force\": true, and resume them when"
+          + " \"reencrypt\" is complete.";
+
+  private final FollowedKeyset keyset;
+  private final References references;
+  private final RegisteredData registered;
+  private volatile @Nullable Answer answer;
+
+  /**
+   * @param failed whether a database could not be asked
+   */
+  private record Answer(@Nullable Block block, boolean failed, Instant at) {}
+
+  Uniqueness(FollowedKeyset keyset, References references, RegisteredData registered) {
+    this.keyset = keyset;
+    this.references = references;
+    this.registered = registered;
+  }
+
+  /** Whether outputs of the keyset change with its key. */
+  boolean matters() {
+    return keyset.definition().template().family().outputsChange();
+  }
+
+  /** Whether this instance has a column to ask about. */
+  boolean hasColumns() {
+    return matters() && references.listed().values().stream().anyMatch(it -> it.unique() != null);
+  }
+
+  /** Whether to ask, although no rotation is due. */
+  boolean isOutdated() {
+    Answer last = answer;
+    return hasColumns()
+        && (last == null
+            || (last.block() != null && !Durations.isWithin(INTERVAL, last.at(), keyset.now())));
+  }
+
+  /** Asks the databases. */
+  void ask() {
+    Block unique = null;
+    Block unknown = null;
+    for (Map.Entry<String, ReferenceSource> each : references.listed().entrySet()) {
+      BooleanSupplier database = each.getValue().unique();
+      try {
+        if (database != null) {
+          boolean isUnique = database.getAsBoolean();
+          registered.isUnique(each.getKey(), isUnique);
+          unique = isUnique ? unique(each.getKey()) : unique;
+        }
+      } catch (RuntimeException ex) {
+        unknown = References.failure(unknown(each.getKey()), ex);
+      }
+    }
+    answer =
+        new Answer(
+            unique != null ? unique : unknown, unique == null && unknown != null, keyset.now());
+  }
+
+  /** What prevents a rotation without force, as far as this instance has asked and read. */
+  Optional<Block> obstacle() {
+    if (!matters()) {
+      return Optional.empty();
+    }
+    Answer last = answer;
+    return Optional.ofNullable(last == null ? null : last.block())
+        .or(this::elsewhere)
+        .or(this::unlisted)
+        .map(block -> new Block(block.reason(), (block.fix() + " " + FORCE).strip(), null, true));
+  }
+
+  /**
+   * A column that was not unique may have become so, which only an instance with it can determine.
+   */
+  private Optional<Block> elsewhere() {
+    return registered.missing().entrySet().stream()
+        .filter(each -> each.getValue() != Kind.COUNTED)
+        .max(Map.Entry.comparingByValue())
+        .map(
+            each ->
+                each.getValue() == Kind.UNIQUE
+                    ? unique(each.getKey())
+                    : new Block(unknown(each.getKey()), "Use an instance that has that data."));
+  }
+
+  /** Under a policy that denies the list of names, an instance goes by its own columns. */
+  private Optional<Block> unlisted() {
+    LatchkeyException failure = registered.failure();
+    return failure == null || (hasColumns() && !(failure instanceof StoreUnavailableException))
+        ? Optional.empty()
+        : Optional.of(References.failure("it is unknown whether it has a unique index", failure));
+  }
+
+  /** What an operator should know: a unique index is not a fault, a failed query is. */
+  Optional<String> attention() {
+    return Optional.ofNullable(answer)
+        .filter(Answer::failed)
+        .map(Answer::block)
+        .map(it -> "does not rotate automatically: %s. %s".formatted(it.reason(), it.fix()));
+  }
+
+  private static Block unique(String name) {
+    return new Block(
+        "%s have a unique index, which accepts duplicates after a rotation".formatted(name), "");
+  }
+
+  private static String unknown(String name) {
+    return "it is unknown whether %s have a unique index".formatted(name);
+  }
+}

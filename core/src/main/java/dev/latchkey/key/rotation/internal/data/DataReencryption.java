@@ -1,0 +1,53 @@
+package dev.latchkey.key.rotation.internal.data;
+
+import dev.latchkey.key.KeysetMetadata;
+import dev.latchkey.key.rotation.KeysetStatus;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Re-encrypts the stored data of an application that is encrypted with one keyset. */
+public interface DataReencryption {
+
+  /**
+   * Starts on this instance, unless an instance is working on it.
+   *
+   * @param by who requests it
+   * @throws dev.latchkey.LatchkeyException if the request cannot be stored
+   */
+  void start(String by);
+
+  /** The progress, as far as this instance knows; null if it was never requested. */
+  KeysetStatus.@Nullable Reencryption status();
+
+  /** What an operator has to do about it. Does not access the store. */
+  default List<String> attention() {
+    return List.of();
+  }
+
+  /** A count has found data that is still encrypted with an older key. Returns immediately. */
+  default void referencesRemain(long key) {}
+
+  /** What a re-encryption needs to know about its keyset. No method waits for a refresh. */
+  interface Keyset {
+
+    /** The keys in use. */
+    KeysetMetadata metadata();
+
+    /** The stored names of the data that this instance has. */
+    Set<String> ownData();
+
+    /** The names of data to re-encrypt that only other instances have, as of the last read. */
+    Set<String> missingData();
+
+    /**
+     * Reads those names again, if the application may.
+     *
+     * @throws dev.latchkey.StoreUnavailableException if the store does not answer
+     */
+    void readData();
+
+    /** Called when an instance has completed a re-encryption, so that keys are counted again. */
+    void reencrypted();
+  }
+}

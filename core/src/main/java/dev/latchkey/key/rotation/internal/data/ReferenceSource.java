@@ -1,0 +1,30 @@
+package dev.latchkey.key.rotation.internal.data;
+
+import dev.latchkey.key.rotation.KeyReferences;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Data that this instance counts for a keyset.
+ *
+ * @param bean the name of the bean that counts it; null if it is not a bean
+ * @param listed whether its name is stored next to the keyset; false if it is about other keysets
+ * @param unique asks the database whether the data has a unique constraint; null for data that
+ *     Latchkey does not re-encrypt
+ */
+public record ReferenceSource(
+    KeyReferences counter,
+    @Nullable String bean,
+    boolean listed,
+    @Nullable BooleanSupplier unique) {
+
+  /** Data that is only counted. */
+  public static ReferenceSource of(KeyReferences counter) {
+    return new ReferenceSource(counter, null, true, null);
+  }
+
+  /** The same after every restart. The bean tells lambdas apart, which all say "references". */
+  public String name() {
+    return bean == null ? counter.what() : "%s (bean %s)".formatted(counter.what(), bean);
+  }
+}

@@ -1,0 +1,455 @@
+package dev.latchkey.key.rotation.internal;
+
+import static dev.latchkey.key.KeyState.DESTROYED;
+import static dev.latchkey.key.KeyState.DESTROY_SCHEDULED;
+import static dev.latchkey.key.KeyState.DISABLED;
+import static dev.latchkey.key.KeyState.RETIRED;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.StoreUnavailableException;
+import dev.latchkey.key.KeyState;
+import dev.latchkey.key.KeysetId;
+import dev.latchkey.key.KeysetTemplate;
+import dev.latchkey.key.document.KeysetStore;
+import dev.latchkey.key.document.StoredDocument;
+import dev.latchkey.key.document.internal.KeysetRepository;
+import dev.latchkey.key.document.internal.ReferenceNames;
+import dev.latchkey.key.live.internal.KeysetRegistry;
+import dev.latchkey.key.rotation.KeyAction;
+import dev.latchkey.key.rotation.KeyReferences;
+import dev.latchkey.key.rotation.KeysetStatus.NextStep;
+import dev.latchkey.key.rotation.RotationPolicy;
+import dev.latchkey.key.rotation.RotationRefusedException;
+import dev.latchkey.key.rotation.internal.data.ReferenceSource;
+import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
+import dev.latchkey.memory.internal.MemoryKeysetStore;
+import dev.latchkey.test.MutableClock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RegisteredDataTests {
+
+  private static final KeysetId ORDERS = new KeysetId("shop", "orders");
+  private static final Duration DAY = Duration.ofDays(1);
+  private static final Duration WEEK = Duration.ofDays(7);
+  private static final String IBANS = "rows of customer.iban";
+  private static final String EMAILS = "rows of customer.email_index";
+
+  private final MutableClock clock = new MutableClock(Instant.parse("2026-01-01T00:00:00Z"));
+  private final Names names = new Names();
+  private final KeysetRepository repository =
+      new KeysetRepository(new MemoryKeysetStore(clock), new MemoryKeyEncryptionKeys())
+          .listingIn(new ReferenceNames(names));
+  private String template = "AES256_GCM";
+  private RotationPolicy policy = RotationPolicy.NEVER.withEnd("rotation.", DAY, WEEK);
+
+  @Test
+  void endsNoKeyAutomaticallyUntilMissingDataIsForgotten() {
+    Rotator web = instance(rows(IBANS, () -> 0));
+    Rotator worker = instance();
+    long old = retire(worker);
+
+    refreshAfter(DAY, worker);
+    assertThat(state(worker, old)).isEqualTo(RETIRED);
+    assertThat(worker.status().next().blockedBy()).contains(IBANS);
+    assertThat(worker.status().dataProblems())
+        .singleElement()
+        .asString()
+        .contains("{\"action\": \"forget\", \"data\": \"rows of customer.iban\"}");
+    assertRefused(() -> web.forget(IBANS, "alice"), "would register them again");
+    assertRefused(() -> worker.forget("rows", "alice"), "there is no data named 'rows'");
+
+    worker.forget(IBANS, "alice");
+    worker.refresh();
+    refreshAfter(WEEK, worker);
+    assertThat(state(worker, old)).isEqualTo(DESTROYED);
+    assertThat(worker.status().dataProblems()).isEmpty();
+  }
+
+  @Test
+  void refusesDestroyEvenWithForceWhenAnotherInstanceRegisteredDataLater() {
+    Rotator worker = instance();
+    long old = retire(worker);
+    worker.perform(KeyAction.SCHEDULE_DESTROY, old, false);
+    refreshAfter(WEEK.minusSeconds(1), worker);
+    Rotator web = instance(rows(IBANS, () -> 0));
+    clock.advance(Duration.ofSeconds(1));
+
+    assertRefused(() -> worker.perform(KeyAction.DESTROY, old, true), "cannot count " + IBANS);
+    worker.refresh();
+    assertThat(state(worker, old)).isEqualTo(DESTROY_SCHEDULED);
+
+    web.perform(KeyAction.DESTROY, old, false);
+    assertThat(state(web, old)).isEqualTo(DESTROYED);
+  }
+
+  @Test
+  void rotatesCompromisesAndDisablesByForceWhenDataIsMissing() {
+    instance(rows(IBANS, () -> 0));
+    Rotator worker = instance();
+    long old = retire(worker);
+
+    assertRefused(() -> worker.perform(KeyAction.DISABLE, old, false), IBANS);
+    assertThat(worker.perform(KeyAction.DISABLE, old, true).orElseThrow()).contains(IBANS);
+    assertThat(state(worker, old)).isEqualTo(DISABLED);
+    long active = active(worker);
+    worker.perform(KeyAction.COMPROMISE, active, false);
+    refreshAfter(WEEK, worker);
+    assertThat(active(worker)).isNotEqualTo(active);
+  }
+
+  @Test
+  void tellsTwoSourcesWithTheSameNameApart() {
+    instance(rows(IBANS, () -> 0), rows(IBANS, () -> 1));
+    Rotator one = instance(rows(IBANS, () -> 0));
+    long old = retire(one);
+
+    refreshAfter(DAY, one);
+
+    assertThat(state(one, old)).isEqualTo(RETIRED);
+    assertThat(one.status().next().blockedBy()).contains(IBANS + " (2)");
+  }
+
+  @Test
+  void endsNoKeyBeforeItHasRegisteredItsOwnData() {
+    Rotator starting = opened();
+    long old = retire(starting);
+
+    refreshAfter(DAY, starting);
+
+    assertThat(state(starting, old)).isEqualTo(RETIRED);
+  }
+
+  @ParameterizedTest
+  @EnumSource(Trouble.class)
+  void rotatesButEndsNoKeyWhileTheNamesAreUnknown(Trouble trouble) {
+    if (trouble != Trouble.NO_INSERT) {
+      instance(rows(IBANS, () -> 0));
+    }
+    names.trouble = trouble;
+    Rotator instance = trouble == Trouble.NO_INSERT ? instance() : instance(rows(IBANS, () -> 0));
+    long old = retire(instance);
+
+    refreshAfter(DAY, instance);
+    assertThat(state(instance, old)).isEqualTo(RETIRED);
+    assertThat(instance.status().next().blockedBy()).contains("it is unknown which data");
+    instance.perform(KeyAction.SCHEDULE_DESTROY, old, true);
+    clock.advance(WEEK);
+    assertRefused(() -> instance.perform(KeyAction.DESTROY, old, true), "it is unknown which data");
+
+    names.trouble = null;
+    refreshAfter(Duration.ofHours(1), instance);
+    assertThat(state(instance, old)).isEqualTo(DESTROYED);
+  }
+
+  @Test
+  void storesItsNamesWhenTheStoreIsBack() {
+    names.trouble = Trouble.OUTAGE;
+    Rotator web = instance(rows(IBANS, () -> 0));
+    names.trouble = null;
+
+    web.refresh();
+
+    assertThat(new ReferenceNames(names).load(ORDERS).data()).containsOnlyKeys(IBANS);
+  }
+
+  @Test
+  void putsBackNamesThatTheStoreLostButNotThoseThatWereForgotten() {
+    instance(rows(IBANS, () -> 0), rows("files", () -> 0));
+    Rotator worker = instance();
+    Rotator other = instance();
+    other.forget("files", "alice");
+    retire(worker);
+    worker.refresh();
+    names.store = new MemoryKeysetStore(clock);
+
+    retire(worker);
+    worker.refresh();
+
+    assertThat(new ReferenceNames(names).load(ORDERS).data()).containsOnlyKeys(IBANS);
+  }
+
+  @Test
+  void readsNoNamesAtRest() {
+    Rotator web = instance(rows(IBANS, () -> 0));
+    int before = names.reads;
+
+    for (int minute = 0; minute < 120; minute++) {
+      refreshAfter(Duration.ofMinutes(1), web);
+    }
+
+    assertThat(names.reads).isEqualTo(before);
+  }
+
+  @Test
+  void showsWhyASourceCannotCountButNoForeignMessage() {
+    AtomicBoolean ours = new AtomicBoolean(true);
+    Rotator web =
+        instance(
+            rows(
+                IBANS,
+                () -> {
+                  throw ours.get()
+                      ? new LatchkeyException("Row-level security hides rows", "Declare tenants.")
+                      : new IllegalStateException("DE02 1203");
+                }));
+    retire(web);
+
+    refreshAfter(DAY, web);
+    assertThat(web.status().dataProblems().toString())
+        .contains(IBANS, "Row-level security hides rows. Declare tenants.");
+
+    ours.set(false);
+    refreshAfter(DAY, web);
+    assertThat(web.status().dataProblems().toString())
+        .contains("IllegalStateException")
+        .doesNotContain("DE02");
+  }
+
+  @Test
+  void countsApartFromTheRefreshWhichContinuesMeanwhile() {
+    AtomicInteger counts = new AtomicInteger();
+    Rotator web = opened();
+    web.addReferences(
+        rows(
+            IBANS,
+            () -> {
+              counts.incrementAndGet();
+              CompletableFuture.runAsync(web::refreshKeys).orTimeout(30, TimeUnit.SECONDS).join();
+              return 0;
+            }));
+    web.completeReferences();
+    long old = retire(web);
+    clock.advance(DAY);
+
+    assertThat(web.refreshKeys()).isTrue();
+    assertThat(counts).hasValue(0);
+    web.takePostponedSteps();
+    assertThat(state(web, old)).isEqualTo(DESTROY_SCHEDULED);
+
+    clock.advance(WEEK);
+    assertThat(web.refreshKeys()).isTrue();
+    assertThat(state(web, old)).as("the earlier zero is no evidence").isEqualTo(DESTROY_SCHEDULED);
+    web.takePostponedSteps();
+    assertThat(state(web, old)).isEqualTo(DESTROYED);
+  }
+
+  @Test
+  void discardsACountWhenTheKeysetChangedMeanwhile() {
+    Rotator other = instance();
+    Rotator web =
+        instance(
+            rows(
+                IBANS,
+                () -> {
+                  other.perform(KeyAction.REWRAP, null, false);
+                  return 0;
+                }));
+    long old = retire(web);
+    clock.advance(DAY);
+
+    web.refreshKeys();
+    web.takePostponedSteps();
+
+    assertThat(state(web, old)).isEqualTo(RETIRED);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"HMAC_SHA256_PRF", "AES256_SIV"})
+  void rotatesOnlyByForceOnceAnIndexIsUnique(String deterministic) {
+    template = deterministic;
+    policy = RotationPolicy.NEVER.withPeriod(WEEK);
+    AtomicBoolean unique = new AtomicBoolean();
+    Rotator web = instance(index(unique::get));
+    long first = active(web);
+    rotateInTheBackground(web);
+    long second = active(web);
+    assertThat(second).isNotEqualTo(first);
+
+    unique.set(true);
+    rotateInTheBackground(web);
+    Rotator worker = instance();
+    rotateInTheBackground(worker);
+
+    for (Rotator each : new Rotator[] {web, worker}) {
+      assertThat(active(each)).isEqualTo(second);
+      assertThat(each.status().next().action()).isEqualTo(NextStep.Action.NONE);
+      assertThat(each.status().policy().period()).isNull();
+      assertRefused(() -> each.perform(KeyAction.ROTATE, null, false), EMAILS + " have a unique");
+    }
+    assertThat(web.perform(KeyAction.ROTATE, null, true).orElseThrow()).contains("duplicates");
+    assertThat(active(web)).isNotEqualTo(second);
+  }
+
+  @Test
+  void takesUnknownUniquenessForUnique() {
+    template = "HMAC_SHA256_PRF";
+    policy = RotationPolicy.NEVER.withPeriod(WEEK);
+    Rotator web =
+        instance(
+            index(
+                () -> {
+                  throw new LatchkeyException("The table does not exist", "Create it.");
+                }));
+    Rotator worker = instance();
+    long first = active(web);
+
+    rotateInTheBackground(web);
+    rotateInTheBackground(worker);
+
+    assertThat(active(worker)).isEqualTo(first);
+    assertThat(web.status().dataProblems().toString()).contains("does not exist. Create it.");
+    assertThat(worker.status().next().blockedBy()).contains("unknown whether " + EMAILS);
+  }
+
+  @Test
+  void rotatesAnIndexThatIsNotUniqueUnderAnOlderPolicy() {
+    template = "HMAC_SHA256_PRF";
+    policy = RotationPolicy.NEVER.withPeriod(WEEK);
+    names.trouble = Trouble.DENIED;
+    Rotator web = instance(index(() -> false));
+    long first = active(web);
+
+    rotateInTheBackground(web);
+
+    assertThat(active(web)).isNotEqualTo(first);
+  }
+
+  private void rotateInTheBackground(Rotator instance) {
+    clock.advance(WEEK);
+    if (instance.refreshKeys()) {
+      instance.takePostponedSteps();
+    }
+  }
+
+  private void refreshAfter(Duration time, Rotator instance) {
+    clock.advance(time);
+    instance.refresh();
+  }
+
+  private static long retire(Rotator instance) {
+    long old = active(instance);
+    instance.perform(KeyAction.ROTATE, null, true);
+    return old;
+  }
+
+  private static long active(Rotator instance) {
+    return instance.status().metadata().active().id();
+  }
+
+  private static KeyState state(Rotator instance, long key) {
+    return instance.status().metadata().state(key).orElseThrow();
+  }
+
+  private static void assertRefused(Runnable request, String reason) {
+    assertThatExceptionOfType(RotationRefusedException.class)
+        .isThrownBy(request::run)
+        .withMessageContaining(reason);
+  }
+
+  private Rotator instance(ReferenceSource... sources) {
+    Rotator rotator = opened();
+    for (ReferenceSource source : sources) {
+      rotator.addReferences(source);
+    }
+    rotator.completeReferences();
+    rotator.followReferences();
+    return rotator;
+  }
+
+  private Rotator opened() {
+    KeysetTemplate keys = KeysetTemplate.of(template);
+    Rotator rotator =
+        new Rotator(
+            new KeysetDefinition(ORDERS, keys, policy, true, null),
+            repository,
+            new KeysetRegistry(Map.of("orders", keys.family())),
+            clock,
+            event -> {});
+    rotator.open();
+    return rotator;
+  }
+
+  private static ReferenceSource rows(String what, LongSupplier count) {
+    return ReferenceSource.of(new Rows(what, count));
+  }
+
+  private static ReferenceSource index(BooleanSupplier unique) {
+    return new ReferenceSource(new Rows(EMAILS, () -> 0), null, true, unique);
+  }
+
+  private record Rows(String what, LongSupplier found) implements KeyReferences {
+
+    @Override
+    public long count(KeysetId keyset, long keyId) {
+      return found.getAsLong();
+    }
+  }
+
+  private enum Trouble {
+    DENIED,
+    NO_INSERT,
+    OUTAGE,
+    UNPROVEN,
+    NEWER_FORMAT
+  }
+
+  /** Stores only the names. */
+  private final class Names implements KeysetStore {
+
+    private KeysetStore store = new MemoryKeysetStore(clock);
+    private @Nullable Trouble trouble;
+    private int reads;
+
+    @Override
+    public Optional<StoredDocument> load(KeysetId keyset) {
+      reads++;
+      if (trouble == Trouble.DENIED) {
+        throw new LatchkeyException("Permission denied", "Add a line.");
+      }
+      if (trouble == Trouble.OUTAGE) {
+        throw new StoreUnavailableException("Not reachable", "Wait.");
+      }
+      return store
+          .load(keyset)
+          .map(
+              it ->
+                  new StoredDocument(
+                      trouble == Trouble.NEWER_FORMAT
+                          ? it.content().replace("\"format\":1", "\"format\":2")
+                          : it.content(),
+                      it.generation(),
+                      it.createdAt(),
+                      it.readAt(),
+                      trouble != Trouble.UNPROVEN));
+    }
+
+    @Override
+    public StoredDocument save(KeysetId keyset, String content, long expectedGeneration) {
+      if (trouble == Trouble.NO_INSERT) {
+        throw new LatchkeyException("Permission denied", "Grant INSERT.");
+      }
+      return store.save(keyset, content, expectedGeneration);
+    }
+
+    @Override
+    public String location(KeysetId keyset) {
+      return store.location(keyset);
+    }
+  }
+}

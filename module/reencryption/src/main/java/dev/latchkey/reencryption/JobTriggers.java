@@ -1,0 +1,131 @@
+package dev.latchkey.reencryption;
+
+import dev.latchkey.key.KeyMetadata;
+import dev.latchkey.key.KeyState;
+import dev.latchkey.key.KeysetMetadata;
+import dev.latchkey.key.rotation.internal.data.DataReencryption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Decides whether the data of a keyset needs another re-encryption, and who is to request it. */
+final class JobTriggers {
+
+  private static final String AFTER_ROTATION = "reencrypt=after-rotation";
+  private static final String LATE_ROWS = AFTER_ROTATION + ", for remaining rows";
+
+  private final DataReencryption.Keyset keyset;
+  private final boolean automatic;
+  private final boolean indexed;
+  private volatile boolean referencesRemain;
+
+  /**
+   * @param automatic whether a re-encryption starts without a request
+   * @param indexed whether searches rely on equal outputs of the keyset
+   */
+  JobTriggers(DataReencryption.Keyset keyset, boolean automatic, boolean indexed) {
+    this.keyset = keyset;
+    this.automatic = automatic;
+    this.indexed = indexed;
+  }
+
+  /** Notes that a count found rows of an older key, such as those of an instance that lagged. */
+  boolean referencesRemain(long key) {
+    boolean helps =
+        automatic && keyset.metadata().find(key).filter(JobTriggers::isOlder).isPresent();
+    if (helps) {
+      referencesRemain = true;
+    }
+    return helps;
+  }
+
+  /** Whatever was counted before is outdated. */
+  void completed() {
+    referencesRemain = false;
+  }
+
+  /**
+   * In whose name a re-encryption starts now; empty if none does.
+   *
+   * @param last the last one, which has ended; null if there was none
+   * @param age time since it ended
+   */
+  Optional<String> due(@Nullable JobState last, Duration age) {
+    if (!automatic) {
+      return Optional.empty();
+    }
+    if (isNeeded(last)) {
+      return Optional.of(AFTER_ROTATION);
+    }
+    return referencesRemain && (last == null || age.abs().compareTo(pauseAfter(last)) >= 0)
+        ? Optional.of(LATE_ROWS)
+        : Optional.empty();
+  }
+
+  /** Rows that no re-encryption can change must not keep the database busy. */
+  private static Duration pauseAfter(JobState last) {
+    if (!last.by().equals(LATE_ROWS) || last.progress().reencrypted() > 0) {
+      return Duration.ZERO;
+    }
+    return last.progress().failed() > 0 ? Duration.ofDays(1) : Duration.ofHours(1);
+  }
+
+  /** Whether the keyset has rotated since the last re-encryption began. */
+  private boolean isNeeded(@Nullable JobState last) {
+    return keyset.metadata().keys().stream().anyMatch(JobTriggers::isOlder)
+        && (last == null || precedesRotation(last));
+  }
+
+  /** An instance that lags knows the newer key as its spare, and sees no rotation in that. */
+  boolean precedesRotation(JobState job) {
+    KeysetMetadata keys = keyset.metadata();
+    JobState.Scope scope = job.scope();
+    if (scope == null) {
+      Instant since = keys.active().since();
+      return since != null && job.startedAt().isBefore(since);
+    }
+    return keys.state(scope.key())
+        .filter(state -> state == KeyState.ACTIVE || state == KeyState.PENDING)
+        .isEmpty();
+  }
+
+  private static boolean isOlder(KeyMetadata key) {
+    return key.state() == KeyState.RETIRED || key.state() == KeyState.COMPROMISED;
+  }
+
+  /** The data that a re-encryption has left out, unless an operator has forgotten it since. */
+  List<String> skipped(JobState job) {
+    Set<String> missing = keyset.missingData();
+    return job.skipped().stream()
+        .filter(name -> missing.contains(name) || keyset.ownData().contains(name))
+        .toList();
+  }
+
+  /** What an operator has to do, given the last re-encryption. */
+  Optional<String> attention(@Nullable JobState last) {
+    if (last != null && !last.progress().complete()) {
+      return Optional.ofNullable(last.progress().problem())
+          .filter(problem -> automatic)
+          .map("the re-encryption is interrupted, and resumes later: %s"::formatted);
+    }
+    if (last != null && !skipped(last).isEmpty()) {
+      return Optional.of(
+          "the re-encryption is incomplete: %s.".formatted(JobState.lacks(skipped(last))));
+    }
+    if (automatic) {
+      return last == null || last.progress().failed() == 0
+          ? Optional.empty()
+          : Optional.of(
+              "%s rows could not be re-encrypted. Repair the rows that the log of %s names, and send {\"action\": \"reencrypt\"}."
+                  .formatted(last.progress().failed(), last.instance()));
+    }
+    return indexed && isNeeded(last)
+        ? Optional.of(
+            "its index has not been computed again since key %s became active. Send {\"action\": \"reencrypt\"}."
+                .formatted(keyset.metadata().active().id()))
+        : Optional.empty();
+  }
+}
