@@ -213,7 +213,12 @@ final class ReencryptionJob implements DataReencryption, Followed {
       return state.beginning(scope(null));
     }
     Position position = state.progress().position();
-    boolean ambiguous = position != null && Collections.frequency(names(), position.data()) > 1;
+    List<String> names = names();
+    boolean ambiguous =
+        position != null
+            && names.stream()
+                .filter(position.data()::contains) // it may also name a tenant
+                .anyMatch(name -> Collections.frequency(names, name) > 1);
     return ambiguous ? state.beginning(scope) : state;
   }
 

@@ -161,7 +161,7 @@ final class TenantsTests {
     first.get().run();
     assertThat(Thread.interrupted()).isTrue();
     JobState stored =
-        new JobState(1, "alice", Instant.EPOCH, null, Duration.ZERO, first.get().progress());
+        new JobState(1, "alice", Instant.EPOCH, null, Duration.ZERO, first.get().progress(), null);
     JobProgress reached = JobState.read(stored.write()).progress();
     assertThat(reached.position()).isEqualTo(Position.of("rows of person.name of tenant b", 2L));
 
