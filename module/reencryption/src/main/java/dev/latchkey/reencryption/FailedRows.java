@@ -3,6 +3,7 @@ package dev.latchkey.reencryption;
 import dev.latchkey.LatchkeyException;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,10 +23,12 @@ final class FailedRows<I> {
 
   private final Rows<I> rows;
   private final String keyset;
+  private final Consumer<String> listener;
   private long notDecrypted;
   private long notWritten;
 
-  FailedRows(Rows<I> rows, String keyset) {
+  FailedRows(Rows<I> rows, String keyset, Consumer<String> listener) {
+    this.listener = listener;
     this.rows = rows;
     this.keyset = keyset;
   }
@@ -53,10 +56,11 @@ final class FailedRows<I> {
         "Cannot write %s of the %s: %s".formatted(text(id), rows.what(), reason));
   }
 
-  private static void log(long beyondLimit, String message) {
+  private void log(long beyondLimit, String message) {
     if (beyondLimit > 0) {
       further.debug("{}; left unchanged", message);
     } else {
+      listener.accept(message);
       logger.warn(
           "{}; left unchanged{}",
           message,

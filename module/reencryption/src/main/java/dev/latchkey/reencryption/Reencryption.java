@@ -140,13 +140,22 @@ public final class Reencryption<I> implements KeyReferences {
    *     earlier batches, and all visible ciphertexts, are written
    */
   public Progress<I> run() {
+    return run(failure -> {});
+  }
+
+  /**
+   * The same, and also passes on what is logged about rows that fail.
+   *
+   * @param failures receives the ID of a row and the reason, without a value
+   */
+  public Progress<I> run(Consumer<String> failures) {
     boolean hasTenants = hasTenants();
     Progress<I> sum = new Progress<>(null, true, 0, 0, 0, 0, Map.of());
     LatchkeyException hidden = null;
     for (Rows<I> rows : rows()) {
       Progress<I> before = sum;
       UnaryOperator<Progress<I>> total = more -> hasTenants ? before.plus(more) : more;
-      Run<I> run = start(rows, null);
+      Run<I> run = new Run<>(reencryptor, rows, hasTenants ? null : position, failures);
       hidden = hidden == null ? run.hidden() : hidden;
       sum = total.apply(run.toEnd(batch, more -> listener.accept(total.apply(more))));
       if (!sum.complete()) {
@@ -173,7 +182,8 @@ public final class Reencryption<I> implements KeyReferences {
    */
   @SuppressWarnings("unchecked") // stored with the same data
   Run<I> start(Rows<I> rows, @Nullable Object done) {
-    return new Run<>(reencryptor, rows, done != null || hasTenants() ? (I) done : position);
+    return new Run<>(
+        reencryptor, rows, done != null || hasTenants() ? (I) done : position, failure -> {});
   }
 
   /** Runs, and also reports to a further listener. */

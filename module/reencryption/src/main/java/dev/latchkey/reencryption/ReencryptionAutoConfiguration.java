@@ -49,6 +49,12 @@ public final class ReencryptionAutoConfiguration {
                 .map(each -> each.withDefaultTenants(tenants::getIfAvailable)));
   }
 
+  @Bean
+  ReencryptionRegistry latchkeyReencryptionRegistry(
+      ReencryptionJobs jobs, ObjectProvider<Tenants> tenants) {
+    return data -> jobs.add(data.withDefaultTenants(tenants::getIfAvailable));
+  }
+
   private static Map<String, Reencryption<?>> declared(ListableBeanFactory beans) {
     Map<String, Reencryption<?>> declared = new LinkedHashMap<>();
     EveryBean.of(Reencryption.class, beans).forEach(declared::put);

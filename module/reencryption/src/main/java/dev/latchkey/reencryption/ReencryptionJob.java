@@ -112,7 +112,8 @@ final class ReencryptionJob implements DataReencryption, Followed {
     Stored found = load();
     if (found == null || found.state().progress().complete()) {
       claim(JobState.requested(by, clock.instant()), found == null ? 0 : found.generation());
-    } else if (found.state().isClaimable(found.age())) {
+    } else if (found.state().isClaimable(found.age())
+        || found.state().progress().problem() != null) { // the operator may have removed its cause
       claim(found.state(), found.generation());
     } // else another instance works on it
     Following engine = following;

@@ -10,14 +10,13 @@ import dev.latchkey.key.rotation.internal.data.DataReencryption;
 import dev.latchkey.key.rotation.internal.data.ReferenceSource;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -35,7 +34,8 @@ final class ReencryptionJobs implements SmartInitializingSingleton, SmartLifecyc
   private final Supplier<KeysetStore> store;
   private final Supplier<Map<String, Reencryption<?>>> beans;
   private final Supplier<Stream<Reencryption<?>>> found;
-  private final List<ReencryptionJob> jobs = new ArrayList<>();
+  private final List<ReencryptionJob> jobs = new CopyOnWriteArrayList<>();
+  private final Map<String, List<Reencryption<?>>> byKeyset = new HashMap<>();
   private volatile boolean running;
 
   /**
@@ -68,11 +68,25 @@ final class ReencryptionJobs implements SmartInitializingSingleton, SmartLifecyc
     more.forEach(each -> count(each, null));
     List<Reencryption<?>> all = Stream.concat(declared.values().stream(), more.stream()).toList();
     countWhatOthersWaitFor(all);
-    Map<String, List<Reencryption<?>>> byKeyset =
-        all.stream()
-            .collect(
-                Collectors.groupingBy(Reencryption::keyset, TreeMap::new, Collectors.toList()));
-    byKeyset.forEach((keyset, data) -> rotation.find(keyset).ifPresent(it -> register(it, data)));
+    all.forEach(this::reencrypt);
+  }
+
+  /** Adds data that is found after startup. Its name is stored before anything is written to it. */
+  void add(Reencryption<?> data) {
+    count(data, null);
+    reencrypt(data);
+    rotation.find(data.keyset()).ifPresent(Rotator::followReferences);
+  }
+
+  private synchronized void reencrypt(Reencryption<?> data) {
+    List<Reencryption<?>> known = byKeyset.get(data.keyset());
+    if (known != null) {
+      known.add(data);
+    } else {
+      List<Reencryption<?>> first = new CopyOnWriteArrayList<>(List.of(data));
+      byKeyset.put(data.keyset(), first);
+      rotation.find(data.keyset()).ifPresent(rotator -> register(rotator, first));
+    }
   }
 
   private void count(Reencryption<?> data, @Nullable String bean) {
@@ -103,11 +117,14 @@ final class ReencryptionJobs implements SmartInitializingSingleton, SmartLifecyc
               keyset.id(), keys, triggers, data, store.get(), interval, Clock.systemUTC());
       rotator.reencryptWith(job);
       jobs.add(job);
+      if (running) {
+        job.follow(followers);
+      }
     }
   }
 
   @Override
-  public void start() {
+  public synchronized void start() {
     jobs.forEach(job -> job.follow(followers));
     running = true;
   }

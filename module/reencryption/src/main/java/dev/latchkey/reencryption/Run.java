@@ -41,11 +41,11 @@ final class Run<I> {
   private long logged;
   private @Nullable Long total;
 
-  Run(Reencryptor reencryptor, Rows<I> rows, @Nullable I position) {
+  Run(Reencryptor reencryptor, Rows<I> rows, @Nullable I position, Consumer<String> failures) {
     this.reencryptor = reencryptor;
     this.rows = rows;
     this.hidden = rows.hidden("read").orElse(null);
-    this.failed = new FailedRows<>(rows, reencryptor.keyset());
+    this.failed = new FailedRows<>(rows, reencryptor.keyset(), failures);
     this.position = position;
     this.taken = position;
     this.isWhole = position == null;
