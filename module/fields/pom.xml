@@ -39,6 +39,11 @@
       <optional>true</optional>
     </dependency>
     <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-core</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>dev.latchkey</groupId>
       <artifactId>latchkey-test</artifactId>
       <scope>test</scope>

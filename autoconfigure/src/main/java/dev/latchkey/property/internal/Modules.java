@@ -21,6 +21,7 @@ public final class Modules {
           entry("latchkey.datasource", "latchkey-hikari"),
           entry("latchkey.datasources", "latchkey-hikari"),
           entry("latchkey.directory", "latchkey-directory"),
+          entry("latchkey.fields", "latchkey-fields"),
           entry("latchkey.kafka", "latchkey-kafka"),
           entry("latchkey.kms.aws", "latchkey-kms-aws"),
           entry("latchkey.kms.pkcs11", "latchkey-kms-pkcs11"),

@@ -5,16 +5,21 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.crypto.tink.prf.Prf;
 import com.google.crypto.tink.prf.PrfSet;
+import dev.latchkey.fields.annotation.Normalization;
 import dev.latchkey.fields.internal.FieldCodec;
+import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.reencryption.JdbcColumn;
 import dev.latchkey.reencryption.Reencryption;
+import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.function.UnaryOperator;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,19 +37,22 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BlindIndex {
 
-  /** Long enough that two values with the same index are never seen. */
-  private static final int LENGTH = 16;
+  /** Without the key prefix: long enough that two values with the same index are never seen. */
+  private static final int LENGTH = StoredIndexes.SIZE - 5;
 
   private final String keyset;
   private final KeysetRegistry keysets;
   private final PrfSet keys;
-  private final UnaryOperator<String> normalization;
+  private final Supplier<List<Normalization>> normalizations;
 
-  BlindIndex(String keyset, KeysetRegistry keysets, UnaryOperator<String> normalization) {
+  /**
+   * @param normalizations the one that is stored, followed by earlier ones that are also searched
+   */
+  BlindIndex(String keyset, KeysetRegistry keysets, Supplier<List<Normalization>> normalizations) {
     this.keyset = keyset;
     this.keysets = keysets;
     this.keys = keysets.primitive(keyset, PrfSet.class);
-    this.normalization = normalization;
+    this.normalizations = normalizations;
   }
 
   /**
@@ -52,10 +60,15 @@ public final class BlindIndex {
    * may rotate at any time.
    */
   public List<byte[]> of(Object plaintext) {
-    byte[] input = normalized(plaintext);
     try {
-      return keys.getPrfs().entrySet().stream()
-          .map(key -> value(key.getKey(), key.getValue(), input))
+      Map<Integer, Prf> all = keys.getPrfs();
+      return normalizations.get().stream()
+          .map(each -> ByteBuffer.wrap(normalized(plaintext, each)))
+          .distinct()
+          .flatMap(
+              input ->
+                  all.entrySet().stream()
+                      .map(key -> value(key.getKey(), key.getValue(), input.array())))
           .toList();
     } catch (GeneralSecurityException ex) {
       throw new IllegalStateException("Cannot compute the index with keyset " + keyset, ex);
@@ -66,15 +79,19 @@ public final class BlindIndex {
   public byte[] toStore(Object plaintext) {
     try {
       int primary = keys.getPrimaryId();
-      return value(primary, requireNonNull(keys.getPrfs().get(primary)), normalized(plaintext));
+      return value(
+          primary,
+          requireNonNull(keys.getPrfs().get(primary)),
+          normalized(plaintext, normalizations.get().get(0)));
     } catch (GeneralSecurityException ex) {
       throw new IllegalStateException("Cannot compute the index with keyset " + keyset, ex);
     }
   }
 
-  private byte[] normalized(Object plaintext) {
-    return plaintext instanceof String text
-        ? normalization.apply(text).getBytes(UTF_8)
+  private static byte[] normalized(Object plaintext, Normalization normalization) {
+    return plaintext instanceof String
+            || (plaintext instanceof Number && normalization == Normalization.NUMERIC)
+        ? normalization.apply(plaintext.toString()).getBytes(UTF_8)
         : FieldCodec.of(plaintext.getClass()).write(plaintext);
   }
 
@@ -91,8 +108,8 @@ public final class BlindIndex {
   }
 
   /**
-   * Fills the index of existing rows, and computes it again after a rotation. As a bean, it also
-   * keeps keys in use by which rows are indexed.
+   * Computes the index of every row, and replaces it where it is missing, wrong, or of an older
+   * key. As a bean, it also keeps keys in use by which rows are indexed.
    *
    * @param stored the column of the index, {@linkplain JdbcColumn#computedFrom computed from} the
    *     encrypted one
@@ -102,14 +119,26 @@ public final class BlindIndex {
   public <I> Reencryption<I> reindex(JdbcColumn<I> stored, Plaintext plaintext, String... columns) {
     return Reencryption.of(
         new StoredIndexes(keyset, keysets),
-        stored.withAssociatedDataFrom(row -> toStore(plaintext, row), columns));
+        stored.withAssociatedDataFrom(row -> computed(plaintext, row), columns));
   }
 
-  private byte[] toStore(Plaintext plaintext, ResultSet row) throws SQLException {
+  /** The index of the current row with the active key, followed by that with the spare. */
+  private byte[] computed(Plaintext plaintext, ResultSet row) throws SQLException {
     try {
       Object value = plaintext.of(row);
-      return value == null ? StoredIndexes.UNKNOWN : toStore(value);
-    } catch (IllegalStateException | IllegalArgumentException ex) {
+      if (value == null) {
+        return StoredIndexes.UNKNOWN;
+      }
+      byte[] input = normalized(value, normalizations.get().get(0));
+      KeysetMetadata current = keysets.snapshot(keyset).metadata();
+      Map<Integer, Prf> all = keys.getPrfs();
+      ByteArrayOutputStream both = new ByteArrayOutputStream();
+      Stream.concat(Stream.of(current.active()), current.spare().stream())
+          .map(key -> (int) key.id())
+          .filter(all::containsKey)
+          .forEach(id -> both.writeBytes(value(id, requireNonNull(all.get(id)), input)));
+      return both.toByteArray();
+    } catch (GeneralSecurityException | IllegalStateException | IllegalArgumentException ex) {
       return StoredIndexes.UNKNOWN;
     }
   }

@@ -3,8 +3,10 @@ package dev.latchkey.fields;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.annotation.Normalization;
 import dev.latchkey.key.live.internal.KeysetRegistry;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /**
  * Creates the {@link BlindIndex} of a keyset.
@@ -14,7 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class BlindIndexes {
 
   private final KeysetRegistry keysets;
-  private final Map<String, Normalization> declared = new ConcurrentHashMap<>();
+  private final Map<String, List<Normalization>> declared = new ConcurrentHashMap<>();
 
   BlindIndexes(KeysetRegistry keysets) {
     this.keysets = keysets;
@@ -27,7 +29,7 @@ public final class BlindIndexes {
    */
   public BlindIndex of(String keyset) {
     return new BlindIndex(
-        keyset, keysets, text -> declared.getOrDefault(keyset, Normalization.UNICODE).apply(text));
+        keyset, keysets, () -> declared.getOrDefault(keyset, List.of(Normalization.UNICODE)));
   }
 
   /**
@@ -37,13 +39,25 @@ public final class BlindIndexes {
    *     would not find both
    */
   public BlindIndex of(String keyset, Normalization normalization) {
-    Normalization other = declared.putIfAbsent(keyset, normalization);
-    if (other != null && other != normalization) {
+    return of(keyset, normalization, List.of());
+  }
+
+  /**
+   * The same, while rows are still indexed with earlier normalizations.
+   *
+   * @param formerly the normalizations by which a search finds rows, too
+   */
+  public synchronized BlindIndex of(
+      String keyset, Normalization normalization, List<Normalization> formerly) {
+    List<Normalization> known = declared.getOrDefault(keyset, List.of(normalization));
+    Normalization other = known.get(0);
+    if (other != normalization) {
       throw new LatchkeyException(
           "Keyset %s indexes attributes with normalization %s and %s"
               .formatted(keyset, other, normalization),
           "Use the same normalization, or a keyset of its own for each.");
     }
+    declared.put(keyset, Stream.concat(known.stream(), formerly.stream()).distinct().toList());
     return of(keyset);
   }
 }

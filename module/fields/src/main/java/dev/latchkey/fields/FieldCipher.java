@@ -1,12 +1,10 @@
 package dev.latchkey.fields;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import com.google.crypto.tink.Aead;
-import dev.latchkey.fields.annotation.Plaintext;
-import dev.latchkey.fields.internal.FieldCodec;
-import dev.latchkey.key.live.Reencryptor;
-import java.util.Locale;
+import dev.latchkey.fields.value.internal.ColumnCiphers;
+import dev.latchkey.fields.value.internal.ColumnKeys;
+import dev.latchkey.fields.value.internal.Context;
+import dev.latchkey.fields.value.internal.Conventions;
+import java.util.List;
 import org.springframework.core.ParameterizedTypeReference;
 
 /**
@@ -22,13 +20,11 @@ import org.springframework.core.ParameterizedTypeReference;
  */
 public final class FieldCipher {
 
-  private final Aead aead;
-  private final Aead reencrypting;
-  private final Reencryptor keys;
+  private final ColumnCiphers ciphers;
+  private final ColumnKeys keys;
 
-  FieldCipher(Aead aead, Aead reencrypting, Reencryptor keys) {
-    this.aead = aead;
-    this.reencrypting = reencrypting;
+  FieldCipher(ColumnCiphers ciphers, ColumnKeys keys) {
+    this.ciphers = ciphers;
     this.keys = keys;
   }
 
@@ -46,13 +42,10 @@ public final class FieldCipher {
   /** A column whose values have a type with parameters, such as {@code List<String>}. */
   public <T> EncryptedColumn<T> column(
       String table, String column, ParameterizedTypeReference<T> type) {
+    ciphers.uses().use(keys.keyset(), table + "." + column);
+    List<Context> contexts = List.of(Context.of(keys, table, column));
     return new EncryptedColumn<>(
-        aead,
-        reencrypting,
-        keys,
-        FieldCodec.of(type.getType()),
-        Plaintext.REFUSE,
-        table + "." + column,
-        (table + '\0' + column).toLowerCase(Locale.ROOT).getBytes(UTF_8));
+        ciphers.cipher(table + "." + column, type.getType(), contexts, Conventions.JDBC, false),
+        ciphers);
   }
 }

@@ -1,10 +1,20 @@
 package dev.latchkey.fields;
 
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
+import dev.latchkey.fields.value.internal.ColumnCiphers;
+import dev.latchkey.fields.value.internal.PlaintextPolicy;
 import dev.latchkey.key.live.internal.KeysetRegistry;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import java.util.concurrent.atomic.LongAdder;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
  * Auto-configuration of {@code @RotatingKey("customers") FieldCipher} and
@@ -14,15 +24,50 @@ import org.springframework.context.annotation.Bean;
  */
 @AutoConfiguration(after = KeysetAutoConfiguration.class)
 @ConditionalOnBean(KeysetRegistry.class)
+@EnableConfigurationProperties(FieldProperties.class)
 public final class FieldCipherAutoConfiguration {
 
+  /** The property source that Spring Boot adds to the context of every test. */
+  private static final String TEST = "Inlined Test Properties";
+
   @Bean
-  FieldCiphers latchkeyFieldCiphers(KeysetRegistry keysets) {
-    return new FieldCiphers(keysets);
+  ColumnCiphers latchkeyColumnCiphers(
+      KeysetRegistry keysets,
+      FieldProperties properties,
+      ConfigurableEnvironment environment,
+      ListableBeanFactory beans) {
+    boolean isTest = environment.getPropertySources().contains(TEST);
+    return new ColumnCiphers(
+        keysets,
+        new PlaintextPolicy(properties.acceptPlaintext(), !isTest),
+        new UncountedColumns(beans).uses());
+  }
+
+  @Bean
+  FieldCiphers latchkeyFieldCiphers(ColumnCiphers ciphers) {
+    return new FieldCiphers(ciphers);
   }
 
   @Bean
   BlindIndexes latchkeyBlindIndexes(KeysetRegistry keysets) {
     return new BlindIndexes(keysets);
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(MeterBinder.class)
+  static class Meters {
+
+    @Bean
+    MeterBinder latchkeyPlaintextReads(ColumnCiphers ciphers) {
+      return registry ->
+          ciphers
+              .plaintext()
+              .forEachColumn(
+                  (column, reads) ->
+                      FunctionCounter.builder("latchkey.plaintext.reads", reads, LongAdder::sum)
+                          .description("How often this instance read a value that is not encrypted")
+                          .tag("column", column)
+                          .register(registry));
+    }
   }
 }

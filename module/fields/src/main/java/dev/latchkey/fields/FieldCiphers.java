@@ -1,8 +1,7 @@
 package dev.latchkey.fields;
 
-import com.google.crypto.tink.Aead;
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.key.live.Reencryptor;
+import dev.latchkey.fields.value.internal.ColumnCiphers;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 
 /**
@@ -12,10 +11,14 @@ import dev.latchkey.key.live.internal.KeysetRegistry;
  */
 public final class FieldCiphers {
 
-  private final KeysetRegistry keysets;
+  private final ColumnCiphers ciphers;
 
   public FieldCiphers(KeysetRegistry keysets) {
-    this.keysets = keysets;
+    this(ColumnCiphers.of(keysets));
+  }
+
+  FieldCiphers(ColumnCiphers ciphers) {
+    this.ciphers = ciphers;
   }
 
   /**
@@ -25,9 +28,6 @@ public final class FieldCiphers {
    *     ciphertexts carry no key ID, which shows which key a row needs
    */
   public FieldCipher of(String keyset) {
-    Aead aead = keysets.primitive(keyset, Aead.class);
-    Reencryptor keys = keysets.reencryptor(keyset);
-    long ignored = keys.primaryKeyId();
-    return new FieldCipher(aead, keysets.primitiveToReencrypt(keyset, Aead.class), keys);
+    return new FieldCipher(ciphers, ciphers.keys(keyset));
   }
 }

@@ -1,20 +1,23 @@
 package dev.latchkey.fields;
 
-import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.internal.KeyIds;
 import dev.latchkey.key.live.Reencryptor;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import java.security.GeneralSecurityException;
+import java.util.Arrays;
 import java.util.OptionalLong;
 
 /**
- * Replaces stored values of a blind index after a rotation. They cannot be decrypted: the new value
- * is computed from the row, and passed on as its associated data.
+ * Replaces stored values of a blind index. They cannot be decrypted: the right values, with the
+ * active key and with the spare, are computed from the row and passed on as its associated data.
  */
 record StoredIndexes(String keyset, KeysetRegistry keysets) implements Reencryptor {
 
   /** The new value of a row whose plaintext cannot be read. */
   static final byte[] UNKNOWN = {};
+
+  /** The bytes of an index. */
+  static final int SIZE = 5 + 16;
 
   @Override
   public long primaryKeyId() {
@@ -37,19 +40,20 @@ record StoredIndexes(String keyset, KeysetRegistry keysets) implements Reencrypt
     return KeyIds.ofPrefix(index) == primaryKeyId();
   }
 
+  /** An index is stale if a version without it changed the value, which only computing it shows. */
   @Override
   public boolean needsReencryption(byte[] index) {
-    long id = KeyIds.ofPrefix(index);
-    long spare =
-        keysets.snapshot(keyset).metadata().spare().map(KeyMetadata::id).orElse(KeyIds.NONE);
-    return id == KeyIds.NONE || (id != primaryKeyId() && id != spare);
+    return true;
   }
 
+  /** An index of the spare remains: another instance may have promoted that key already. */
   @Override
-  public byte[] reencrypt(byte[] index, byte[] replacement) throws GeneralSecurityException {
-    if (replacement.length == 0) {
+  public byte[] reencrypt(byte[] index, byte[] computed) throws GeneralSecurityException {
+    if (computed.length == 0) {
       throw new GeneralSecurityException("The plaintext of the row cannot be read");
     }
-    return replacement;
+    return Arrays.equals(index, 0, index.length, computed, computed.length - SIZE, computed.length)
+        ? index
+        : Arrays.copyOf(computed, SIZE);
   }
 }

@@ -8,6 +8,7 @@ import dev.latchkey.fields.annotation.Normalization;
 import dev.latchkey.reencryption.JdbcColumn;
 import dev.latchkey.reencryption.Reencryption;
 import dev.latchkey.test.internal.RotatingKeyset;
+import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
 import javax.sql.DataSource;
@@ -52,6 +53,17 @@ class BlindIndexTests {
     assertThat(index.of(LocalDate.of(2026, 5, 4)))
         .contains(index.toStore(LocalDate.of(2026, 5, 4)));
     assertThat(index.of(42L)).contains(index.toStore(42));
+  }
+
+  @Test
+  void findsNumbersOfAnyScaleAndType() {
+    indexes.of("orders", Normalization.NUMERIC);
+
+    assertThat(index.of(new BigDecimal("7.5"))).contains(index.toStore(new BigDecimal("7.50")));
+    assertThat(index.of(7.5)).contains(index.toStore(new BigDecimal("7.50")));
+    assertThat(index.of(700)).contains(index.toStore(new BigDecimal("700.00")));
+    assertThat(index.of(0L)).contains(index.toStore(new BigDecimal("0.00")));
+    assertThat(index.of(75)).doesNotContain(index.toStore(new BigDecimal("7.5")));
   }
 
   @Test

@@ -171,7 +171,7 @@ class FieldCipherTests {
     EncryptedColumn<String> iban =
         cipher.column("customer", "iban", String.class).with(Plaintext.ACCEPT);
 
-    for (String text : List.of("DE02", "", "lk:", "lk:DE02", "lk:?", "lk:" + "QUJD".repeat(20))) {
+    for (String text : List.of("DE02", "", "lk", "LK:DE02", " lk:?", "QUJD".repeat(20))) {
       assertThat(iban.fromText(text)).isEqualTo(text);
       assertThat(iban.fromText(iban.toText(text))).isEqualTo(text);
       assertThat(iban.fromBytes(text.getBytes(UTF_8))).isEqualTo(text);
@@ -251,7 +251,7 @@ class FieldCipherTests {
     JdbcClient jdbc = JdbcClient.create(database);
     jdbc.sql("create table customer (id bigint primary key, iban varchar(255), photo varbinary)")
         .update();
-    List<String> texts = List.of("DE02", "", "lk:", "lk:DE02", "lk:?", "lk:" + "QUJD".repeat(20));
+    List<String> texts = List.of("DE02", "", "lk", "LK:DE02", " lk:?", "QUJD".repeat(20));
     for (int i = 0; i < texts.size(); i++) {
       jdbc.sql("insert into customer values (?, ?, ?)")
           .params(i, texts.get(i), texts.get(i).getBytes(UTF_8))

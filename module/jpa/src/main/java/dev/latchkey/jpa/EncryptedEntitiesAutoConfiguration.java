@@ -4,15 +4,17 @@ import dev.latchkey.fields.BlindIndexes;
 import dev.latchkey.fields.FieldCipherAutoConfiguration;
 import dev.latchkey.fields.FieldCiphers;
 import dev.latchkey.fields.internal.EncryptedTypes;
-import dev.latchkey.jpa.internal.ColumnSizes;
+import dev.latchkey.fields.table.internal.KnownColumns;
+import dev.latchkey.fields.value.internal.ColumnCiphers;
 import dev.latchkey.jpa.internal.EncryptedAttributes;
+import dev.latchkey.jpa.internal.EncryptedFactories;
 import dev.latchkey.jpa.internal.GuardedTranslatorFactory;
 import dev.latchkey.key.rotation.RotationEvent;
+import dev.latchkey.reencryption.ReencryptionRegistry;
 import dev.latchkey.reencryption.ReencryptionSource;
 import jakarta.persistence.EntityManagerFactory;
-import java.util.stream.Stream;
 import org.hibernate.cfg.QuerySettings;
-import org.hibernate.engine.spi.SessionFactoryImplementor;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -35,17 +37,26 @@ import org.springframework.context.event.EventListener;
 @ConditionalOnBean(FieldCiphers.class)
 public final class EncryptedEntitiesAutoConfiguration {
 
-  private final ObjectProvider<EntityManagerFactory> factories;
+  private final EncryptedFactories factories;
 
-  EncryptedEntitiesAutoConfiguration(ObjectProvider<EntityManagerFactory> factories) {
-    this.factories = factories;
+  EncryptedEntitiesAutoConfiguration(
+      ListableBeanFactory beans, ObjectProvider<ReencryptionRegistry> registry) {
+    this.factories =
+        new EncryptedFactories(
+            () ->
+                beans
+                    .getBeansOfType(EntityManagerFactory.class, false, true)
+                    .values()
+                    .forEach(EntityManagerFactory::getProperties),
+            new KnownColumns(late -> registry.ifAvailable(it -> it.register(late))));
   }
 
   /** Each session factory gets its own, since it has its own entities. */
   @Bean
-  HibernatePropertiesCustomizer latchkeyEncryptedTypes(FieldCiphers ciphers, BlindIndexes indexes) {
+  HibernatePropertiesCustomizer latchkeyEncryptedTypes(
+      ColumnCiphers ciphers, BlindIndexes indexes) {
     return settings -> {
-      settings.put(EncryptedTypes.SETTING, new EncryptedAttributes(ciphers, indexes));
+      settings.put(EncryptedTypes.SETTING, new EncryptedAttributes(ciphers, indexes, factories));
       settings.put(
           QuerySettings.SEMANTIC_QUERY_TRANSLATOR, GuardedTranslatorFactory.class.getName());
     };
@@ -54,22 +65,17 @@ public final class EncryptedEntitiesAutoConfiguration {
   /** When the tables exist. */
   @Bean
   SmartInitializingSingleton latchkeyEncryptedColumns() {
-    return () -> sessionFactories().forEach(ColumnSizes::check);
+    return factories::check;
   }
 
   /** Every encrypted attribute can be re-encrypted, and keeps keys in use. */
   @Bean
   ReencryptionSource latchkeyEncryptedAttributes() {
-    return () -> factories.stream().flatMap(EncryptedAttributes::reencryptions).toList();
+    return factories::reencryptions;
   }
 
   @EventListener
   void on(RotationEvent.KeyStateChanged event) {
-    sessionFactories()
-        .forEach(factory -> EncryptedAttributes.evict(event.keyset().name(), factory));
-  }
-
-  private Stream<SessionFactoryImplementor> sessionFactories() {
-    return factories.stream().map(factory -> factory.unwrap(SessionFactoryImplementor.class));
+    factories.evict(event.keyset().name());
   }
 }

@@ -24,4 +24,10 @@ public @interface BlindIndex {
 
   /** Which texts a search treats as equal. */
   Normalization normalization() default Normalization.UNICODE;
+
+  /**
+   * Earlier normalizations. A search also finds rows that were indexed with them, until {@code
+   * reencrypt} for the keyset of the index has computed all indexes again.
+   */
+  Normalization[] formerly() default {};
 }

@@ -46,6 +46,19 @@ public @interface Encrypted {
    */
   String bindTo() default "";
 
+  /**
+   * The table and column to which ciphertexts are bound, such as {@code customer.iban}. By default,
+   * these are the names in the mapping. To rename the table or the column, or to read it through a
+   * view, set the names with which its rows were encrypted.
+   */
+  String context() default "";
+
+  /**
+   * Earlier keysets, contexts or bindings. Rows that were encrypted with them are still read, and
+   * {@code reencrypt} moves them to the current ones.
+   */
+  Formerly[] formerly() default {};
+
   /** What happens to values that are not encrypted yet. */
   Plaintext plaintext() default Plaintext.REFUSE;
 

@@ -30,7 +30,9 @@ public final class EncryptedType
 
   /** For Hibernate, once for each attribute. */
   public EncryptedType(UserTypeCreationContext context) {
-    type = EncryptedTypes.of(context.getServiceRegistry()).of(context.getMemberDetails());
+    type =
+        EncryptedTypes.of(context.getServiceRegistry())
+            .of(context.getMemberDetails(), context.getServiceRegistry());
   }
 
   /** For Envers, which then sets the parameters. */

@@ -19,7 +19,7 @@ public interface EncryptedTypes {
   String SETTING = "latchkey.encrypted-types";
 
   /** The type of an attribute, before Hibernate knows its column. */
-  UserType<Object> of(MemberDetails attribute);
+  UserType<Object> of(MemberDetails attribute, ServiceRegistry services);
 
   /** The type of a column that is already {@linkplain #bind bound}, for a copy of its table. */
   UserType<Object> of(String column);

@@ -4,19 +4,25 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import java.lang.reflect.Type;
-import java.util.Arrays;
+import java.sql.Timestamp;
+import java.time.Instant;
 import java.util.Currency;
+import java.util.Date;
 import java.util.Locale;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JavaType;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.cfg.DateTimeFeature;
 import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.exc.InvalidDefinitionException;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
 
 /** Converts values to bytes: text and bytes as they are, everything else as JSON. */
 public record FieldCodec<T>(JavaType type) {
@@ -28,12 +34,18 @@ public record FieldCodec<T>(JavaType type) {
       JsonMapper.builder()
           .changeDefaultVisibility(visible -> visible.withFieldVisibility(Visibility.ANY))
           .enable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
+          .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES) // a component was added
+          .addModule(new SimpleModule().addDeserializer(Number.class, new ExactNumbers()))
           .disable(EnumFeature.WRITE_ENUMS_USING_TO_STRING, EnumFeature.READ_ENUMS_USING_TO_STRING)
           .enable(DateTimeFeature.WRITE_DATES_WITH_ZONE_ID)
           .disable(
               DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE,
               DateTimeFeature.NORMALIZE_DESERIALIZED_ZONE_ID)
           .build();
+
+  private static final int NANOS_PER_MILLI = 1_000_000;
+  private static final Pattern NANOS = Pattern.compile("\".*\\.\\d{4,9}Z\"");
+  private static final Pattern JSON_START = Pattern.compile("\\s*[\"\\[{]");
 
   /** The codec of a type, which may have type parameters. */
   public static <T> FieldCodec<T> of(Type type) {
@@ -44,7 +56,56 @@ public record FieldCodec<T>(JavaType type) {
     if (value instanceof byte[] bytes) {
       return bytes;
     }
-    return (value instanceof String text) ? text.getBytes(UTF_8) : JSON.writeValueAsBytes(value);
+    if (value instanceof String text) {
+      return text.getBytes(UTF_8);
+    }
+    return value instanceof Timestamp time && time.getNanos() % NANOS_PER_MILLI != 0
+        ? JSON.writeValueAsBytes(time.toInstant()) // Jackson writes milliseconds only
+        : JSON.writeValueAsBytes(value);
+  }
+
+  /**
+   * Writes a value, and proves that it reads back as it is.
+   *
+   * @throws UnfaithfulValueException if it does not
+   */
+  public byte[] writeFaithfully(T value) {
+    if (value instanceof String text && hasLoneSurrogate(text)) {
+      throw new UnfaithfulValueException(
+          "the text contains half of a surrogate pair, which UTF-8 cannot store",
+          "Do not cut text in the middle of a character.");
+    }
+    if (value instanceof byte[] || value instanceof String) {
+      return write(value);
+    }
+    byte[] bytes;
+    T copy;
+    try {
+      bytes = write(value);
+      copy = read(bytes);
+    } catch (JacksonException ex) { // its message may contain the value
+      throw new UnfaithfulValueException(
+          "Jackson cannot write and read this %s (%s)"
+              .formatted(value.getClass().getSimpleName(), ex.getClass().getSimpleName()),
+          "Use a type such as String, LocalDate or a record, or add Jackson's annotations.");
+    }
+    String difference = ValueComparison.difference(value, copy);
+    if (difference != null) {
+      throw new UnfaithfulValueException(
+          "%s would not read back as it is saved".formatted(difference),
+          "Declare its exact type instead of Object or a supertype, remove @JsonIgnore and"
+              + " WRITE_ONLY, or declare a field that is not stored as transient.");
+    }
+    return bytes;
+  }
+
+  private static boolean hasLoneSurrogate(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      if (Character.isSurrogate(text.charAt(i))) {
+        return !UTF_8.newEncoder().canEncode(text);
+      }
+    }
+    return false;
   }
 
   @SuppressWarnings("unchecked")
@@ -52,24 +113,41 @@ public record FieldCodec<T>(JavaType type) {
     if (type.hasRawClass(byte[].class)) {
       return (T) bytes;
     }
-    return type.hasRawClass(String.class)
-        ? (T) new String(bytes, UTF_8)
+    if (type.hasRawClass(String.class)) {
+      return (T) new String(bytes, UTF_8);
+    }
+    boolean hasNanos =
+        (type.hasRawClass(Date.class) || type.hasRawClass(Timestamp.class))
+            && NANOS.matcher(new String(bytes, UTF_8)).matches();
+    return hasNanos
+        ? (T) Timestamp.from(JSON.readValue(bytes, Instant.class))
         : JSON.readValue(bytes, type);
   }
 
-  /** Reads what was stored before there was encryption: dates and enums are unquoted there. */
-  public T readPlaintext(byte[] bytes) {
+  /** Whether text that was stored without encryption is JSON, and not the bare text of a value. */
+  public boolean isJson(String text) {
+    return type.isContainerType()
+        || type.isTypeOrSubTypeOf(JsonNode.class)
+        || JSON_START.matcher(text).lookingAt();
+  }
+
+  /** Reads the bare text of a value, such as a UUID; null if the type is not written as text. */
+  public @Nullable T readUnquoted(String text) {
     try {
-      return read(bytes);
-    } catch (JacksonException ex) {
-      return JSON.convertValue(iso(new String(bytes, UTF_8)), type);
+      return text.isBlank() ? null : JSON.convertValue(text.stripTrailing(), type);
+    } catch (JacksonException | IllegalArgumentException ex) {
+      return null;
     }
   }
 
-  /** Databases write a timestamp as text with a space, and its offset without minutes. */
-  private static String iso(String text) {
-    return text.replaceFirst("^(\\d{4}-\\d\\d-\\d\\d) (?=\\d\\d:)", "$1T")
-        .replaceFirst("(?<=T[\\d:.]{5,18}[+-]\\d\\d)$", ":00");
+  /** A copy of a value; null if it would differ. */
+  public @Nullable T copy(T value) {
+    try {
+      T copy = read(write(value).clone());
+      return isSame(value, copy) ? copy : null;
+    } catch (JacksonException ex) {
+      return null;
+    }
   }
 
   /** Whether values of the type can be read, as far as that shows without one. */
@@ -98,15 +176,15 @@ public record FieldCodec<T>(JavaType type) {
         || raw.getPackageName().startsWith("java.time")
         || (raw.getPackageName().matches("java\\.(lang|math|net)")
             && !raw.isArray()
-            && raw != Object.class)
+            && raw != Object.class
+            && !Appendable.class.isAssignableFrom(raw))
         || raw == UUID.class
         || raw == Locale.class
         || raw == Currency.class;
   }
 
-  /** Whether two values are stored alike. */
+  /** Whether two values are equal in everything that must be stored. */
   public boolean isSame(@Nullable T one, @Nullable T other) {
-    return one == other
-        || (one != null && other != null && Arrays.equals(write(one), write(other)));
+    return ValueComparison.difference(one, other) == null;
   }
 }

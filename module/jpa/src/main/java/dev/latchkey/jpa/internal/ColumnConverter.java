@@ -1,6 +1,7 @@
 package dev.latchkey.jpa.internal;
 
-import dev.latchkey.fields.EncryptedColumn;
+import dev.latchkey.fields.value.internal.StoredForm;
+import dev.latchkey.fields.value.internal.ValueCipher;
 import jakarta.persistence.AttributeConverter;
 import java.lang.invoke.MethodHandles;
 import java.util.function.Supplier;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 abstract class ColumnConverter<T, S> implements AttributeConverter<T, S> {
 
-  private @Nullable Supplier<EncryptedColumn<T>> column;
+  private @Nullable Supplier<ValueCipher<T>> column;
 
   /**
    * Hibernate reads the type of the values from the class of the converter, and needs it to pass
@@ -27,7 +28,7 @@ abstract class ColumnConverter<T, S> implements AttributeConverter<T, S> {
    */
   @SuppressWarnings("unchecked")
   static AttributeConverter<Object, ?> of(
-      Class<?> type, boolean isText, Supplier<EncryptedColumn<Object>> column) {
+      Class<?> type, boolean isText, Supplier<ValueCipher<Object>> column) {
     Generic converter =
         Generic.Builder.parameterizedType(isText ? Text.class : Bytes.class, type).build();
     try {
@@ -59,19 +60,19 @@ abstract class ColumnConverter<T, S> implements AttributeConverter<T, S> {
     return stored == null || column == null ? null : decrypt(column.get(), stored);
   }
 
-  abstract S encrypt(EncryptedColumn<T> column, T value);
+  abstract S encrypt(ValueCipher<T> column, T value);
 
-  abstract T decrypt(EncryptedColumn<T> column, S stored);
+  abstract T decrypt(ValueCipher<T> column, S stored);
 
   static class Text<T> extends ColumnConverter<T, String> {
 
     @Override
-    String encrypt(EncryptedColumn<T> column, T value) {
+    String encrypt(ValueCipher<T> column, T value) {
       return column.toText(value);
     }
 
     @Override
-    T decrypt(EncryptedColumn<T> column, String stored) {
+    T decrypt(ValueCipher<T> column, String stored) {
       return column.fromText(stored);
     }
   }
@@ -79,13 +80,13 @@ abstract class ColumnConverter<T, S> implements AttributeConverter<T, S> {
   static class Bytes<T> extends ColumnConverter<T, byte[]> {
 
     @Override
-    byte[] encrypt(EncryptedColumn<T> column, T value) {
+    byte[] encrypt(ValueCipher<T> column, T value) {
       return column.toBytes(value);
     }
 
     @Override
-    T decrypt(EncryptedColumn<T> column, byte[] stored) {
-      return column.fromBytes(stored);
+    T decrypt(ValueCipher<T> column, byte[] stored) {
+      return column.read(stored, StoredForm.BYTES);
     }
   }
 }

@@ -1,16 +1,20 @@
 package dev.latchkey.jpa.internal;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.BlindIndex;
 import dev.latchkey.fields.BlindIndexes;
-import dev.latchkey.fields.EncryptedColumn;
-import dev.latchkey.fields.FieldCipher;
-import dev.latchkey.fields.FieldCiphers;
 import dev.latchkey.fields.annotation.Encrypted;
-import dev.latchkey.fields.annotation.Plaintext;
+import dev.latchkey.fields.annotation.Formerly;
 import dev.latchkey.fields.internal.FieldCodec;
+import dev.latchkey.fields.table.internal.DeclaredColumn;
+import dev.latchkey.fields.table.internal.DeclaredColumn.Attribute;
+import dev.latchkey.fields.value.internal.ColumnCiphers;
+import dev.latchkey.fields.value.internal.ColumnKeys;
+import dev.latchkey.fields.value.internal.StoredForm;
+import dev.latchkey.fields.value.internal.ValueCipher;
 import jakarta.persistence.AttributeConverter;
 import jakarta.persistence.ElementCollection;
 import jakarta.persistence.EmbeddedId;
@@ -26,19 +30,24 @@ import java.lang.reflect.Type;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.hibernate.Length;
 import org.hibernate.annotations.JdbcTypeCode;
 import org.hibernate.annotations.NaturalId;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.hibernate.mapping.Column;
 import org.hibernate.models.spi.MemberDetails;
+import org.hibernate.service.ServiceRegistry;
 import org.hibernate.type.SqlTypes;
+import org.hibernate.type.descriptor.jdbc.JdbcType;
 import org.hibernate.usertype.UserType;
 import org.jspecify.annotations.Nullable;
-import org.springframework.core.ParameterizedTypeReference;
+import org.springframework.beans.BeanUtils;
 import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
 
@@ -49,12 +58,21 @@ import org.springframework.util.ClassUtils;
 final class EncryptedAttribute implements UserType<Object> {
 
   private static final Set<Integer> BYTES =
+      Set.of(SqlTypes.BINARY, SqlTypes.VARBINARY, SqlTypes.LONGVARBINARY, SqlTypes.LONG32VARBINARY);
+
+  private static final Set<Integer> TEXT =
       Set.of(
-          SqlTypes.BINARY,
-          SqlTypes.VARBINARY,
-          SqlTypes.LONGVARBINARY,
-          SqlTypes.LONG32VARBINARY,
-          SqlTypes.BLOB);
+          SqlTypes.CHAR,
+          SqlTypes.VARCHAR,
+          SqlTypes.LONGVARCHAR,
+          SqlTypes.LONG32VARCHAR,
+          SqlTypes.NCHAR,
+          SqlTypes.NVARCHAR,
+          SqlTypes.LONGNVARCHAR,
+          SqlTypes.LONG32NVARCHAR);
+
+  /** The most bytes of UTF-8 for a character. */
+  private static final int BYTES_PER_CHARACTER = 4;
 
   private static final Map<Class<? extends Annotation>, String> UNSUPPORTED =
       Map.of(
@@ -67,38 +85,28 @@ final class EncryptedAttribute implements UserType<Object> {
   /** Identifies the cache instead of a row, in a form that no row has. */
   private static final String CACHE = "\0cache";
 
-  /** For messages, such as {@code Customer.iban}. */
-  private final String name;
-
-  private final Encrypted annotation;
-  private final Type type;
+  private final Attribute attribute;
   private final int sqlType;
-  private final FieldCipher cipher;
   private final FieldCodec<Object> codec;
   private final boolean isMutable;
+  private final boolean isBound;
   private final @Nullable BlindIndex index;
-  private @Nullable EncryptedColumn<Object> column;
+  private final Map<String, Column> rowColumns = new LinkedHashMap<>();
+  private @Nullable DeclaredColumn declared;
   private @Nullable Column indexColumn;
-  private @Nullable Column rowColumn;
+  private @Nullable Long length;
 
-  private EncryptedAttribute(
-      String name,
-      Encrypted annotation,
-      Type type,
-      int sqlType,
-      FieldCipher cipher,
-      @Nullable BlindIndex index) {
-    this.name = name;
-    this.annotation = annotation;
-    this.type = type;
+  private EncryptedAttribute(Attribute attribute, int sqlType, @Nullable BlindIndex index) {
+    this.attribute = attribute;
     this.sqlType = sqlType;
-    this.cipher = cipher;
     this.index = index;
-    this.codec = FieldCodec.of(type);
+    this.codec = FieldCodec.of(attribute.type());
     this.isMutable = !codec.isImmutable();
+    this.isBound = isBound(attribute.annotation());
   }
 
-  static EncryptedAttribute of(MemberDetails member, FieldCiphers ciphers, BlindIndexes indexes) {
+  static EncryptedAttribute of(
+      MemberDetails member, ServiceRegistry services, ColumnCiphers ciphers, BlindIndexes indexes) {
     String name =
         ClassUtils.getShortName(member.getDeclaringType().getClassName())
             + "."
@@ -110,25 +118,31 @@ final class EncryptedAttribute implements UserType<Object> {
           }
         });
     Encrypted annotation = requireNonNull(member.getDirectAnnotationUsage(Encrypted.class));
-    FieldCipher cipher;
-    BlindIndex index;
-    try {
-      cipher = ciphers.of(annotation.value());
-      index =
-          annotation.index().attribute().isEmpty()
-              ? null
-              : indexes.of(annotation.index().keyset(), annotation.index().normalization());
-    } catch (LatchkeyException ex) {
-      throw new LatchkeyException(
-          "%s cannot be encrypted: %s".formatted(name, ex.getMessage()), ex.action(), ex);
-    }
+    ColumnKeys unused = DeclaredColumn.keys(name, annotation.value(), ciphers); // fails early
     Type type = type(member.toJavaMember());
     if (!FieldCodec.of(type).isSupported()) {
       throw new LatchkeyException(
           "%s cannot be encrypted: Jackson cannot read %s".formatted(name, type.getTypeName()),
           "Use a type such as String, LocalDate or a record, or add Jackson's annotations.");
     }
-    return new EncryptedAttribute(name, annotation, type, sqlType(member, type), cipher, index);
+    int sqlType = sqlType(member, type);
+    StoredForm form = BYTES.contains(sqlType) ? StoredForm.BYTES : StoredForm.TEXT;
+    return new EncryptedAttribute(
+        new Attribute(name, annotation, type, form, HibernateConventions.of(member, services)),
+        sqlType,
+        index(name, annotation, indexes));
+  }
+
+  private static @Nullable BlindIndex index(String name, Encrypted annotation, BlindIndexes all) {
+    dev.latchkey.fields.annotation.BlindIndex index = annotation.index();
+    try {
+      return index.attribute().isEmpty()
+          ? null
+          : all.of(index.keyset(), index.normalization(), List.of(index.formerly()));
+    } catch (LatchkeyException ex) {
+      throw new LatchkeyException(
+          "%s cannot be encrypted: %s".formatted(name, ex.getMessage()), ex.action(), ex);
+    }
   }
 
   /** The error for an attribute whose values the database or Hibernate must compare. */
@@ -145,42 +159,74 @@ final class EncryptedAttribute implements UserType<Object> {
         : ((Method) member).getGenericReturnType();
   }
 
-  /** Text, unless the attribute has bytes or names another type. */
+  /**
+   * Text, unless the attribute has bytes or names another type. A type such as JSON is that of the
+   * plaintext, and a large object of PostgreSQL would hide its key from a count.
+   */
   private static int sqlType(MemberDetails member, Type type) {
     JdbcTypeCode code = member.getDirectAnnotationUsage(JdbcTypeCode.class);
-    if (code != null) {
+    if (code != null && (BYTES.contains(code.value()) || TEXT.contains(code.value()))) {
       return code.value();
     }
-    boolean isLarge = member.hasDirectAnnotationUsage(Lob.class);
-    if (type == byte[].class) {
+    boolean isLarge =
+        member.hasDirectAnnotationUsage(Lob.class)
+            || (code != null
+                && (JdbcType.isLob(code.value()) || SqlTypes.isJsonType(code.value())));
+    if (type == byte[].class || (code != null && code.value() == SqlTypes.BLOB)) {
       return isLarge ? SqlTypes.LONG32VARBINARY : SqlTypes.VARBINARY;
     }
     return isLarge ? SqlTypes.LONG32VARCHAR : SqlTypes.VARCHAR;
   }
 
-  void bind(String tableName, String columnName) {
-    column =
-        cipher
-            .column(tableName, columnName, ParameterizedTypeReference.forType(type))
-            .with(annotation.plaintext());
+  void bind(String table, String column, ColumnCiphers ciphers) {
+    declared = DeclaredColumn.of(attribute, table, column, ciphers);
+  }
+
+  DeclaredColumn declared() {
+    return requireNonNull(declared);
   }
 
   /** Whether both can read what the other one wrote, and re-encrypt it. */
   boolean isStoredLike(EncryptedAttribute other) {
-    return annotation.equals(other.annotation) && type.equals(other.type);
+    return attribute.annotation().equals(other.attribute.annotation())
+        && attribute.type().equals(other.attribute.type());
   }
 
   String keyset() {
-    return annotation.value();
+    return attribute.annotation().value();
   }
 
-  /** Whether rows may be neither encrypted nor indexed yet. */
-  boolean acceptsPlaintext() {
-    return annotation.plaintext() == Plaintext.ACCEPT;
+  private boolean isText() {
+    return attribute.form() == StoredForm.TEXT;
   }
 
-  boolean isText() {
-    return !BYTES.contains(sqlType);
+  /** Whether its values have any length. */
+  boolean isLarge() {
+    return sqlType == SqlTypes.LONG32VARCHAR || sqlType == SqlTypes.LONG32VARBINARY;
+  }
+
+  /** Notes the length of its column before that becomes the length of a ciphertext. */
+  void declare(@Nullable Long plaintextLength) {
+    length = plaintextLength;
+  }
+
+  boolean declaresLength() {
+    return length != null && length != Length.DEFAULT;
+  }
+
+  /** How many bytes its plaintext can have; 0 for a number, a time or another short value. */
+  long plaintextBytes() {
+    Class<?> type = returnedClass();
+    long most = length == null ? Length.DEFAULT : length;
+    if (type == byte[].class) {
+      return most;
+    }
+    boolean isShort =
+        type != String.class
+            && !declaresLength()
+            && BeanUtils.isSimpleValueType(type)
+            && !type.getPackageName().equals("java.net");
+    return isShort ? 0 : most * BYTES_PER_CHARACTER;
   }
 
   /** The index of its values, if it is searchable. */
@@ -188,46 +234,28 @@ final class EncryptedAttribute implements UserType<Object> {
     return index;
   }
 
-  void identifiedBy(Column other) {
-    rowColumn = other;
+  /** The column of each attribute that identifies the row, now or formerly. */
+  Map<String, Column> rowColumns() {
+    return rowColumns;
   }
 
-  @Nullable Column rowColumn() {
-    return rowColumn;
-  }
-
-  /** Whether its ciphertexts are bound to their rows. */
+  /** Whether its ciphertexts are bound to their rows, or were so formerly. */
   boolean isBound() {
-    return !bindTo().isEmpty();
+    return isBound;
   }
 
-  /** The attribute that identifies the row. */
-  String bindTo() {
-    return annotation.bindTo();
+  static boolean isBound(Encrypted annotation) {
+    return !annotation.bindTo().isEmpty()
+        || Stream.of(annotation.formerly())
+            .map(Formerly::bindTo)
+            .anyMatch(each -> !each.equals(Formerly.UNBOUND) && !each.equals(Formerly.UNCHANGED));
   }
 
-  LatchkeyException unbindable(String reason) {
+  LatchkeyException unbindable(String bindTo, String reason) {
     return new LatchkeyException(
-        "%s cannot be bound to %s: %s".formatted(name, bindTo(), reason),
+        "%s cannot be bound to %s: %s".formatted(this, bindTo, reason),
         "Use an attribute of the entity that is assigned before it is saved and never changes, or"
             + " remove bindTo.");
-  }
-
-  /** Decrypts what the column stores in a row. */
-  Object open(Object stored, Object row) {
-    EncryptedColumn<Object> bound = column().boundTo(row);
-    return stored instanceof byte[] bytes
-        ? bound.fromBytes(bytes)
-        : bound.fromText((String) stored);
-  }
-
-  /** Whether ciphertexts of one row decrypt in the other. A database may pad text. */
-  boolean isSameRow(@Nullable Object one, @Nullable Object other) {
-    return Objects.equals(one, other)
-        || (one != null
-            && other != null
-            && Arrays.equals(
-                column().boundTo(one).associatedData(), column().boundTo(other).associatedData()));
   }
 
   void indexedBy(Column other) {
@@ -240,11 +268,16 @@ final class EncryptedAttribute implements UserType<Object> {
 
   /** The attribute that stores the index. */
   String indexAttribute() {
-    return annotation.index().attribute();
+    return attribute.annotation().index().attribute();
   }
 
-  EncryptedColumn<Object> column() {
-    return requireNonNull(column);
+  private ValueCipher<Object> cipher() {
+    return declared().cipher();
+  }
+
+  /** The cipher for the second-level cache, which does not know the row. */
+  private ValueCipher<Object> cached() {
+    return cipher().in(List.of(cipher().contexts().get(0).boundTo(CACHE)));
   }
 
   @Override
@@ -256,13 +289,13 @@ final class EncryptedAttribute implements UserType<Object> {
   @SuppressWarnings("unchecked")
   public Class<Object> returnedClass() {
     return (Class<Object>)
-        ClassUtils.resolvePrimitiveIfNecessary(ResolvableType.forType(type).toClass());
+        ClassUtils.resolvePrimitiveIfNecessary(ResolvableType.forType(attribute.type()).toClass());
   }
 
   /** A converter does not know the row. */
   @Override
   public @Nullable AttributeConverter<Object, ?> getValueConverter() {
-    return isBound() ? null : ColumnConverter.of(returnedClass(), isText(), this::column);
+    return isBound() ? null : ColumnConverter.of(returnedClass(), isText(), this::cipher);
   }
 
   /** Reads a value that is bound to its row, which {@link RowBinding} then decrypts. */
@@ -272,7 +305,7 @@ final class EncryptedAttribute implements UserType<Object> {
       throws SQLException {
     if (!session.isEventSource()) {
       throw new LatchkeyException(
-          "%s is bound to its row: a StatelessSession can write but not read it".formatted(name),
+          "%s is bound to its row: a StatelessSession can write but not read it".formatted(this),
           "Read the entity with a Session, or remove bindTo.");
     }
     Object stored = isText() ? row.getString(position) : row.getBytes(position);
@@ -292,7 +325,7 @@ final class EncryptedAttribute implements UserType<Object> {
       return;
     }
     RowValue.Open open = (RowValue.Open) value;
-    EncryptedColumn<Object> bound = column().boundTo(open.row());
+    ValueCipher<Object> bound = open.row();
     if (isText()) {
       statement.setString(position, bound.toText(open.value()));
     } else {
@@ -304,7 +337,11 @@ final class EncryptedAttribute implements UserType<Object> {
   public boolean equals(@Nullable Object one, @Nullable Object other) {
     Object x = RowValue.unwrap(one);
     Object y = RowValue.unwrap(other);
-    return Objects.equals(x, y) || (isMutable() && codec.isSame(x, y));
+    if (!isMutable) {
+      return Objects.equals(x, y);
+    }
+    // without a copy to compare with, a change is refused by the write instead of being missed
+    return x != null && x == y ? codec.copy(x) != null : codec.isSame(x, y);
   }
 
   @Override
@@ -312,11 +349,12 @@ final class EncryptedAttribute implements UserType<Object> {
     return Objects.hashCode(RowValue.unwrap(x));
   }
 
+  /** A copy that lacks a part would be written without it. The value itself is refused then. */
   @Override
   public @Nullable Object deepCopy(@Nullable Object value) {
     return value == null || value instanceof RowValue || !isMutable()
         ? value
-        : codec.read(codec.write(value).clone());
+        : requireNonNullElse(codec.copy(value), value);
   }
 
   @Override
@@ -331,16 +369,16 @@ final class EncryptedAttribute implements UserType<Object> {
   @Override
   public @Nullable Serializable disassemble(@Nullable Object value) {
     Object plain = RowValue.unwrap(value);
-    return plain == null || !isBound() ? null : column().boundTo(CACHE).toBytes(plain);
+    return plain == null || !isBound() ? null : cached().toBytes(plain);
   }
 
   @Override
   public @Nullable Object assemble(@Nullable Serializable cached, @Nullable Object owner) {
-    return cached == null || !isBound() ? null : column().boundTo(CACHE).fromBytes((byte[]) cached);
+    return cached == null || !isBound() ? null : cached().read((byte[]) cached, StoredForm.BYTES);
   }
 
   @Override
   public String toString() {
-    return name;
+    return attribute.name();
   }
 }

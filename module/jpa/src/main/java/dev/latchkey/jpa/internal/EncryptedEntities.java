@@ -8,7 +8,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.hibernate.Length;
+import org.hibernate.SessionFactory;
+import org.hibernate.SessionFactoryObserver;
 import org.hibernate.boot.Metadata;
 import org.hibernate.boot.spi.BootstrapContext;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
@@ -21,7 +22,8 @@ import org.hibernate.mapping.ForeignKey;
 import org.hibernate.mapping.PersistentClass;
 import org.hibernate.mapping.Property;
 import org.hibernate.mapping.Table;
-import org.hibernate.type.BasicType;
+import org.hibernate.tool.schema.Action;
+import org.hibernate.tool.schema.spi.SchemaManagementToolCoordinator.ActionGrouping;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -41,93 +43,72 @@ public final class EncryptedEntities implements Integrator {
       return;
     }
     attributes.requireSupported();
+    SharedColumns shared = new SharedColumns(factory.getSqlStringGenerationContext());
     metadata.getEntityBindings().stream()
         .filter(entity -> entity.getClassName() != null) // else a history of Envers
         .forEach(
             entity -> {
               IgnoredAnnotations.refuse(entity.getMappedClass(), entity.getProperties());
-              complete(entity.getProperties(), "", entity, attributes);
+              complete(entity.getProperties(), "", entity, shared);
             });
-    if (attributes.columns().isEmpty()) {
+    MappedTables mapped = new MappedTables(metadata, factory);
+    if (mapped.readable().isEmpty()) {
       return;
     }
     if (factory.getSessionFactoryOptions().isQueryCacheEnabled()) {
       throw EncryptedAttribute.refused(
-          attributes.columns().values().iterator().next().toString(),
+          mapped.readable().get(0).declared().attribute(),
           "the query cache is enabled (hibernate.cache.use_query_cache)");
     }
-    attributes
-        .rows()
-        .register(factory.getServiceRegistry().requireService(EventListenerRegistry.class));
     Collection<Table> tables = metadata.collectTableMappings();
     tables.forEach(table -> table.getForeignKeyCollection().forEach(EncryptedEntities::check));
-    tables.stream()
-        .filter(Table::isPhysicalTable) // else its columns are in the tables of subclasses
-        .forEach(table -> add(table, attributes, factory));
+    tables.stream().filter(Table::isPhysicalTable).forEach(EncryptedEntities::check);
+    GeneratedColumns.makeRoom(tables, factory.getJdbcServices().getDialect());
+    register(metadata, mapped, attributes.factories(), factory);
   }
 
-  private static void add(
-      Table table, EncryptedAttributes attributes, SessionFactoryImplementor factory) {
+  private static void register(
+      Metadata metadata,
+      MappedTables mapped,
+      EncryptedFactories factories,
+      SessionFactoryImplementor factory) {
+    EventListenerRegistry listeners =
+        factory.getServiceRegistry().requireService(EventListenerRegistry.class);
+    RowBinding rows = new RowBinding();
+    rows.register(listeners);
+    new WriteGuard(metadata, mapped).register(listeners);
+    EncryptedFactory encrypted = new EncryptedFactory(factory, mapped.stored(), mapped.readable());
+    if (ActionGrouping.interpret(factory.getProperties()).databaseAction() == Action.VALIDATE) {
+      encrypted
+          .checkDefinitions(); // before Hibernate refuses a type without saying how to alter it
+    }
+    factory.addObserver(
+        new SessionFactoryObserver() {
+          @Override
+          public void sessionFactoryCreated(SessionFactory created) {
+            rows.check(factory);
+            factories.add(encrypted);
+          }
+        });
+  }
+
+  private static void check(Table table) {
     for (Column column : table.getColumns()) {
       EncryptedAttribute attribute = EncryptedAttributes.find(column.getValue());
-      if (attribute != null) {
-        if (column.isUnique()
-            || table.getUniqueKeys().values().stream()
-                .anyMatch(key -> key.containsColumn(column))) {
-          throw EncryptedAttribute.refused(attribute.toString(), "it has a unique constraint");
-        }
-        makeRoom(column);
-        attributes.add(mapped(attribute, table, column, factory));
+      if (attribute != null
+          && (column.isUnique()
+              || table.getUniqueKeys().values().stream()
+                  .anyMatch(key -> key.containsColumn(column)))) {
+        throw EncryptedAttribute.refused(attribute.toString(), "it has a unique constraint");
       }
     }
   }
 
-  /**
-   * Lets Hibernate create a column that can store ciphertexts, although its length and constraints
-   * are those of the plaintext: {@code @Size} and {@code @Min} of Bean Validation set them.
-   */
-  private static void makeRoom(Column column) {
-    Long length = column.getLength();
-    if (length != null && length < Length.DEFAULT) {
-      column.setLength(Length.DEFAULT);
-    }
-    column.getCheckConstraints().stream()
-        .filter(check -> check.getConstraint().matches(".*[<>]=.*"))
-        .forEach(check -> check.setConstraint("1 = 1")); // they cannot be removed
-  }
-
-  private static MappedColumn mapped(
-      EncryptedAttribute attribute, Table table, Column column, SessionFactoryImplementor factory) {
-    Column index = attribute.indexColumn();
-    Column row = attribute.rowColumn();
-    return new MappedColumn(
-        attribute,
-        factory.getSqlStringGenerationContext().format(table.getQualifiedTableName()),
-        name(column, factory),
-        table.getPrimaryKey().getColumns().stream().map(each -> name(each, factory)).toList(),
-        index != null && table.getColumn(index) != null ? name(index, factory) : null,
-        row == null
-            ? null
-            : new MappedColumn.Row(
-                name(
-                    table.getColumn(row) == null ? table.getPrimaryKey().getColumn(0) : row,
-                    factory),
-                (BasicType<?>) row.getValue().getType(),
-                factory.getWrapperOptions()));
-  }
-
-  private static String name(Column column, SessionFactoryImplementor factory) {
-    return column.getQuotedName(factory.getJdbcServices().getDialect());
-  }
-
   /** Lets Hibernate set the blind indexes, and finds what identifies a row. */
   private static void complete(
-      List<Property> properties,
-      String path,
-      PersistentClass entity,
-      EncryptedAttributes attributes) {
+      List<Property> properties, String path, PersistentClass entity, SharedColumns shared) {
     for (Property property : properties) {
-      attributes.requireEncrypted(property, entity);
+      shared.add(property, entity);
       EncryptedAttribute attribute = EncryptedAttributes.find(property.getValue());
       BlindIndex index = attribute == null ? null : attribute.index();
       if (property.getValue() instanceof Component component) {
@@ -135,7 +116,7 @@ public final class EncryptedEntities implements Integrator {
             component.getAggregateColumn() != null || component.getParentAggregateColumn() != null;
         IgnoredAnnotations.refuse(
             component.getComponentClass(), isColumn ? List.of() : component.getProperties());
-        complete(component.getProperties(), path + property.getName() + ".", entity, attributes);
+        complete(component.getProperties(), path + property.getName() + ".", entity, shared);
       } else if (attribute != null && index != null) {
         Property indexed = indexed(attribute, properties);
         if (indexed.getValue().getTable() != property.getValue().getTable()) {
@@ -158,36 +139,43 @@ public final class EncryptedEntities implements Integrator {
       if (attribute == null && property.getValue() instanceof BasicValue) {
         IgnoredAnnotations.refuse(property.getType().getReturnedClass(), List.of());
       }
-      if (attribute != null && attribute.isBound()) {
-        attribute.identifiedBy(row(attribute, property, path, entity));
+      if (attribute != null) {
+        attribute.declare(property.getColumns().get(0).getLength());
+        for (String bindTo : attribute.declared().boundTo()) {
+          attribute.rowColumns().put(bindTo, row(attribute, bindTo, property, path, entity));
+        }
       }
     }
   }
 
   private static Column row(
-      EncryptedAttribute attribute, Property property, String path, PersistentClass entity) {
+      EncryptedAttribute attribute,
+      String bindTo,
+      Property property,
+      String path,
+      PersistentClass entity) {
     if (!path.isEmpty()) {
-      throw attribute.unbindable("only attributes of the entity itself can be bound");
+      throw attribute.unbindable(bindTo, "only attributes of the entity itself can be bound");
     }
     Property id = entity.getIdentifierProperty();
-    boolean isId = id != null && id.getName().equals(attribute.bindTo());
-    if (!isId && !entity.hasProperty(attribute.bindTo())) {
-      throw attribute.unbindable("the entity has no such attribute");
+    boolean isId = id != null && id.getName().equals(bindTo);
+    if (!isId && !entity.hasProperty(bindTo)) {
+      throw attribute.unbindable(bindTo, "the entity has no such attribute");
     }
-    Property row = entity.getProperty(attribute.bindTo());
+    Property row = entity.getProperty(bindTo);
     if (!isId && row.isUpdatable()) {
-      throw attribute.unbindable("it can change; add @Column(updatable = false)");
+      throw attribute.unbindable(bindTo, "it can change; add @Column(updatable = false)");
     }
     if (!isId && row.getValueGeneratorCreator() != null) {
-      throw attribute.unbindable("its value is generated after the ciphertext");
+      throw attribute.unbindable(bindTo, "its value is generated after the ciphertext");
     }
     if (!isId && row.getValue().getTable() != property.getValue().getTable()) {
-      throw attribute.unbindable("it is a column of another table");
+      throw attribute.unbindable(bindTo, "it is a column of another table");
     }
     Class<?> type = ClassUtils.resolvePrimitiveIfNecessary(row.getType().getReturnedClass());
     if (!ROW_TYPES.contains(type)) {
       throw attribute.unbindable(
-          "its type is %s, not text, UUID or an integer".formatted(type.getSimpleName()));
+          bindTo, "its type is %s, not text, UUID or an integer".formatted(type.getSimpleName()));
     }
     return row.getColumns().get(0);
   }

@@ -77,7 +77,7 @@ final class QueryGuard extends BaseSemanticQueryWalker {
       node.accept(this);
     }
     selected
-        .filter(attribute -> annotation(attribute).filter(it -> !it.bindTo().isEmpty()).isPresent())
+        .filter(attribute -> annotation(attribute).filter(EncryptedAttribute::isBound).isPresent())
         .ifPresent(
             attribute -> {
               throw new LatchkeyException(

@@ -1,11 +1,14 @@
 package dev.latchkey.jpa.internal;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.fields.value.internal.StoredForm;
+import dev.latchkey.fields.value.internal.ValueCipher;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.event.service.spi.EventListenerRegistry;
@@ -44,20 +47,47 @@ final class RowBinding
    * An attribute with {@code bindTo}.
    *
    * @param index its position in the state of the entity
-   * @param row position of the attribute that identifies the row, or -1 for the ID
+   * @param rows position of each attribute that identifies the row, or -1 for the ID
    */
-  private record Bound(EncryptedAttribute attribute, int index, int row) {
+  private record Bound(EncryptedAttribute attribute, int index, Map<String, Integer> rows) {
 
-    private Object row(@Nullable Object id, @Nullable Object[] state) {
-      Object value = row >= 0 ? state[row] : id;
+    /** The attribute to which new ciphertexts are bound; empty if only earlier ones were. */
+    private String bindTo() {
+      return attribute.declared().bindings().get(0);
+    }
+
+    /** Its position in the state; -1 if it is the ID, or if there is none. */
+    private int row() {
+      return rows.getOrDefault(bindTo(), -1);
+    }
+
+    private boolean usesId() {
+      return rows.containsValue(-1);
+    }
+
+    private @Nullable Object value(String name, @Nullable Object id, @Nullable Object[] state) {
+      int position = rows.getOrDefault(name, -1);
+      Object value = position >= 0 ? state[position] : id;
       // the ID of a revision of Envers has several parts
-      Object part = value instanceof Map<?, ?> parts ? parts.get(attribute.bindTo()) : value;
-      if (part == null) {
-        throw new LatchkeyException(
-            "%s is bound to %s, which is null".formatted(attribute, attribute.bindTo()),
-            "Assign it before the entity is saved.");
-      }
-      return part;
+      return value instanceof Map<?, ?> parts ? parts.get(name) : value;
+    }
+
+    private ValueCipher<Object> in(@Nullable Object id, @Nullable Object[] state) {
+      return attribute.declared().in(name -> value(name, id, state));
+    }
+
+    private Object open(Object stored, @Nullable Object id, @Nullable Object[] state) {
+      return stored instanceof byte[] bytes
+          ? in(id, state).read(bytes, StoredForm.BYTES)
+          : in(id, state).fromText((String) stored);
+    }
+
+    /** Whether ciphertexts of one row decrypt in the other. A database may pad text. */
+    private static boolean isSameRow(@Nullable Object one, @Nullable Object other) {
+      return Objects.equals(one, other)
+          || (one instanceof String text
+              && other instanceof String padded
+              && text.stripTrailing().equals(padded.stripTrailing()));
     }
   }
 
@@ -80,13 +110,23 @@ final class RowBinding
   }
 
   private static void check(Bound bound, EntityPersister entity) {
-    if (bound.row < 0 && entity.getGenerator().generatedOnExecution()) {
-      throw bound.attribute.unbindable("the database generates it");
-    }
     boolean[] lazy = entity.getPropertyLaziness();
-    if (lazy[bound.index] || (bound.row >= 0 && lazy[bound.row])) {
-      throw bound.attribute.unbindable("one of them is loaded lazily");
-    }
+    bound.rows.forEach(
+        (name, position) -> {
+          if (position < 0 && entity.getGenerator().generatedOnExecution()) {
+            throw bound.attribute.unbindable(name, "the database generates it");
+          }
+          if (lazy[bound.index] || (position >= 0 && lazy[position])) {
+            throw bound.attribute.unbindable(name, "one of them is loaded lazily");
+          }
+          if (entity.getAuditMapping() != null && !entity.isPropertyAuditedExcluded(bound.index)) {
+            throw new LatchkeyException(
+                "%s cannot be bound to %s: Hibernate's @Audited writes it without its row"
+                    .formatted(bound.attribute, name),
+                "Annotate the attribute with @Audited.Excluded, use the @Audited of Envers, or"
+                    + " remove bindTo.");
+          }
+        });
   }
 
   @Override
@@ -103,25 +143,33 @@ final class RowBinding
   @Override
   public boolean onPreUpdate(PreUpdateEvent event) {
     for (Bound bound : of(event.getPersister())) {
-      if (bound.row >= 0 && !isSameRow(bound, event)) {
+      if (bound.row() >= 0 && !isSameRow(bound, event)) {
         throw new LatchkeyException(
-            "%s is bound to %s, which changed".formatted(bound.attribute, bound.attribute.bindTo()),
+            "%s is bound to %s, which changed".formatted(bound.attribute, bound.bindTo()),
             "Bind it to an attribute that never changes.");
       }
     }
-    wrap(event.getPersister(), event.getId(), event.getState());
+    @Nullable Object[] state = event.getState();
+    boolean usesId =
+        of(event.getPersister()).stream()
+            .anyMatch(bound -> bound.usesId() && state[bound.index] != null);
+    Object id =
+        usesId
+            ? Sessions.storedId(event.getId(), event.getPersister(), event.getSession())
+            : event.getId();
+    wrap(event.getPersister(), id, state);
     return false;
   }
 
   private static boolean isSameRow(Bound bound, PreUpdateEvent event) {
-    Object row = event.getState()[bound.row];
-    return before(bound, event).stream().allMatch(before -> bound.attribute.isSameRow(before, row));
+    Object row = event.getState()[bound.row()];
+    return before(bound, event).stream().allMatch(before -> Bound.isSameRow(before, row));
   }
 
   /** What identified the row until now. A stateless session did not load it. */
   private static List<? extends @Nullable Object> before(Bound bound, PreUpdateEvent event) {
     if (event.getOldState() != null) {
-      return Collections.singletonList(event.getOldState()[bound.row]);
+      return Collections.singletonList(event.getOldState()[bound.row()]);
     }
     if (event.getState()[bound.index] == null) {
       return List.of();
@@ -130,7 +178,7 @@ final class RowBinding
         .getSession()
         .createSelectionQuery(
             "select e.%s from %s e where id(e) = :id"
-                .formatted(bound.attribute.bindTo(), event.getPersister().getEntityName()),
+                .formatted(bound.bindTo(), event.getPersister().getEntityName()),
             Object.class)
         .setParameter("id", event.getId())
         .getResultList();
@@ -165,17 +213,35 @@ final class RowBinding
     @Nullable Object[] state = event.getState();
     for (Bound bound : of(event.getPersister())) {
       if (state[bound.index] instanceof RowValue.Stored stored) {
-        state[bound.index] = bound.attribute.open(stored.stored(), bound.row(event.getId(), state));
+        state[bound.index] = open(bound, stored.stored(), event);
       }
+    }
+  }
+
+  private static Object open(Bound bound, Object stored, PreLoadEvent event) {
+    try {
+      return bound.open(stored, event.getId(), event.getState());
+    } catch (IllegalStateException ex) {
+      Object id = Sessions.storedId(event.getId(), event.getPersister(), event.getSession());
+      if (Objects.equals(id, event.getId())) {
+        throw ex;
+      }
+      return bound.open(stored, id, event.getState());
     }
   }
 
   private void wrap(EntityPersister persister, @Nullable Object id, @Nullable Object[] state) {
     for (Bound bound : of(persister)) {
       Object value = RowValue.unwrap(state[bound.index]);
-      if (value != null) {
-        state[bound.index] = new RowValue.Open(value, bound.row(id, state));
+      if (value == null) {
+        continue;
       }
+      if (!bound.bindTo().isEmpty() && bound.value(bound.bindTo(), id, state) == null) {
+        throw new LatchkeyException(
+            "%s is bound to %s, which is null".formatted(bound.attribute, bound.bindTo()),
+            "Assign it before the entity is saved.");
+      }
+      state[bound.index] = new RowValue.Open(value, bound.in(id, state));
     }
   }
 
@@ -201,6 +267,10 @@ final class RowBinding
     EncryptedAttribute attribute = EncryptedAttributes.find(type);
     return attribute == null || !attribute.isBound()
         ? null
-        : new Bound(attribute, index, names.indexOf(attribute.bindTo()));
+        : new Bound(
+            attribute,
+            index,
+            attribute.declared().boundTo().stream()
+                .collect(Collectors.toMap(name -> name, names::indexOf)));
   }
 }

@@ -1,5 +1,6 @@
 package dev.latchkey.jpa.internal;
 
+import dev.latchkey.fields.value.internal.ValueCipher;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,9 +12,9 @@ sealed interface RowValue {
   /**
    * A value that is about to be written.
    *
-   * @param row identifies the row
+   * @param row the cipher of its row
    */
-  record Open(Object value, Object row) implements RowValue {
+  record Open(Object value, ValueCipher<Object> row) implements RowValue {
 
     /** Hibernate logs what it binds. */
     @Override

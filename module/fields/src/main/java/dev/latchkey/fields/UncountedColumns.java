@@ -1,0 +1,57 @@
+package dev.latchkey.fields;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.fields.value.internal.ColumnUses;
+import dev.latchkey.key.KeysetId;
+import dev.latchkey.key.rotation.KeyReferences;
+import dev.latchkey.key.rotation.internal.RotationService;
+import dev.latchkey.key.rotation.internal.data.ReferenceSource;
+import dev.latchkey.reencryption.Reencryption;
+import java.util.List;
+import org.springframework.beans.factory.ListableBeanFactory;
+
+/** Keeps the keys of a keyset while a {@link FieldCipher} has a column that nothing counts. */
+final class UncountedColumns implements KeyReferences {
+
+  private final ListableBeanFactory beans;
+  private final ColumnUses uses = new ColumnUses(this::guard);
+
+  UncountedColumns(ListableBeanFactory beans) {
+    this.beans = beans;
+  }
+
+  ColumnUses uses() {
+    return uses;
+  }
+
+  /** Its name is not stored: it knows only the columns that this instance has used so far. */
+  private void guard(String keyset) {
+    beans
+        .getBeanProvider(RotationService.class)
+        .ifAvailable(it -> it.addReferences(keyset, new ReferenceSource(this, null, false, null)));
+  }
+
+  @Override
+  public long count(KeysetId keyset, long keyId) {
+    List<String> columns = uses.uncounted(keyset.name());
+    if (columns.isEmpty() || hasCounterOfItsOwn(keyset)) {
+      return 0;
+    }
+    throw new LatchkeyException(
+        "Nothing counts the rows of " + String.join(", ", columns),
+        "Declare a bean for each column, with reencryptText or reencryptBytes. If the values are"
+            + " not in a table, or may be lost with their key, declare a KeyReferences bean.");
+  }
+
+  /** Such a bean may count any column, so the application is trusted. */
+  private boolean hasCounterOfItsOwn(KeysetId keyset) {
+    return beans.getBeansOfType(KeyReferences.class).values().stream()
+        .filter(each -> !(each instanceof Reencryption) || each.covers(keyset))
+        .anyMatch(each -> !uses.explains(each.what()));
+  }
+
+  @Override
+  public String what() {
+    return "columns of a FieldCipher";
+  }
+}

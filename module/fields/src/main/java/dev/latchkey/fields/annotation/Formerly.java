@@ -1,0 +1,40 @@
+package dev.latchkey.fields.annotation;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * How rows of an {@link Encrypted} attribute were encrypted earlier. Name only what was different.
+ *
+ * <pre class="code">
+ * &#064;Encrypted(
+ *     value = "payments",
+ *     bindTo = "id",
+ *     formerly = &#064;Formerly(keyset = "customers", bindTo = Formerly.UNBOUND))
+ * String iban;
+ * </pre>
+ *
+ * @since 0.1
+ */
+@Documented
+@Retention(RetentionPolicy.RUNTIME)
+@Target({})
+public @interface Formerly {
+
+  /** The same as the attribute declares now. */
+  String UNCHANGED = "<unchanged>";
+
+  /** The {@link #bindTo} of ciphertexts that were not bound to their row. */
+  String UNBOUND = "";
+
+  /** Name of the earlier keyset, which must still be configured. */
+  String keyset() default UNCHANGED;
+
+  /** The earlier table and column, such as {@code customer.iban}. */
+  String context() default UNCHANGED;
+
+  /** The attribute that identified the row, or {@link #UNBOUND}. */
+  String bindTo() default UNCHANGED;
+}

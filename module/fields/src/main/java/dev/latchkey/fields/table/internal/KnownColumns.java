@@ -1,0 +1,40 @@
+package dev.latchkey.fields.table.internal;
+
+import dev.latchkey.reencryption.Reencryption;
+import dev.latchkey.reencryption.ReencryptionRegistry;
+import java.util.ArrayList;
+import java.util.List;
+import javax.sql.DataSource;
+
+/** The columns that an application encrypts, whether they are found during startup or later. */
+public final class KnownColumns {
+
+  private final ReencryptionRegistry late;
+  private final List<Reencryption<?>> reencryptions = new ArrayList<>();
+  private boolean isCollected;
+
+  /**
+   * Creates an empty list.
+   *
+   * @param late counts the columns that are found after startup
+   */
+  public KnownColumns(ReencryptionRegistry late) {
+    this.late = late;
+  }
+
+  /** Adds columns of one database. */
+  public synchronized void add(List<TableColumn> columns, DataSource database) {
+    List<Reencryption<?>> added =
+        columns.stream().flatMap(each -> each.reencryptions(database, columns)).toList();
+    reencryptions.addAll(added);
+    if (isCollected) {
+      added.forEach(late::register);
+    }
+  }
+
+  /** What re-encrypts the columns so far. Those that are added afterwards are registered. */
+  public synchronized List<Reencryption<?>> collect() {
+    isCollected = true;
+    return List.copyOf(reencryptions);
+  }
+}

@@ -1,0 +1,55 @@
+package dev.latchkey.fields.table.internal;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.latchkey.fields.value.internal.StoredForm;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import javax.sql.DataSource;
+
+/**
+ * Keeps a job from replacing text that is not the plaintext itself. Startup reports such columns,
+ * but may not have reached the database.
+ *
+ * @param wasLargeObject whether PostgreSQL stored the plaintext as a large object
+ */
+record PlaintextGuard(
+    String table, String column, StoredForm form, boolean wasLargeObject, DataSource database)
+    implements Consumer<byte[]> {
+
+  private static final Pattern NUMBER = Pattern.compile("\\d{1,10}");
+
+  /** What a driver returns for bytes that are not text. */
+  private static final char REPLACEMENT = 0xFFFD;
+
+  @Override
+  public void accept(byte[] stored) {
+    if (form == StoredForm.BYTES) {
+      return;
+    }
+    String text = new String(stored, UTF_8);
+    boolean isNumber = wasLargeObject && NUMBER.matcher(text).matches();
+    boolean isReplaced = text.indexOf(REPLACEMENT) >= 0;
+    if (!isNumber && !isReplaced) {
+      return;
+    }
+    try (Connection connection = database.getConnection()) {
+      Optional<LiveColumn> live = LiveColumn.find(connection, table, column);
+      if (isReplaced && live.map(LiveColumn::isBinary).orElse(true)) {
+        throw refused("is bytes that are not text");
+      }
+      if (isNumber && (live.isEmpty() || live.get().isLargeObject(Long.parseLong(text)))) {
+        throw refused("is the number of a large object");
+      }
+    } catch (SQLException ex) {
+      throw refused("cannot be checked (SQL state %s)".formatted(ex.getSQLState()));
+    }
+  }
+
+  private IllegalStateException refused(String reason) {
+    return new IllegalStateException("The plaintext of %s.%s %s".formatted(table, column, reason));
+  }
+}

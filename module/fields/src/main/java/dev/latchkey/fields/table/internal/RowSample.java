@@ -1,0 +1,135 @@
+package dev.latchkey.fields.table.internal;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.joining;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.fields.value.internal.StoredForm;
+import dev.latchkey.fields.value.internal.ValueCipher;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Opens a few rows of a column, to notice at startup that its names or its binding changed. */
+final class RowSample {
+
+  private static final Logger logger = LoggerFactory.getLogger(RowSample.class);
+
+  private static final int FEW = 5;
+
+  /** How many rows are read if none of the first few opens. */
+  private static final int MORE = 200;
+
+  /** Finding rows that are not null may read the whole table. */
+  private static final int TIMEOUT_SECONDS = 2;
+
+  private final TableColumn column;
+  private int read;
+  private int opened;
+  private int unopened;
+  private int unreadable;
+  private @Nullable String problem;
+
+  private RowSample(TableColumn column) {
+    this.column = column;
+  }
+
+  /**
+   * Samples a column.
+   *
+   * @throws LatchkeyException if there are rows whose key is enabled, and none of them opens
+   */
+  static void check(TableColumn column, Connection connection) throws SQLException {
+    RowSample first = of(column, "is not null", FEW, connection);
+    RowSample sample = first;
+    if (first.opened == 0 && first.read == FEW) {
+      String ciphertexts = "like '%s%%'".formatted(StoredForm.MARKER);
+      sample =
+          of(
+              column,
+              column.form() == StoredForm.TEXT ? ciphertexts : "is not null",
+              MORE,
+              connection);
+    }
+    if (sample.opened == 0 && sample.unopened > 0) {
+      throw sample.refusal();
+    }
+    if (first.problem != null) {
+      logger.warn(
+          "{} of {} sampled rows of {} cannot be read: {}",
+          first.unreadable,
+          first.read,
+          column,
+          first.problem);
+    }
+  }
+
+  private static RowSample of(TableColumn column, String condition, int rows, Connection connection)
+      throws SQLException {
+    RowSample sample = new RowSample(column);
+    String sql =
+        "select %s from %s where %s %s"
+            .formatted(
+                column.columns().collect(joining(", ")), column.table(), column.name(), condition);
+    try (Statement query = connection.createStatement()) {
+      int timeout = query.getQueryTimeout();
+      query.setMaxRows(rows);
+      query.setQueryTimeout(TIMEOUT_SECONDS);
+      try (ResultSet row = query.executeQuery(sql)) {
+        while (row.next()) {
+          sample.take(requireNonNull(column.stored(row)), column.cipher(row));
+        }
+      } finally {
+        query.setQueryTimeout(timeout); // H2 keeps it for the session
+      }
+    }
+    return sample;
+  }
+
+  private void take(byte[] stored, ValueCipher<Object> cipher) {
+    read++;
+    if (cipher.hasEnabledKey(stored, column.form())) {
+      if (cipher.opens(stored, column.form())) {
+        opened++;
+      } else {
+        unopened++;
+      }
+    }
+    try {
+      Object unused = cipher.read(stored, column.form());
+    } catch (IllegalStateException | IllegalArgumentException ex) {
+      unreadable++;
+      problem = ex.getMessage();
+    }
+  }
+
+  private LatchkeyException refusal() {
+    DeclaredColumn declared = column.declared();
+    String binding = declared.bindings().get(0);
+    return new LatchkeyException(
+        "%s cannot be read: none of %s sampled rows of %s decrypts"
+            .formatted(declared.attribute(), unopened, column),
+        """
+        Their key is enabled, but they were not encrypted for "%s"%s. Nothing was changed.
+
+        If the table or column was renamed, or this is a view, name the table and column for which \
+        the rows were encrypted:
+
+            @Encrypted(context = "old_table.old_column", ...)
+
+        If bindTo changed, or to move the rows to the new names, name what they were encrypted \
+        with, and request reencrypt:
+
+            @Encrypted(formerly = @Formerly(context = "old_table.old_column"), ...)
+            @Encrypted(formerly = @Formerly(bindTo = Formerly.UNBOUND), ...)"""
+            .formatted(
+                declared.context(),
+                binding.isEmpty()
+                    ? " without bindTo"
+                    : " with bindTo = \"%s\"".formatted(binding)));
+  }
+}

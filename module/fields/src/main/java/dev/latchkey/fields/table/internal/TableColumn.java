@@ -1,0 +1,165 @@
+package dev.latchkey.fields.table.internal;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.fields.BlindIndex;
+import dev.latchkey.fields.value.internal.StoredForm;
+import dev.latchkey.fields.value.internal.StoredValues;
+import dev.latchkey.fields.value.internal.ValueCipher;
+import dev.latchkey.reencryption.JdbcColumn;
+import dev.latchkey.reencryption.Reencryption;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A column that stores an encrypted attribute, as SQL names it.
+ *
+ * @param table with its schema and quotes, where it has them
+ * @param id columns that identify a row
+ * @param rows the column of each attribute to which ciphertexts are bound
+ * @param index the blind index, if there is one
+ */
+public record TableColumn(
+    DeclaredColumn declared,
+    String table,
+    String name,
+    List<String> id,
+    Map<String, Row> rows,
+    @Nullable Index index,
+    Mapping mapping) {
+
+  /** A column that identifies the row. Its values in the database may look different. */
+  public record Row(String name, Reader reader) {}
+
+  /** Reads a column as the application sees it. */
+  @FunctionalInterface
+  public interface Reader {
+    @Nullable Object read(ResultSet row, int position) throws SQLException;
+  }
+
+  /** The column of a blind index. */
+  public record Index(String name, BlindIndex index) {}
+
+  /**
+   * What the mapping says about the column.
+   *
+   * @param isWritten whether the application writes it
+   * @param plaintextBytes how many bytes its declared length allows; 0 if none is declared
+   * @param wasLargeObject whether PostgreSQL stored its plaintext as a large object
+   */
+  public record Mapping(boolean isWritten, long plaintextBytes, boolean wasLargeObject) {
+
+    /** A column that is written, and about which nothing else is declared. */
+    public static final Mapping PLAIN = new Mapping(true, 0, false);
+  }
+
+  public StoredForm form() {
+    return declared.form();
+  }
+
+  /**
+   * What re-encrypts and counts the column, for each of its keysets and for its index.
+   *
+   * @param others the columns of the same database, of which this one may be a view
+   */
+  public Stream<Reencryption<?>> reencryptions(DataSource database, List<TableColumn> others) {
+    JdbcColumn<?> stored = stored(name, database);
+    JdbcColumn<?> indexed = index == null ? null : stored(index.name, database).computedFrom(name);
+    for (TableColumn other : others) {
+      if (!other.table.equals(table) && other.declared.isEncryptedLike(declared)) {
+        stored = stored.unlessViewOf(other.table, other.name);
+        if (indexed != null && other.index != null) {
+          indexed = indexed.unlessViewOf(other.table, other.index.name);
+        }
+      }
+    }
+    return reencryptions(
+        rows.isEmpty()
+            ? stored
+            : stored.withAssociatedDataFrom(this::contexts, rowColumns().toArray(String[]::new)),
+        indexed,
+        database);
+  }
+
+  private Stream<Reencryption<?>> reencryptions(
+      JdbcColumn<?> stored, @Nullable JdbcColumn<?> indexed, DataSource database) {
+    PlaintextGuard guard =
+        new PlaintextGuard(table, name, form(), mapping.wasLargeObject, database);
+    Stream<Reencryption<?>> values =
+        declared.keysets().stream()
+            .map(keys -> StoredValues.of(declared.cipher(), keys, form(), guard).in(stored));
+    if (index == null || indexed == null) {
+      return values;
+    }
+    Reencryption<?> indexes =
+        index.index.reindex(indexed, this::value, columns().toArray(String[]::new));
+    return Stream.concat(
+        declared.cipher().acceptsPlaintext() ? values.map(each -> each.after(indexes)) : values,
+        Stream.of(indexes));
+  }
+
+  private JdbcColumn<?> stored(String column, DataSource database) {
+    JdbcColumn<?> stored = JdbcColumn.of(database, table, id.get(0), Object.class, column);
+    for (String more : id.subList(1, id.size())) {
+      stored = stored.withIdColumn(more, Object.class);
+    }
+    return stored;
+  }
+
+  private byte[] contexts(ResultSet row) throws SQLException {
+    try {
+      return StoredValues.contextsOf(cipher(row));
+    } catch (IllegalArgumentException ex) {
+      throw new LatchkeyException(
+          "%s is bound to %s, which is null".formatted(this, declared.bindings().get(0)),
+          "Assign it in this row.");
+    }
+  }
+
+  private @Nullable Object value(ResultSet row) throws SQLException {
+    byte[] stored = stored(row);
+    return stored == null ? null : cipher(row).read(stored, form());
+  }
+
+  /** The columns that {@link #stored(ResultSet)} and {@link #cipher} read. */
+  Stream<String> columns() {
+    return Stream.concat(Stream.of(name), rowColumns());
+  }
+
+  private Stream<String> rowColumns() {
+    return rows.values().stream().map(Row::name).distinct();
+  }
+
+  byte @Nullable [] stored(ResultSet row) throws SQLException {
+    int position = row.findColumn(SqlNames.unquoted(name));
+    if (form() == StoredForm.BYTES) {
+      return row.getBytes(position);
+    }
+    String text = row.getString(position);
+    return text == null ? null : text.getBytes(UTF_8);
+  }
+
+  /** The cipher of the current row, whose reading does not count as a use of a key. */
+  ValueCipher<Object> cipher(ResultSet row) throws SQLException {
+    Map<String, @Nullable Object> values = new HashMap<>();
+    for (String attribute : rows.keySet()) {
+      Row column = requireNonNull(rows.get(attribute));
+      values.put(
+          attribute, column.reader.read(row, row.findColumn(SqlNames.unquoted(column.name))));
+    }
+    return declared.in(values::get).uncounted();
+  }
+
+  @Override
+  public String toString() {
+    return table.startsWith("(") ? declared.cipher().name() : table + "." + name; // of a query
+  }
+}

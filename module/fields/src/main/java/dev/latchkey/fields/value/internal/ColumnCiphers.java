@@ -1,0 +1,41 @@
+package dev.latchkey.fields.value.internal;
+
+import dev.latchkey.fields.internal.FieldCodec;
+import dev.latchkey.key.live.internal.KeysetRegistry;
+import java.lang.reflect.Type;
+import java.util.List;
+
+/** Creates the ciphers of an application's columns. */
+public record ColumnCiphers(KeysetRegistry keysets, PlaintextPolicy plaintext, ColumnUses uses) {
+
+  /**
+   * Those of a tool, which accept plaintext only for columns that ask for it, without a warning.
+   */
+  public static ColumnCiphers of(KeysetRegistry keysets) {
+    return new ColumnCiphers(
+        keysets, new PlaintextPolicy(false, false), new ColumnUses(keyset -> {}));
+  }
+
+  /**
+   * The keys of a keyset.
+   *
+   * @throws dev.latchkey.LatchkeyException if the keyset cannot encrypt columns
+   */
+  public ColumnKeys keys(String keyset) {
+    return new ColumnKeys(keysets, keyset);
+  }
+
+  /**
+   * The cipher of a column.
+   *
+   * @param name the table and column, for messages
+   * @param contexts the one that is written, followed by earlier ones that are only read
+   * @param accepts whether the column itself accepts plaintext
+   */
+  public <T> ValueCipher<T> cipher(
+      String name, Type type, List<Context> contexts, Conventions conventions, boolean accepts) {
+    FieldCodec<T> codec = FieldCodec.of(type);
+    PlaintextReader<T> reader = new PlaintextReader<>(codec, conventions);
+    return new ValueCipher<>(name, codec, contexts, reader, plaintext.reads(name, accepts), true);
+  }
+}

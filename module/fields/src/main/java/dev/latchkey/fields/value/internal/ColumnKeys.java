@@ -1,0 +1,83 @@
+package dev.latchkey.fields.value.internal;
+
+import com.google.crypto.tink.Aead;
+import com.google.crypto.tink.KeysetHandle;
+import com.google.crypto.tink.RegistryConfiguration;
+import dev.latchkey.key.KeyState;
+import dev.latchkey.key.live.Reencryptor;
+import dev.latchkey.key.live.internal.KeysetRegistry;
+import java.security.GeneralSecurityException;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** The keyset that encrypts a column. */
+public final class ColumnKeys {
+
+  private static final Set<KeyState> ENABLED =
+      Set.of(KeyState.PENDING, KeyState.ACTIVE, KeyState.RETIRED);
+
+  private final KeysetRegistry keysets;
+  private final Aead aead;
+  private final Aead uncounted;
+  private final Reencryptor ids;
+  private final Map<Long, Integer> overheads = new ConcurrentHashMap<>();
+
+  /**
+   * Finds a keyset.
+   *
+   * @throws dev.latchkey.LatchkeyException if there is no such keyset, if it has no {@code Aead},
+   *     or if its ciphertexts carry no key ID
+   */
+  ColumnKeys(KeysetRegistry keysets, String keyset) {
+    this.keysets = keysets;
+    this.aead = keysets.primitive(keyset, Aead.class);
+    this.ids = keysets.reencryptor(keyset);
+    this.uncounted = keysets.primitiveToReencrypt(keyset, Aead.class);
+  }
+
+  public String keyset() {
+    return ids.keyset();
+  }
+
+  /** The primitive, whose decryptions count as uses of a key if {@code isUse}. */
+  Aead aead(boolean isUse) {
+    return isUse ? aead : uncounted;
+  }
+
+  Reencryptor ids() {
+    return ids;
+  }
+
+  /** Whether a ciphertext names a key of this keyset that decrypts. */
+  boolean isEnabled(byte[] ciphertext) {
+    OptionalLong id = ids.keyId(ciphertext);
+    return id.isPresent()
+        && keysets
+            .snapshot(keyset())
+            .metadata()
+            .find(id.getAsLong())
+            .filter(key -> ENABLED.contains(key.state()))
+            .isPresent();
+  }
+
+  /** How many bytes the active key adds to a plaintext. */
+  int overhead() {
+    return overheads.computeIfAbsent(ids.primaryKeyId(), id -> measureOverhead());
+  }
+
+  /** With a throwaway key of the same kind, so that it does not count as a use. */
+  private int measureOverhead() {
+    try {
+      KeysetHandle keys = keysets.snapshot(keyset()).handle();
+      return KeysetHandle.generateNew(
+              keys.getPrimary().getKey().getParameters(), RegistryConfiguration.get())
+          .getPrimitive(RegistryConfiguration.get(), Aead.class)
+          .encrypt(new byte[0], new byte[0])
+          .length;
+    } catch (GeneralSecurityException ex) {
+      return StoredForm.MOST_OVERHEAD;
+    }
+  }
+}

@@ -1,0 +1,33 @@
+package dev.latchkey.fields.value.internal;
+
+import java.time.ZoneId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the text of a column does not say about the plaintext that was written into it.
+ *
+ * @param isApplication whether the time zone of this JVM is that of the application
+ * @param timestamps time zone in which JDBC wrote timestamps; null for that of the JVM
+ * @param instants time zone of an {@code Instant} without an offset; null if it is unknown
+ * @param offsetTimes time zone of an {@code OffsetDateTime} or {@code ZonedDateTime} without an
+ *     offset; null if it is unknown
+ * @param hasUtcTimes whether an {@code OffsetTime} without an offset is as Hibernate normalizes it
+ * @param keepsOffsets whether an offset in the text is that of the value, and not that of the
+ *     session that converted the column
+ * @param hasNanosecondDurations whether a duration that is a number counts nanoseconds
+ * @param hasOrdinals whether an enum constant that is a number is its position
+ */
+public record Conventions(
+    boolean isApplication,
+    @Nullable ZoneId timestamps,
+    @Nullable ZoneId instants,
+    @Nullable ZoneId offsetTimes,
+    boolean hasUtcTimes,
+    boolean keepsOffsets,
+    boolean hasNanosecondDurations,
+    boolean hasOrdinals) {
+
+  /** Those of code that uses JDBC directly. */
+  public static final Conventions JDBC =
+      new Conventions(true, null, null, null, false, true, false, true);
+}

@@ -1,0 +1,158 @@
+package dev.latchkey.fields.value.internal;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.latchkey.fields.internal.FieldCodec;
+import dev.latchkey.fields.internal.UnfaithfulValueException;
+import java.lang.reflect.Field;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.NumberUtils;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Reads what a column stored before it was encrypted, in the text that a database produces when the
+ * column is altered. It never guesses: what could mean two things is refused.
+ */
+record PlaintextReader<T>(FieldCodec<T> codec, Conventions conventions) {
+
+  private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?");
+  private static final Pattern INTEGER = Pattern.compile("-?\\d+");
+  private static final Set<String> TRUE = Set.of("true", "t", "y", "1", "\1");
+  private static final Set<String> FALSE = Set.of("false", "f", "n", "0", "\0");
+  private static final BigInteger SECOND = BigInteger.valueOf(1_000_000_000);
+  private static final int UUID_BYTES = 16;
+
+  /**
+   * The bytes to encrypt. Text, bytes and JSON remain as they are, so that nothing is lost that
+   * this version of their class does not know.
+   */
+  @SuppressWarnings("unchecked") // the value is of the codec's type
+  byte[] convert(byte[] stored) {
+    Class<?> type = ClassUtils.resolvePrimitiveIfNecessary(codec.type().getRawClass());
+    if (type == byte[].class) {
+      return stored;
+    }
+    if (type == UUID.class && stored.length == UUID_BYTES) {
+      ByteBuffer bytes = ByteBuffer.wrap(stored);
+      return codec.write((T) new UUID(bytes.getLong(), bytes.getLong()));
+    }
+    String text = text(stored);
+    if (type == String.class) {
+      return stored;
+    }
+    Object value = scalar(type, text);
+    if (value == null && !codec.isJson(text)) {
+      value = codec.readUnquoted(text);
+    }
+    if (value != null) {
+      return codec.writeFaithfully((T) value);
+    }
+    T unused = codec.read(stored); // fails if it is not of this type
+    return stored;
+  }
+
+  private static String text(byte[] stored) {
+    try {
+      return UTF_8.newDecoder().decode(ByteBuffer.wrap(stored)).toString();
+    } catch (CharacterCodingException ex) {
+      throw new UnfaithfulValueException("it is not UTF-8", "Convert the column to UTF-8.");
+    }
+  }
+
+  /** Null if the type has no text of its own in databases. */
+  private @Nullable Object scalar(Class<?> type, String padded) {
+    if (type == char[].class) {
+      return padded.toCharArray();
+    }
+    if (type == Character.class && padded.length() <= 1) {
+      return padded.isEmpty() ? ' ' : padded.charAt(0); // a database strips a space
+    }
+    String text = padded.stripTrailing();
+    if (text.startsWith("\"")) {
+      return null;
+    }
+    if (type == Boolean.class) {
+      String word = text.toLowerCase(Locale.ROOT);
+      if (TRUE.contains(word) || FALSE.contains(word)) {
+        return TRUE.contains(word);
+      }
+    }
+    if (type == Boolean.class || type == Character.class) {
+      throw new IllegalArgumentException(); // Jackson would take any number
+    }
+    if (NumberUtils.STANDARD_NUMBER_TYPES.contains(type)) {
+      return number(type.asSubclass(Number.class), text);
+    }
+    if (type.isEnum()) {
+      return constant(type, text);
+    }
+    if (type == Duration.class && NUMBER.matcher(text).matches()) {
+      return duration(text);
+    }
+    return new PlaintextTimes(conventions).read(type, text);
+  }
+
+  private static Number number(Class<? extends Number> type, String text) {
+    return type == Double.class || type == Float.class || type == BigDecimal.class
+        ? NumberUtils.parseNumber(text, type)
+        : NumberUtils.convertNumberToTargetClass(new BigDecimal(text).toBigIntegerExact(), type);
+  }
+
+  private @Nullable Object constant(Class<?> type, String text) {
+    Enum<?>[] constants = (Enum<?>[]) type.getEnumConstants();
+    Optional<Field> code = code(type);
+    for (Enum<?> each : constants) {
+      Object stored = code.isEmpty() ? each.name() : ReflectionUtils.getField(code.get(), each);
+      if (text.equals(String.valueOf(stored))) {
+        return each;
+      }
+    }
+    if (!INTEGER.matcher(text).matches()) {
+      return null;
+    }
+    int ordinal = Integer.parseInt(text);
+    if (code.isPresent() || !conventions.hasOrdinals() || ordinal < 0) {
+      throw new UnfaithfulValueException(
+          "it is a number that is not a constant of " + type.getSimpleName(),
+          "Update the column to the names of the constants.");
+    }
+    if (ordinal >= constants.length) {
+      throw new IllegalArgumentException();
+    }
+    return constants[ordinal];
+  }
+
+  /** The field whose value JPA stores instead of a constant's name or position. */
+  private static Optional<Field> code(Class<?> type) {
+    Optional<Field> code =
+        Arrays.stream(type.getDeclaredFields())
+            .filter(
+                each ->
+                    MergedAnnotations.from(each).isPresent("jakarta.persistence.EnumeratedValue"))
+            .findFirst();
+    code.ifPresent(ReflectionUtils::makeAccessible);
+    return code;
+  }
+
+  private Duration duration(String number) {
+    if (!conventions.hasNanosecondDurations() || !INTEGER.matcher(number).matches()) {
+      throw new UnfaithfulValueException(
+          "it is a duration without a unit", "Update the column to ISO 8601, such as PT90S.");
+    }
+    BigInteger[] parts = new BigInteger(number).divideAndRemainder(SECOND);
+    return Duration.ofSeconds(parts[0].longValueExact(), parts[1].longValue());
+  }
+}

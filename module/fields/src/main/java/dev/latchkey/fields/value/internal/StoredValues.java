@@ -1,0 +1,124 @@
+package dev.latchkey.fields.value.internal;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.key.live.Reencryptor;
+import dev.latchkey.reencryption.JdbcColumn;
+import dev.latchkey.reencryption.Reencryption;
+import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Re-encrypts values as a column stores them, which may be plaintext. It opens every value, so that
+ * one that cannot be read counts as failed whatever its key is.
+ *
+ * @param keys the keyset whose ciphertexts are counted
+ * @param inRow the cipher of a row, from the associated data that the column read for it
+ * @param beforeReplacing sees each plaintext first, and throws if it must remain
+ */
+public record StoredValues(
+    Reencryptor keys,
+    StoredForm form,
+    Function<byte[], ValueCipher<?>> inRow,
+    Consumer<byte[]> beforeReplacing)
+    implements Reencryptor {
+
+  /** The values of a column that provides the associated data of each row, or none. */
+  public static StoredValues of(ValueCipher<?> cipher, StoredForm form) {
+    ValueCipher<?> job = cipher.uncounted();
+    Context context = job.contexts().get(0);
+    return new StoredValues(
+        context.keys().ids(),
+        form,
+        data -> data.length == 0 ? job : job.in(List.of(context.with(data))),
+        plaintext -> {});
+  }
+
+  /** The values of a column that provides the {@link #contextsOf contexts} of each row, or none. */
+  public static StoredValues of(
+      ValueCipher<?> cipher, ColumnKeys keys, StoredForm form, Consumer<byte[]> beforeReplacing) {
+    ValueCipher<?> job = cipher.uncounted();
+    return new StoredValues(
+        keys.ids(), form, data -> data.length == 0 ? job : in(job, data), beforeReplacing);
+  }
+
+  /** All contexts of a row as one array, which is what a job passes from a row to its value. */
+  public static byte[] contextsOf(ValueCipher<?> row) {
+    byte[] unused = row.associatedData(); // fails if the row cannot be written
+    int size = 0;
+    for (Context each : row.contexts()) {
+      size += Integer.BYTES + each.associatedData().length;
+    }
+    ByteBuffer all = ByteBuffer.allocate(size);
+    for (Context each : row.contexts()) {
+      all.putInt(each.associatedData().length).put(each.associatedData());
+    }
+    return all.array();
+  }
+
+  private static ValueCipher<?> in(ValueCipher<?> column, byte[] contextsOfRow) {
+    ByteBuffer all = ByteBuffer.wrap(contextsOfRow);
+    List<Context> contexts = new ArrayList<>();
+    for (Context each : column.contexts()) {
+      byte[] data = new byte[all.getInt()];
+      all.get(data);
+      contexts.add(each.with(data));
+    }
+    return column.in(contexts);
+  }
+
+  /** Re-encrypts a column with them. */
+  public <I> Reencryption<I> in(JdbcColumn<I> column) {
+    return Reencryption.of(
+        this, form == StoredForm.TEXT ? column.asMarkedText(StoredForm.MARKER) : column);
+  }
+
+  @Override
+  public String keyset() {
+    return keys.keyset();
+  }
+
+  @Override
+  public long primaryKeyId() {
+    return keys.primaryKeyId();
+  }
+
+  @Override
+  public OptionalLong keyId(byte[] stored) {
+    return keys.keyId(form.prefix(stored));
+  }
+
+  @Override
+  public boolean identifies(long keyId) {
+    return keys.identifies(keyId);
+  }
+
+  @Override
+  public boolean usesPrimaryKey(byte[] stored) {
+    return keys.usesPrimaryKey(form.prefix(stored));
+  }
+
+  @Override
+  public boolean needsReencryption(byte[] stored) {
+    return true;
+  }
+
+  @Override
+  public byte[] reencrypt(byte[] stored, byte[] associatedData) throws GeneralSecurityException {
+    try {
+      ValueCipher<?> cipher = inRow.apply(associatedData);
+      if (cipher.acceptsPlaintext() && cipher.isPlaintext(stored, form)) {
+        beforeReplacing.accept(stored);
+      }
+      return cipher.reencrypt(stored, form);
+    } catch (IllegalStateException | IllegalArgumentException ex) {
+      // these are the cipher's own messages, which contain no value
+      throw new GeneralSecurityException(
+          new LatchkeyException(String.valueOf(ex.getMessage()), "Correct the row.", ex));
+    }
+  }
+}

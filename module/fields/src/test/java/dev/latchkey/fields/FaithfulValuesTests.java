@@ -1,0 +1,172 @@
+package dev.latchkey.fields;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.latchkey.test.internal.RotatingKeyset;
+import java.math.BigDecimal;
+import java.sql.Timestamp;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.core.ParameterizedTypeReference;
+
+/** What is saved is what is read, or it is refused. */
+class FaithfulValuesTests {
+
+  private final RotatingKeyset keys = new RotatingKeyset("AES256_GCM");
+  private final FieldCipher cipher = new FieldCiphers(keys.registry()).of(RotatingKeyset.ID.name());
+
+  record Card(String number) {}
+
+  record NewerCard(String number, boolean blocked, int attempts) {}
+
+  record Ignoring(String number, @JsonIgnore String pin) {}
+
+  record WriteOnly(@JsonProperty(access = JsonProperty.Access.WRITE_ONLY) String pin) {}
+
+  record Wallet(List<Ignoring> cards) {}
+
+  record Mixed(Set<Card> cards, Map<UUID, byte[]> scans, Optional<String> note) {}
+
+  static class Pet {
+    String name = "secret";
+    transient int visits;
+  }
+
+  static class Dog extends Pet {
+    String breed = "secret";
+  }
+
+  static Stream<Arguments> lossy() {
+    return Stream.of(
+        arguments(Ignoring.class, new Ignoring("4111", "secret"), "Ignoring.pin"),
+        arguments(WriteOnly.class, new WriteOnly("secret"), "WriteOnly"),
+        arguments(
+            Wallet.class,
+            new Wallet(List.of(new Ignoring("4111", "secret"))),
+            "Wallet.cards[Ignoring].pin"),
+        arguments(Pet.class, new Dog(), "Dog would not read back"),
+        arguments(Map.class, Map.of("secret", LocalDate.EPOCH), "[LocalDate]"),
+        arguments(Map.class, Map.of("secret", 5L), "[Long]"),
+        arguments(Map.class, Map.of("secret", new BigDecimal("7.50")), "[BigDecimal]"),
+        arguments(Map.class, Map.of(1, "secret"), "would not read back"),
+        arguments(String.class, "secret\ud83d", "half of a surrogate pair"));
+  }
+
+  @ParameterizedTest(name = "{2}")
+  @MethodSource("lossy")
+  void refusesAValueThatWouldChange(Class<Object> type, Object value, String where) {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> cipher.column("customer", "data", type).toText(value))
+        .withMessageContainingAll("Cannot encrypt customer.data", where)
+        .withMessageNotContaining("secret")
+        .withNoCause();
+  }
+
+  static Stream<Object> faithful() {
+    return Stream.of(
+        new Ignoring("4111", null),
+        Timestamp.from(Instant.parse("2026-05-04T03:02:01.123456789Z")),
+        Timestamp.from(Instant.parse("2026-05-04T03:02:01.123Z")),
+        0.1 + 0.2,
+        new Mixed(
+            Set.of(new Card("1"), new Card("2"), new Card("3")),
+            Map.of(new UUID(1, 2), new byte[] {1}),
+            Optional.of("note")));
+  }
+
+  @ParameterizedTest
+  @MethodSource("faithful")
+  void savesAValueThatReadsBack(Object value) {
+    EncryptedColumn<Object> column =
+        cipher.column("customer", "data", ParameterizedTypeReference.forType(value.getClass()));
+
+    assertThat(column.fromText(column.toText(value))).usingRecursiveComparison().isEqualTo(value);
+  }
+
+  @Test
+  void leavesOutWhatIsTransient() {
+    EncryptedColumn<Pet> column = cipher.column("customer", "pet", Pet.class);
+    Pet pet = new Pet();
+    pet.name = "Rex";
+    pet.visits = 3;
+
+    assertThat(column.fromText(column.toText(pet)).name).isEqualTo("Rex");
+  }
+
+  @Test
+  void keepsAllDigitsOfANumberWithoutADeclaredType() {
+    EncryptedColumn<Map<String, Object>> column =
+        cipher.column("customer", "data", new ParameterizedTypeReference<>() {});
+    Map<String, Object> value =
+        Map.of(
+            "exact", new BigDecimal("12345678901234567.89"), "near", 0.1, "list", List.of(1, 2e30));
+
+    assertThat(column.fromText(column.toText(value))).isEqualTo(value);
+  }
+
+  @Test
+  void readsRowsFromBeforeARecordGainedPrimitives() {
+    String stored = cipher.column("customer", "card", Card.class).toText(new Card("4111"));
+
+    assertThat(cipher.column("customer", "card", NewerCard.class).fromText(stored))
+        .isEqualTo(new NewerCard("4111", false, 0));
+  }
+
+  static class Nameless {}
+
+  @SuppressWarnings("ArrayRecordComponent") // that is its flaw
+  record Composite(String shop, byte[] number) {}
+
+  static Stream<Arguments> unstableIds() {
+    return Stream.of(
+        arguments((Object) null),
+        arguments(new Nameless()),
+        arguments(new int[] {1}),
+        arguments(List.of(new Nameless())),
+        arguments(new Composite("shop", new byte[] {1})));
+  }
+
+  @ParameterizedTest
+  @MethodSource("unstableIds")
+  void refusesToBindToWhatIdentifiesNoRow(Object id) {
+    assertThatIllegalArgumentException()
+        .isThrownBy(
+            () -> cipher.column("customer", "iban", String.class).boundTo(id).toText("DE02"))
+        .withMessageContaining("Cannot encrypt customer.iban: the ID of its row");
+  }
+
+  @Test
+  void bindsToBytesAndToTextThatLooksLikeAnIdentity() {
+    EncryptedColumn<String> iban = cipher.column("customer", "iban", String.class);
+
+    String stored = iban.boundTo(new byte[] {1, 2}).toText("DE02");
+    String ofEmail = iban.boundTo(new Card("bob@cafe.example")).toText("DE03");
+
+    assertThat(iban.boundTo(new byte[] {1, 2}).fromText(stored)).isEqualTo("DE02");
+    assertThat(iban.boundTo(new Card("bob@cafe.example")).fromText(ofEmail)).isEqualTo("DE03");
+    assertThat(iban.boundTo(new byte[] {1, 3}).associatedData())
+        .isNotEqualTo(iban.boundTo(new byte[] {1, 2}).associatedData());
+  }
+
+  /** Its associated data was the text {@code null}. */
+  @Test
+  void readsWhatAnEarlierReleaseBoundToNull() {
+    EncryptedColumn<String> iban = cipher.column("customer", "iban", String.class);
+
+    assertThat(iban.boundTo(null).fromText(iban.boundTo("null").toText("DE02"))).isEqualTo("DE02");
+  }
+}

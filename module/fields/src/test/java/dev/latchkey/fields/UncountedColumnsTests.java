@@ -1,0 +1,92 @@
+package dev.latchkey.fields;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import dev.latchkey.autoconfigure.RotatingKeyAutoConfiguration;
+import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
+import dev.latchkey.key.KeyState;
+import dev.latchkey.key.rotation.KeyAction;
+import dev.latchkey.key.rotation.KeyReferences;
+import dev.latchkey.key.rotation.RotationRefusedException;
+import dev.latchkey.key.rotation.internal.RotationService;
+import dev.latchkey.key.rotation.internal.Rotator;
+import dev.latchkey.reencryption.JdbcColumn;
+import dev.latchkey.reencryption.Reencryption;
+import dev.latchkey.reencryption.ReencryptionAutoConfiguration;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseBuilder;
+import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseType;
+
+class UncountedColumnsTests {
+
+  private final ApplicationContextRunner application =
+      new ApplicationContextRunner()
+          .withConfiguration(
+              AutoConfigurations.of(
+                  KeysetAutoConfiguration.class,
+                  RotatingKeyAutoConfiguration.class,
+                  FieldCipherAutoConfiguration.class,
+                  ReencryptionAutoConfiguration.class))
+          .withUserConfiguration(Ibans.class)
+          .withPropertyValues(
+              "latchkey.store.type=memory", "latchkey.keysets.customers.template=AES256_GCM");
+
+  static class Ibans {
+
+    @Bean
+    Reencryption<Long> ibans(FieldCiphers ciphers) {
+      DataSource database =
+          new EmbeddedDatabaseBuilder()
+              .setType(EmbeddedDatabaseType.H2)
+              .generateUniqueName(true)
+              .build();
+      new JdbcTemplate(database).execute("create table customer (id bigint, iban varchar)");
+      return ciphers
+          .of("customers")
+          .column("customer", "iban", String.class)
+          .reencryptText(JdbcColumn.of(database, "customer", "id", Long.class, "iban"));
+    }
+  }
+
+  /** Encrypts a value for a column, and returns the state of its key after it is scheduled. */
+  private static KeyState endKeyOf(String column, ApplicationContext context) {
+    FieldCipher cipher = context.getBean(FieldCiphers.class).of("customers");
+    assertThat(cipher.column("CUSTOMER", column, String.class).toText("text")).startsWith("lk:");
+    Rotator keyset = context.getBean(RotationService.class).find("customers").orElseThrow();
+    long old = keyset.status().metadata().active().id();
+    keyset.perform(KeyAction.ROTATE, null, true);
+    keyset.perform(KeyAction.SCHEDULE_DESTROY, old, false);
+    return keyset.status().metadata().find(old).orElseThrow().state();
+  }
+
+  @Test
+  void keepsAKeyWhileNothingCountsAColumn() {
+    application.run(
+        context ->
+            assertThatExceptionOfType(RotationRefusedException.class)
+                .isThrownBy(() -> endKeyOf("email", context))
+                .withMessageContaining("Nothing counts the rows of customer.email"));
+  }
+
+  @Test
+  void endsAKeyWhenEveryColumnIsCounted() {
+    application.run(
+        context -> assertThat(endKeyOf("iban", context)).isEqualTo(KeyState.DESTROY_SCHEDULED));
+  }
+
+  @Test
+  void trustsAnApplicationThatCountsByItself() {
+    application
+        .withBean(KeyReferences.class, () -> (keyset, key) -> 0)
+        .run(
+            context ->
+                assertThat(endKeyOf("email", context)).isEqualTo(KeyState.DESTROY_SCHEDULED));
+  }
+}

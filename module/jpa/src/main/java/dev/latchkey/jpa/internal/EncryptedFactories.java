@@ -1,0 +1,50 @@
+package dev.latchkey.jpa.internal;
+
+import dev.latchkey.fields.table.internal.KnownColumns;
+import dev.latchkey.reencryption.Reencryption;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/**
+ * The session factories that encrypt attributes. Each adds itself, so that whatever encrypts is
+ * counted, whether or not it is a bean that can be injected.
+ */
+public final class EncryptedFactories {
+
+  private final List<EncryptedFactory> factories = new CopyOnWriteArrayList<>();
+  private final Runnable awaitBeans;
+  private final KnownColumns columns;
+
+  /**
+   * Creates an empty list.
+   *
+   * @param awaitBeans creates the factories that are lazy, and awaits those in the background
+   */
+  public EncryptedFactories(Runnable awaitBeans, KnownColumns columns) {
+    this.awaitBeans = awaitBeans;
+    this.columns = columns;
+  }
+
+  void add(EncryptedFactory factory) {
+    factories.add(factory);
+    columns.add(factory.stored(), FactoryDataSource.of(factory.factory()));
+  }
+
+  /** What re-encrypts the columns of all factories. */
+  public List<Reencryption<?>> reencryptions() {
+    awaitBeans.run();
+    return columns.collect();
+  }
+
+  /** Compares all factories with their databases, once their tables exist. */
+  public void check() {
+    awaitBeans.run();
+    factories.forEach(EncryptedFactory::checkDefinitions);
+    factories.forEach(EncryptedFactory::checkRows);
+  }
+
+  /** Empties the second-level caches of what is encrypted with a keyset. */
+  public void evict(String keyset) {
+    factories.stream().filter(each -> each.factory().isOpen()).forEach(each -> each.evict(keyset));
+  }
+}

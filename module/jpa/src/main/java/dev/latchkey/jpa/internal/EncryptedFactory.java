@@ -1,0 +1,41 @@
+package dev.latchkey.jpa.internal;
+
+import dev.latchkey.fields.table.internal.ColumnChecks;
+import dev.latchkey.fields.table.internal.TableColumn;
+import java.util.List;
+import org.hibernate.engine.spi.SessionFactoryImplementor;
+
+/**
+ * A session factory with encrypted attributes.
+ *
+ * @param stored the columns that are counted and re-encrypted
+ * @param readable the columns from which entities are read
+ */
+record EncryptedFactory(
+    SessionFactoryImplementor factory, List<TableColumn> stored, List<TableColumn> readable) {
+
+  void checkDefinitions() {
+    ColumnChecks.checkDefinitions(stored, FactoryDataSource.of(factory));
+  }
+
+  void checkRows() {
+    ColumnChecks.checkRows(readable, FactoryDataSource.of(factory));
+  }
+
+  /**
+   * Empties the second-level cache of entities that are encrypted with a keyset. It contains
+   * ciphertexts of the key that was active when they were cached, perhaps for longer than the key
+   * decrypts.
+   */
+  void evict(String keyset) {
+    factory
+        .getMappingMetamodel()
+        .forEachEntityDescriptor(
+            entity -> {
+              if (EncryptedAttributes.of(entity.getPropertyTypes())
+                  .anyMatch(each -> each.keyset().equals(keyset))) {
+                factory.getCache().evictEntityData(entity.getEntityName());
+              }
+            });
+  }
+}

@@ -1,0 +1,53 @@
+package dev.latchkey.jpa.internal;
+
+import dev.latchkey.fields.table.internal.LiveColumn;
+import java.util.Collection;
+import java.util.List;
+import org.hibernate.Length;
+import org.hibernate.dialect.Dialect;
+import org.hibernate.dialect.MySQLDialect;
+import org.hibernate.mapping.Column;
+import org.hibernate.mapping.Table;
+
+/**
+ * Lets Hibernate create columns that can store ciphertexts, although their lengths and constraints
+ * are those of the plaintext: {@code @Column}, and {@code @Size} and {@code @Min} set them.
+ */
+final class GeneratedColumns {
+
+  /** Half of the characters that all {@code varchar} columns of a table of MySQL share. */
+  private static final long MYSQL_ROW = 8_000;
+
+  private GeneratedColumns() {}
+
+  static void makeRoom(Collection<Table> tables, Dialect dialect) {
+    for (Table table : tables) {
+      List<Column> encrypted =
+          table.getColumns().stream()
+              .filter(column -> EncryptedAttributes.find(column.getValue()) != null)
+              .toList();
+      boolean isCrowded =
+          dialect instanceof MySQLDialect
+              && encrypted.stream()
+                      .mapToLong(GeneratedColumns::size)
+                      .filter(size -> size <= dialect.getMaxVarcharLength())
+                      .sum()
+                  > MYSQL_ROW;
+      for (Column column : encrypted) {
+        long size = size(column);
+        // beyond the longest varchar, Hibernate creates a text, which is stored outside of the row
+        column.setLength(isCrowded ? Math.max(size, dialect.getMaxVarcharLength() + 1L) : size);
+        column.getCheckConstraints().stream()
+            .filter(check -> check.getConstraint().matches(".*[<>]=.*"))
+            .forEach(check -> check.setConstraint("1 = 1")); // they cannot be removed
+      }
+    }
+  }
+
+  private static long size(Column column) {
+    EncryptedAttribute attribute = EncryptedAttributes.require(column);
+    return attribute.isLarge()
+        ? Length.LONG32
+        : LiveColumn.sizeFor(attribute.plaintextBytes(), attribute.declared().form());
+  }
+}

@@ -1,0 +1,138 @@
+package dev.latchkey.jpa.internal;
+
+import dev.latchkey.fields.BlindIndex;
+import dev.latchkey.fields.table.internal.TableColumn;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.hibernate.boot.Metadata;
+import org.hibernate.dialect.PostgreSQLDialect;
+import org.hibernate.engine.spi.SessionFactoryImplementor;
+import org.hibernate.mapping.Column;
+import org.hibernate.mapping.Join;
+import org.hibernate.mapping.PersistentClass;
+import org.hibernate.mapping.Table;
+import org.hibernate.mapping.UnionSubclass;
+import org.hibernate.type.BasicType;
+
+/** The encrypted columns in the tables of a session factory, as SQL names them. */
+final class MappedTables {
+
+  private final SessionFactoryImplementor factory;
+  private final Map<Table, List<TableColumn>> stored = new LinkedHashMap<>();
+  private final List<TableColumn> selected = new ArrayList<>();
+
+  MappedTables(Metadata metadata, SessionFactoryImplementor factory) {
+    this.factory = factory;
+    List<Table> readOnly = readOnly(metadata);
+    for (Table table : metadata.collectTableMappings()) {
+      if (table.isPhysicalTable()) { // else its columns are in the tables of subclasses
+        String name = factory.getSqlStringGenerationContext().format(table.getQualifiedTableName());
+        stored.put(table, columns(table, name, !table.isView() && !readOnly.contains(table)));
+      }
+    }
+    metadata.getEntityBindings().stream()
+        .map(PersistentClass::getTable)
+        .filter(Table::isSubselect)
+        .distinct()
+        .forEach(
+            query ->
+                selected.addAll(
+                    columns(query, "(%s) selected".formatted(query.getSubselect()), false)));
+  }
+
+  /** An immutable entity is often one on a view. If it is inserted, each insert is checked. */
+  private static List<Table> readOnly(Metadata metadata) {
+    List<Table> tables = new ArrayList<>();
+    metadata.getEntityBindings().forEach(entity -> tables.add(entity.getTable()));
+    metadata.getEntityBindings().stream()
+        .filter(PersistentClass::isMutable)
+        .forEach(entity -> tables.removeIf(entity.getTable()::equals));
+    return tables;
+  }
+
+  /** The columns of tables and views. */
+  List<TableColumn> stored() {
+    return stored.values().stream().flatMap(List::stream).toList();
+  }
+
+  /** Those, and the columns of queries that are mapped with {@code @Subselect}. */
+  List<TableColumn> readable() {
+    return Stream.concat(stored().stream(), selected.stream()).toList();
+  }
+
+  /** The columns to which an entity is written, with those of its history. */
+  List<TableColumn> writtenBy(PersistentClass entity) {
+    List<Table> tables = new ArrayList<>();
+    for (PersistentClass each = entity; each != null; each = each.getSuperclass()) {
+      tables.add(each.getTable());
+      tables.add(each.getAuxiliaryTable());
+      for (Join join : each.getJoins()) {
+        tables.add(join.getTable());
+        tables.add(join.getAuxiliaryTable());
+      }
+      if (each instanceof UnionSubclass) {
+        break;
+      }
+    }
+    return tables.stream()
+        .filter(Objects::nonNull)
+        .distinct()
+        .flatMap(table -> stored.getOrDefault(table, List.of()).stream())
+        .toList();
+  }
+
+  private List<TableColumn> columns(Table table, String name, boolean isWritten) {
+    List<TableColumn> columns = new ArrayList<>();
+    for (Column column : table.getColumns()) {
+      EncryptedAttribute attribute = EncryptedAttributes.find(column.getValue());
+      if (attribute != null) {
+        columns.add(column(attribute, table, name, column, isWritten));
+      }
+    }
+    return columns;
+  }
+
+  private TableColumn column(
+      EncryptedAttribute attribute, Table table, String name, Column column, boolean isWritten) {
+    List<Column> id = table.hasPrimaryKey() ? table.getPrimaryKey().getColumns() : List.of(column);
+    Map<String, TableColumn.Row> rows = new LinkedHashMap<>();
+    attribute
+        .rowColumns()
+        .forEach(
+            (bindTo, row) ->
+                rows.put(bindTo, row(table.getColumn(row) == null ? id.get(0) : row, row)));
+    Column indexes = attribute.indexColumn();
+    BlindIndex index = attribute.index();
+    return new TableColumn(
+        attribute.declared(),
+        name,
+        name(column),
+        id.stream().map(this::name).toList(),
+        rows,
+        index != null && indexes != null && table.getColumn(indexes) != null
+            ? new TableColumn.Index(name(indexes), index)
+            : null,
+        new TableColumn.Mapping(
+            isWritten,
+            attribute.declaresLength() ? attribute.plaintextBytes() : 0,
+            attribute.isLarge()
+                && factory.getJdbcServices().getDialect() instanceof PostgreSQLDialect));
+  }
+
+  private TableColumn.Row row(Column column, Column ofAttribute) {
+    BasicType<?> type = (BasicType<?>) ofAttribute.getValue().getType();
+    return new TableColumn.Row(
+        name(column),
+        (row, position) ->
+            type.convertToDomainValue(
+                type.getJdbcValueExtractor().extract(row, position, factory.getWrapperOptions())));
+  }
+
+  private String name(Column column) {
+    return column.getQuotedName(factory.getJdbcServices().getDialect());
+  }
+}

@@ -1,0 +1,124 @@
+package dev.latchkey.jpa;
+
+import static dev.latchkey.jpa.Application.follow;
+import static dev.latchkey.jpa.Application.refusal;
+import static dev.latchkey.jpa.Application.run;
+import static dev.latchkey.jpa.Application.version;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import dev.latchkey.jpa.AllTypes.After;
+import dev.latchkey.jpa.AllTypes.Before;
+import dev.latchkey.jpa.Database.Schema;
+import java.nio.file.Path;
+import java.sql.Time;
+import java.sql.Timestamp;
+import java.util.ArrayList;
+import java.util.Calendar;
+import java.util.Comparator;
+import java.util.Date;
+import java.util.List;
+import java.util.Random;
+import java.util.TimeZone;
+import java.util.stream.Stream;
+import org.h2.util.DateTimeUtils;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+
+/**
+ * What plain Hibernate wrote is what the application reads while plaintext is accepted, after it is
+ * encrypted, and after its first key is destroyed.
+ */
+class ExistingValuesIntegrationTests {
+
+  private static final long SEED = Long.getLong("latchkey.test.seed", 1);
+  private static final int ROWS = Integer.getInteger("latchkey.test.values", 10);
+
+  private final TimeZone machine = TimeZone.getDefault();
+
+  @AfterEach
+  void restoreTheTimeZone() {
+    use(machine);
+  }
+
+  private static void use(TimeZone zone) {
+    TimeZone.setDefault(zone);
+    DateTimeUtils.resetCalendar();
+  }
+
+  /** In the last time zone, Hibernate writes timestamps in another one than the JVM's. */
+  static Stream<Arguments> setups() {
+    return Stream.of(Database.values())
+        .flatMap(
+            database ->
+                Stream.of(
+                    arguments(database, "UTC", List.of()),
+                    arguments(database, "Europe/Berlin", List.of()),
+                    arguments(
+                        database,
+                        "America/St_Johns",
+                        List.of("spring.jpa.properties.hibernate.jdbc.time_zone=UTC"))));
+  }
+
+  @ParameterizedTest
+  @MethodSource("setups")
+  void keepsEveryValue(Database database, String zone, List<String> settings, @TempDir Path keys) {
+    use(TimeZone.getTimeZone(zone));
+    Schema schema = database.create();
+    String[] properties = settings.toArray(String[]::new);
+    Random random = new Random(SEED + (database + zone).hashCode());
+    List<Before> expected = new ArrayList<>();
+    run(
+        version(schema, keys, Before.class)
+            .withPropertyValues(properties)
+            .withPropertyValues("spring.jpa.hibernate.ddl-auto=create-only"),
+        plain -> {
+          for (long id = 1; id <= ROWS; id++) {
+            Before row = AllTypes.row(id, random);
+            plain.save(row);
+            expected.add(plain.find(Before.class, id));
+          }
+        });
+
+    ApplicationContextRunner encrypted =
+        version(schema, keys, After.class).withPropertyValues(properties);
+    follow(refusal(encrypted), schema);
+
+    run(
+        encrypted,
+        application -> {
+          assertSame(expected, application);
+          assertThat(application.reencrypt("customers"))
+              .satisfies(job -> assertThat(job.problem()).isNull())
+              .satisfies(job -> assertThat(job.failed()).isZero())
+              .satisfies(job -> assertThat(job.reencrypted()).isEqualTo(job.read()).isPositive());
+          assertSame(expected, application);
+          application.endKey("customers");
+          assertSame(expected, application);
+          // writes all columns again
+          application.inTransaction(session -> session.find(After.class, 1L).amount++);
+          expected.get(0).amount++;
+          assertSame(expected, application);
+        });
+  }
+
+  @SuppressWarnings("JavaUtilDate") // applications have such attributes
+  private static void assertSame(List<Before> expected, Application application) {
+    Comparator<Date> byInstant =
+        Comparator.comparing(Date::getTime)
+            .thenComparing(
+                date -> date instanceof Timestamp time ? time.getNanos() % 1_000_000 : 0);
+    for (Before row : expected) {
+      assertThat((Object) application.find(After.class, row.id))
+          .usingRecursiveComparison()
+          .withComparatorForFields(byInstant, "utilDate", "sqlDate", "sqlTimestamp")
+          .withComparatorForFields(Comparator.comparing(Time::toLocalTime), "sqlTime")
+          .withComparatorForFields(Comparator.comparing(Calendar::toInstant), "calendar")
+          .isEqualTo(row);
+    }
+  }
+}
