@@ -2,14 +2,17 @@ package dev.latchkey.datajdbc;
 
 import dev.latchkey.fields.FieldCipherAutoConfiguration;
 import dev.latchkey.fields.FieldCiphers;
+import dev.latchkey.fields.table.internal.KnownColumns;
+import dev.latchkey.fields.value.internal.ColumnCiphers;
+import dev.latchkey.reencryption.ReencryptionRegistry;
 import dev.latchkey.reencryption.ReencryptionSource;
-import javax.sql.DataSource;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.data.jdbc.autoconfigure.DataJdbcRepositoriesAutoConfiguration;
 import org.springframework.context.annotation.Bean;
-import org.springframework.data.jdbc.core.dialect.JdbcDialect;
 import org.springframework.data.jdbc.core.mapping.JdbcMappingContext;
 
 /**
@@ -23,8 +26,13 @@ import org.springframework.data.jdbc.core.mapping.JdbcMappingContext;
 public final class EncryptedAggregatesAutoConfiguration {
 
   @Bean
-  static EncryptingConverter latchkeyEncryptingConverter(ObjectProvider<FieldCiphers> ciphers) {
-    return new EncryptingConverter(new EncryptedProperties(ciphers::getObject));
+  static EncryptingConverter latchkeyEncryptingConverter(
+      ObjectProvider<ColumnCiphers> ciphers,
+      ObjectProvider<ReencryptionRegistry> registry,
+      ListableBeanFactory beans) {
+    EncryptedProperties properties = new EncryptedProperties(ciphers::getObject);
+    KnownColumns known = new KnownColumns(late -> registry.ifAvailable(it -> it.register(late)));
+    return new EncryptingConverter(properties, new EncryptedDatabases(beans, properties, known));
   }
 
   @Bean
@@ -35,11 +43,13 @@ public final class EncryptedAggregatesAutoConfiguration {
 
   /** Every encrypted attribute can be re-encrypted, and keeps keys in use. */
   @Bean
-  ReencryptionSource latchkeyEncryptedAggregates(
-      EncryptingConverter converter,
-      JdbcMappingContext context,
-      JdbcDialect dialect,
-      DataSource database) {
-    return () -> converter.properties().reencryptions(context, dialect, database);
+  ReencryptionSource latchkeyEncryptedAggregates(EncryptingConverter converter) {
+    return converter.databases()::reencryptions;
+  }
+
+  /** When the tables exist. */
+  @Bean
+  SmartInitializingSingleton latchkeyEncryptedAggregateColumns(EncryptingConverter converter) {
+    return converter.databases()::check;
   }
 }

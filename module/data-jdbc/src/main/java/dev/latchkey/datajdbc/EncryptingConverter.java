@@ -3,8 +3,9 @@ package dev.latchkey.datajdbc;
 import static java.util.Objects.requireNonNull;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.fields.EncryptedColumn;
 import dev.latchkey.fields.annotation.Encrypted;
+import dev.latchkey.fields.value.internal.StoredForm;
+import dev.latchkey.fields.value.internal.ValueCipher;
 import java.sql.JDBCType;
 import java.sql.SQLType;
 import java.util.Set;
@@ -32,10 +33,16 @@ final class EncryptingConverter implements BeanPostProcessor {
       Set.of("insert", "update", "updateWithVersion", "upsert");
 
   private final EncryptedProperties properties;
+  private final EncryptedDatabases databases;
   private final ThreadLocal<@Nullable WrittenRow> written = new ThreadLocal<>();
 
-  EncryptingConverter(EncryptedProperties properties) {
+  EncryptingConverter(EncryptedProperties properties, EncryptedDatabases databases) {
     this.properties = properties;
+    this.databases = databases;
+  }
+
+  EncryptedDatabases databases() {
+    return databases;
   }
 
   EncryptedProperties properties() {
@@ -47,7 +54,9 @@ final class EncryptingConverter implements BeanPostProcessor {
     if (bean instanceof JdbcConverter converter) {
       return proxy(bean, call -> convert(call, converter.getMappingContext()));
     }
-    return bean instanceof DataAccessStrategy ? proxy(bean, this::access) : bean;
+    return bean instanceof DataAccessStrategy strategy
+        ? proxy(bean, call -> access(call, strategy))
+        : bean;
   }
 
   private static Object proxy(Object bean, MethodInterceptor interceptor) {
@@ -57,14 +66,16 @@ final class EncryptingConverter implements BeanPostProcessor {
   }
 
   /** Remembers the entity that is being written: the converter sees single attributes only. */
-  private @Nullable Object access(MethodInvocation call) throws Throwable {
+  private @Nullable Object access(MethodInvocation call, DataAccessStrategy strategy)
+      throws Throwable {
     if (!WRITES.contains(call.getMethod().getName())) {
       return call.proceed();
     }
     written.set(
         new WrittenRow(
             (Class<?>) requireNonNull(call.getArguments()[1]),
-            call.getMethod().getName().startsWith("update")));
+            call.getMethod().getName().startsWith("update"),
+            () -> databases.of(strategy)));
     try {
       return call.proceed();
     } finally {
@@ -111,17 +122,16 @@ final class EncryptingConverter implements BeanPostProcessor {
                 String name = path.getColumnInfo().alias().getReference();
                 Object stored = row.get(name);
                 if (stored instanceof String text) {
-                  row.put(name, column.fromText(text));
+                  row.put(name, column.cipher().fromText(text));
                 } else if (stored instanceof byte[] bytes) {
-                  row.put(name, column.fromBytes(bytes));
+                  row.put(name, column.cipher().read(bytes, StoredForm.of(bytes, column.form())));
                 }
               });
     }
   }
 
   /** Passes the column on from one call of the converter to the next. */
-  private record EncryptedType(
-      String attribute, @Nullable EncryptedColumn<Object> column, SQLType stored)
+  private record EncryptedType(String attribute, WrittenRow.@Nullable Column column, SQLType stored)
       implements SQLType {
 
     JdbcValue write(@Nullable Object value) {
@@ -131,9 +141,11 @@ final class EncryptingConverter implements BeanPostProcessor {
       if (column == null) {
         throw refused();
       }
+      column.tables().requireRoom(column.attribute(), value);
+      ValueCipher<Object> cipher = column.declared().cipher();
       return value instanceof byte[]
-          ? JdbcValue.of(column.toBytes(value), JDBCType.VARBINARY)
-          : JdbcValue.of(column.toText(value), JDBCType.VARCHAR);
+          ? JdbcValue.of(cipher.toBytes(value), JDBCType.VARBINARY)
+          : JdbcValue.of(cipher.toText(value), JDBCType.VARCHAR);
     }
 
     private LatchkeyException refused() {

@@ -1,10 +1,11 @@
 package dev.latchkey.datajdbc;
 
-import dev.latchkey.fields.EncryptedColumn;
+import dev.latchkey.fields.table.internal.DeclaredColumn;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Queue;
+import java.util.function.Supplier;
 import org.springframework.data.relational.core.mapping.AggregatePath;
 import org.springframework.data.relational.core.mapping.RelationalMappingContext;
 import org.springframework.data.relational.core.mapping.RelationalPersistentProperty;
@@ -15,24 +16,28 @@ import org.springframework.data.relational.core.mapping.RelationalPersistentProp
  */
 final class WrittenRow {
 
-  private final Class<?> entity;
-  private final boolean isUpdate;
-  private final Map<RelationalPersistentProperty, Queue<EncryptedColumn<Object>>> columns =
-      new HashMap<>();
+  /** A column of the row. */
+  record Column(AggregatePath attribute, DeclaredColumn declared, EncryptedTables tables) {}
 
-  WrittenRow(Class<?> entity, boolean isUpdate) {
+  private final Class<?> entity;
+  private final Supplier<EncryptedTables> tables;
+  private final boolean isUpdate;
+  private final Map<RelationalPersistentProperty, Queue<Column>> columns = new HashMap<>();
+
+  WrittenRow(Class<?> entity, boolean isUpdate, Supplier<EncryptedTables> tables) {
+    this.tables = tables;
     this.entity = entity;
     this.isUpdate = isUpdate;
   }
 
   /** The column for the next value of an attribute. After the last one, the next row begins. */
-  EncryptedColumn<Object> next(
+  Column next(
       RelationalPersistentProperty attribute,
       RelationalMappingContext context,
       EncryptedProperties properties) {
-    Queue<EncryptedColumn<Object>> queue =
-        columns.computeIfAbsent(attribute, it -> new ArrayDeque<>());
+    Queue<Column> queue = columns.computeIfAbsent(attribute, it -> new ArrayDeque<>());
     if (queue.isEmpty()) {
+      tables.get().use(entity, context);
       AggregatePath row = context.getAggregatePath(context.getRequiredPersistentEntity(entity));
       properties
           .inRow(row)
@@ -41,7 +46,7 @@ final class WrittenRow {
                 if (path.getRequiredLeafProperty().equals(attribute)
                     && EncryptedProperties.row(path).equals(row)
                     && isWritten(path)) {
-                  queue.add(column);
+                  queue.add(new Column(path, column, tables.get()));
                 }
               });
     }

@@ -1,0 +1,63 @@
+package dev.latchkey.datajdbc;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.fields.table.internal.KnownColumns;
+import dev.latchkey.reencryption.Reencryption;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import javax.sql.DataSource;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.data.jdbc.core.JdbcAggregateOperations;
+import org.springframework.data.jdbc.core.convert.DataAccessStrategy;
+import org.springframework.jdbc.support.JdbcAccessor;
+
+/** The databases to which Spring Data JDBC writes, each with its encrypted columns. */
+final class EncryptedDatabases {
+
+  private final ListableBeanFactory beans;
+  private final EncryptedProperties properties;
+  private final KnownColumns known;
+  private final Map<DataSource, EncryptedTables> databases = new ConcurrentHashMap<>();
+
+  EncryptedDatabases(
+      ListableBeanFactory beans, EncryptedProperties properties, KnownColumns known) {
+    this.beans = beans;
+    this.properties = properties;
+    this.known = known;
+  }
+
+  /** The tables to which a strategy writes. */
+  EncryptedTables of(DataAccessStrategy strategy) {
+    DataSource database =
+        strategy.getJdbcOperations().getJdbcOperations() instanceof JdbcAccessor template
+            ? template.getDataSource()
+            : null;
+    if (database == null) {
+      throw new LatchkeyException(
+          "Encrypted aggregates cannot be counted: their DataAccessStrategy has no DataSource",
+          "Create it with a JdbcTemplate.");
+    }
+    return databases.computeIfAbsent(
+        database, it -> new EncryptedTables(it, strategy.getDialect(), properties, known));
+  }
+
+  /** What re-encrypts the columns of all aggregates that are known at startup. */
+  List<Reencryption<?>> reencryptions() {
+    addAll();
+    return known.collect();
+  }
+
+  /** Compares those columns with their databases, once the tables exist. */
+  void check() {
+    addAll();
+    databases.values().forEach(EncryptedTables::check);
+  }
+
+  private void addAll() {
+    for (JdbcAggregateOperations each :
+        beans.getBeansOfType(JdbcAggregateOperations.class, false, true).values()) {
+      of(each.getDataAccessStrategy()).addAll(each.getConverter().getMappingContext());
+    }
+  }
+}
