@@ -1,7 +1,5 @@
 package dev.latchkey.command;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.autoconfigure.internal.ConfiguredPolicies;
 import dev.latchkey.command.EncryptedAttributes.Attribute;
@@ -9,16 +7,18 @@ import dev.latchkey.command.EncryptedAttributes.Row;
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.env.internal.PropertyLookups;
-import dev.latchkey.fields.EncryptedColumn;
-import dev.latchkey.fields.FieldCipher;
-import dev.latchkey.fields.FieldCiphers;
+import dev.latchkey.fields.annotation.Encrypted;
 import dev.latchkey.fields.annotation.Plaintext;
+import dev.latchkey.fields.table.internal.ColumnChecks;
+import dev.latchkey.fields.table.internal.DeclaredColumn;
+import dev.latchkey.fields.table.internal.TableColumn;
+import dev.latchkey.fields.value.internal.ColumnCiphers;
+import dev.latchkey.fields.value.internal.Conventions;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.document.internal.KeysetReading;
 import dev.latchkey.key.document.internal.KeysetRepository;
 import dev.latchkey.key.live.internal.KeysetRegistry;
-import dev.latchkey.reencryption.JdbcColumn;
 import dev.latchkey.reencryption.Progress;
 import dev.latchkey.reencryption.Reencryption;
 import dev.latchkey.reencryption.Reencryption.KeyCounts;
@@ -26,11 +26,13 @@ import dev.latchkey.store.Backend;
 import dev.latchkey.store.StorePolicies.Keyset;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.jdbc.datasource.SimpleDriverDataSource;
 import picocli.CommandLine.Command;
@@ -79,7 +81,7 @@ final class EncryptColumnCommand implements Callable<Integer> {
       new PropertyLookups(environment, project.sources(environment, backend)).answerIn(environment);
       DataSource database = database(environment);
       for (Attribute each : attributes) {
-        isDone &= encrypt(each, cipher(each.keyset(), keysets, backend), database);
+        isDone &= encrypt(each, ciphers(each.keyset(), keysets, backend), database, environment);
       }
     } catch (SQLException ex) {
       throw new LatchkeyException(
@@ -109,7 +111,7 @@ final class EncryptColumnCommand implements Callable<Integer> {
     return new SimpleDriverDataSource(DriverManager.getDriver(url), url, user, password);
   }
 
-  private static FieldCipher cipher(String name, List<Keyset> configured, Backend backend) {
+  private static ColumnCiphers ciphers(String name, List<Keyset> configured, Backend backend) {
     KeysetId id =
         configured.stream()
             .map(Keyset::id)
@@ -130,11 +132,15 @@ final class EncryptColumnCommand implements Callable<Integer> {
                         "Start the application once, which creates it."));
     KeysetRegistry registry = new KeysetRegistry(Map.of(name, PrimitiveFamily.AEAD));
     registry.publish(name, keys.snapshot());
-    return new FieldCiphers(registry).of(name);
+    return ColumnCiphers.of(registry);
   }
 
   /** False if rows remain that cannot be encrypted. */
-  private boolean encrypt(Attribute attribute, FieldCipher cipher, DataSource database)
+  private boolean encrypt(
+      Attribute attribute,
+      ColumnCiphers ciphers,
+      DataSource database,
+      ConfigurableEnvironment environment)
       throws SQLException {
     String id = attribute.id();
     if (id == null) {
@@ -144,28 +150,35 @@ final class EncryptColumnCommand implements Callable<Integer> {
           attribute, attribute.keyset());
       return false;
     }
-    StoredColumn stored = StoredColumn.of(attribute, database);
-    Reencryption<Object> rows = rows(attribute, id, cipher, stored.isBinary(), database);
+    TableColumn column = column(attribute, id, ciphers, conventions(environment));
+    List<String> preparations = StoredColumn.preparations(column, database);
+    if (attribute.isLarge() && !preparations.isEmpty()) { // its rows cannot be counted yet
+      console.line("%s: may contain large objects. Alter it first:", attribute);
+      preparations.forEach(each -> console.line("  %s;", each));
+      return false;
+    }
+    ColumnChecks.checkRows(List.of(column), database); // else its names are not the application's
+    Reencryption<?> rows = column.reencryptions(database, List.of()).findFirst().orElseThrow();
     KeyCounts counts = rows.countByKey();
     long encrypted = counts.counts().values().stream().mapToLong(Long::longValue).sum();
     console.line("%s: %s plain, %s encrypted", attribute, counts.unknown(), encrypted);
     if (counts.unknown() == 0) {
       return true;
     }
-    if (!stored.hasRoom()) {
+    if (!preparations.isEmpty()) {
       console.line("  The column has no room for ciphertexts. Alter it first:");
-      console.line("  %s", stored.alter());
+      preparations.forEach(each -> console.line("  %s;", each));
       return false;
     }
     if (!apply) {
       console.line("  Nothing was changed. To encrypt, add --apply.");
       return true;
     }
-    Progress<Object> done =
+    Progress<?> done =
         rows.onProgress(
                 progress ->
                     console.line("  %s of %s", progress.read(), counts.unknown() + encrypted))
-            .run();
+            .run(failure -> console.line("  %s", failure));
     console.line("  Encrypted %s, failed %s", done.reencrypted(), done.failed());
     if (attribute.isIndexed()) {
       console.line("  Fill its index: request reencrypt for the keyset of the index.");
@@ -173,26 +186,45 @@ final class EncryptColumnCommand implements Callable<Integer> {
     return done.failed() == 0;
   }
 
-  private static Reencryption<Object> rows(
-      Attribute attribute, String id, FieldCipher cipher, boolean isBinary, DataSource database) {
-    EncryptedColumn<?> column =
-        cipher
-            .column(attribute.table(), attribute.column(), attribute.type())
-            .with(Plaintext.ACCEPT);
-    JdbcColumn<Object> stored =
-        JdbcColumn.of(database, attribute.qualifiedTable(), id, Object.class, attribute.column());
+  /** The time zone of this process says nothing about that of the application. */
+  private static Conventions conventions(ConfigurableEnvironment environment) {
+    String zone = environment.getProperty("spring.jpa.properties.hibernate.jdbc.time_zone");
+    return new Conventions(
+        false, zone == null ? null : ZoneId.of(zone), null, null, false, true, false, true);
+  }
+
+  private static TableColumn column(
+      Attribute attribute, String id, ColumnCiphers ciphers, Conventions conventions) {
     Row row = attribute.row();
-    if (row != null) {
-      stored =
-          stored.withAssociatedDataFrom(
-              result ->
-                  column
-                      .boundTo(
-                          requireNonNull(
-                              result.getObject(result.getMetaData().getColumnCount(), row.type())))
-                      .associatedData(),
-              row.column());
-    }
-    return isBinary ? column.reencryptBytes(stored) : column.reencryptText(stored);
+    Map<String, Object> values =
+        Map.of(
+            "value",
+            attribute.keyset(),
+            "context",
+            attribute.context(),
+            "bindTo",
+            row == null ? "" : row.attribute(),
+            "plaintext",
+            Plaintext.ACCEPT);
+    DeclaredColumn.Attribute declared =
+        new DeclaredColumn.Attribute(
+            attribute.toString(),
+            MergedAnnotation.of(Encrypted.class, values).synthesize(),
+            attribute.type(),
+            attribute.form(),
+            conventions);
+    return new TableColumn(
+        DeclaredColumn.of(declared, attribute.table(), attribute.column(), ciphers),
+        attribute.qualifiedTable(),
+        attribute.column(),
+        List.of(id),
+        row == null
+            ? Map.of()
+            : Map.of(
+                row.attribute(),
+                new TableColumn.Row(
+                    row.column(), (result, position) -> result.getObject(position, row.type()))),
+        null,
+        new TableColumn.Mapping(true, 0, attribute.isLarge()));
   }
 }

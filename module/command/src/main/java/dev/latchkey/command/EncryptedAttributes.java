@@ -1,10 +1,18 @@
 package dev.latchkey.command;
 
+import static java.util.Objects.requireNonNullElse;
+
+import dev.latchkey.fields.value.internal.StoredForm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Types;
+import java.time.Duration;
+import java.time.OffsetTime;
 import java.util.ArrayList;
+import java.util.Calendar;
+import java.util.Date;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -19,6 +27,7 @@ import org.springframework.asm.AnnotationVisitor;
 import org.springframework.asm.ClassReader;
 import org.springframework.asm.ClassVisitor;
 import org.springframework.asm.FieldVisitor;
+import org.springframework.asm.MethodVisitor;
 import org.springframework.asm.SpringAsmInfo;
 import org.springframework.asm.Type;
 import org.springframework.util.ClassUtils;
@@ -33,11 +42,23 @@ record EncryptedAttributes(Map<String, Entity> classes) {
   private static final Set<Class<?>> ROW_TYPES =
       Set.of(Integer.class, Long.class, String.class, UUID.class);
 
+  /** What Hibernate stores in a way that depends on its settings or on the JVM's time zone. */
+  private static final Set<Class<?>> AMBIGUOUS_TYPES =
+      Set.of(Date.class, Calendar.class, Duration.class, OffsetTime.class);
+
+  /** The codes of JDBC and of Hibernate for columns of bytes. */
+  private static final Set<Integer> BYTES =
+      Set.of(Types.BINARY, Types.VARBINARY, Types.LONGVARBINARY, Types.BLOB, 4003);
+
   /** The values of annotations, by the simple name of the annotation. */
   private record Annotations(Map<String, Map<String, Object>> values) {
 
     boolean has(String annotation) {
       return values.containsKey(annotation);
+    }
+
+    boolean has(String annotation, String attribute) {
+      return values.getOrDefault(annotation, Map.of()).containsKey(attribute);
     }
 
     @Nullable String text(String annotation, String... attributes) {
@@ -67,6 +88,12 @@ record EncryptedAttributes(Map<String, Entity> classes) {
         @Override
         public @Nullable AnnotationVisitor visitAnnotation(String name, String nested) {
           found.put(name, nested);
+          return null;
+        }
+
+        @Override
+        public @Nullable AnnotationVisitor visitArray(String name) {
+          found.put(name, List.of());
           return null;
         }
       };
@@ -99,6 +126,8 @@ record EncryptedAttributes(Map<String, Entity> classes) {
    *     own types
    * @param row what ciphertexts are bound to, or null
    * @param isIndexed whether a blind index belongs to it
+   * @param context the names to which ciphertexts are bound; empty for those of the column
+   * @param isLarge whether Hibernate stored its plaintext as a large object
    */
   record Attribute(
       @Nullable String schema,
@@ -108,7 +137,10 @@ record EncryptedAttributes(Map<String, Entity> classes) {
       Class<?> type,
       String keyset,
       @Nullable Row row,
-      boolean isIndexed) {
+      boolean isIndexed,
+      String context,
+      StoredForm form,
+      boolean isLarge) {
 
     /** The table as SQL names it. */
     String qualifiedTable() {
@@ -122,7 +154,7 @@ record EncryptedAttributes(Map<String, Entity> classes) {
   }
 
   /** A column that identifies the row. The text of its value is part of the ciphertext. */
-  record Row(String column, Class<?> type) {}
+  record Row(String attribute, String column, Class<?> type) {}
 
   static List<Attribute> in(Path classes) {
     try (Stream<Path> files = Files.isDirectory(classes) ? Files.walk(classes) : Stream.empty()) {
@@ -167,9 +199,13 @@ record EncryptedAttributes(Map<String, Entity> classes) {
     Field row = fields.stream().filter(each -> each.name.equals(bindTo)).findFirst().orElse(null);
     Class<?> type = ofJdk(field.type);
     Class<?> rowType = row == null ? Object.class : ofJdk(row.type);
+    Object code = field.annotations.values.getOrDefault("JdbcTypeCode", Map.of()).get("value");
+    boolean isBytes = code == null ? type == byte[].class : BYTES.contains(code);
     boolean isKnown =
         ids.size() == 1
             && type != null
+            && AMBIGUOUS_TYPES.stream().noneMatch(each -> each.isAssignableFrom(type))
+            && !field.annotations.has("Encrypted", "formerly")
             && hasKnownTable(entity, field)
             && (bindTo == null || rowType != null && ROW_TYPES.contains(rowType));
     return new Attribute(
@@ -179,8 +215,11 @@ record EncryptedAttributes(Map<String, Entity> classes) {
         field.column(),
         type == null ? Object.class : type,
         String.valueOf(field.annotations.text("Encrypted", "value")),
-        row == null || rowType == null ? null : new Row(row.column(), rowType),
-        field.annotations.values.getOrDefault("Encrypted", Map.of()).containsKey("index"));
+        row == null || rowType == null ? null : new Row(row.name, row.column(), rowType),
+        field.annotations.has("Encrypted", "index"),
+        requireNonNullElse(field.annotations.text("Encrypted", "context"), ""),
+        isBytes ? StoredForm.BYTES : StoredForm.TEXT,
+        field.annotations.has("Lob"));
   }
 
   /** Quotes are part of the SQL, but not of the name that Hibernate gives to the application. */
@@ -226,6 +265,30 @@ record EncryptedAttributes(Map<String, Entity> classes) {
                 @Override
                 public AnnotationVisitor visitAnnotation(String descriptor, boolean visible) {
                   return found.add(descriptor);
+                }
+              };
+            }
+
+            /** A getter is listed without a type, as one that only the application knows. */
+            @Override
+            public @Nullable MethodVisitor visitMethod(
+                int access,
+                String name,
+                String descriptor,
+                @Nullable String signature,
+                String @Nullable [] exceptions) {
+              if (!name.matches("(get|is)\\p{Lu}.*")) {
+                return null; // the accessor of a record repeats the annotations of its field
+              }
+              return new MethodVisitor(SpringAsmInfo.ASM_VERSION) {
+                @Override
+                public @Nullable AnnotationVisitor visitAnnotation(String type, boolean visible) {
+                  if (!type.endsWith("/Encrypted;")) {
+                    return null;
+                  }
+                  Annotations found = new Annotations(new HashMap<>());
+                  fields.add(new Field(name.replaceFirst("get|is", ""), "unknown", found));
+                  return found.add(type);
                 }
               };
             }

@@ -1,91 +1,56 @@
 package dev.latchkey.command;
 
-import dev.latchkey.command.EncryptedAttributes.Attribute;
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.fields.table.internal.LiveColumn;
+import dev.latchkey.fields.table.internal.TableColumn;
+import dev.latchkey.fields.value.internal.StoredForm;
 import java.sql.Connection;
 import java.sql.ResultSet;
-import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.sql.Types;
-import java.util.Set;
+import java.util.List;
 import javax.sql.DataSource;
 
-/**
- * The column of an attribute as it is in the database.
- *
- * @param isBinary whether it stores ciphertexts as bytes, otherwise as text
- * @param isSuitable whether it stores text or bytes
- * @param size room for characters or bytes; 0 if it is unlimited
- * @param longest bytes of the longest value that is not a ciphertext in text
- * @param alteration {@code alter table} statement; {@code %s} is the type
- */
-record StoredColumn(
-    boolean isBinary, boolean isSuitable, int size, int longest, String alteration) {
+/** Whether the column of an attribute can store the ciphertexts of the rows that it has. */
+final class StoredColumn {
 
-  private static final Set<Integer> TEXT =
-      Set.of(Types.CHAR, Types.VARCHAR, Types.LONGVARCHAR, Types.CLOB, Types.NVARCHAR, Types.NCHAR);
+  private StoredColumn() {}
 
-  private static final Set<Integer> BINARY =
-      Set.of(Types.BINARY, Types.VARBINARY, Types.LONGVARBINARY, Types.BLOB);
-
-  /** The key ID, nonce and tag of a ciphertext. */
-  private static final int OVERHEAD = 5 + 12 + 16;
-
-  static StoredColumn of(Attribute attribute, DataSource database) throws SQLException {
-    String column = attribute.column();
-    String table = attribute.qualifiedTable();
-    try (Connection connection = database.getConnection();
-        Statement statement = connection.createStatement()) {
-      int type;
-      int size;
-      boolean isRequired;
-      try (ResultSet none =
-          statement.executeQuery("select %s from %s where 1 = 0".formatted(column, table))) {
-        ResultSetMetaData metadata = none.getMetaData();
-        type = metadata.getColumnType(1);
-        size = metadata.getPrecision(1);
-        isRequired = metadata.isNullable(1) == ResultSetMetaData.columnNoNulls;
+  /** The statements that must run before its rows are encrypted; none if it is ready. */
+  static List<String> preparations(TableColumn column, DataSource database) throws SQLException {
+    try (Connection connection = database.getConnection()) {
+      LiveColumn live =
+          LiveColumn.find(connection, column.table(), column.name())
+              .orElseThrow(
+                  () ->
+                      new LatchkeyException(
+                          "There is no column %s".formatted(column),
+                          "Create the table, and run the command again. If the application has a"
+                              + " naming strategy of its own, request reencrypt at its rotation"
+                              + " endpoint instead."));
+      List<String> largeObjects =
+          column.mapping().wasLargeObject() ? live.largeObjectsAsText() : List.of();
+      if (!largeObjects.isEmpty()) {
+        return largeObjects;
       }
-      boolean isMySql =
-          connection.getMetaData().getDatabaseProductName().matches("(?i)mysql|mariadb");
-      boolean isText = TEXT.contains(type);
-      boolean isBinary = BINARY.contains(type);
-      return new StoredColumn(
-          isBinary,
-          isText || isBinary,
-          size,
-          isText || isBinary ? longest(statement, column, table, isText) : 0,
-          isMySql
-              ? "alter table %s modify %s %%s%s;"
-                  .formatted(table, column, isRequired ? " not null" : "")
-              : "alter table %s alter column %s set data type %%s;".formatted(table, column));
+      StoredForm form = column.form();
+      long longest = live.stores(form) ? longest(column, connection) : 0;
+      return live.statementsToStore(
+          form, form.size(longest + column.declared().cipher().overhead()));
     }
   }
 
-  private static int longest(Statement statement, String column, String table, boolean isText)
-      throws SQLException {
-    try (ResultSet length =
-        statement.executeQuery(
-            "select max(octet_length(%s)) from %s%s"
-                .formatted(
-                    column, table, isText ? " where %s not like 'lk:%%'".formatted(column) : ""))) {
-      return length.next() ? length.getInt(1) : 0;
+  /** The bytes of the longest value that is not a ciphertext in text. */
+  private static long longest(TableColumn column, Connection connection) throws SQLException {
+    String name = column.name();
+    String plaintext =
+        column.form() == StoredForm.TEXT ? " where " + name + " not like 'lk:%'" : "";
+    try (Statement statement = connection.createStatement();
+        ResultSet length =
+            statement.executeQuery(
+                "select max(octet_length(%s)) from %s%s"
+                    .formatted(name, column.table(), plaintext))) {
+      return length.next() ? length.getLong(1) : 0;
     }
-  }
-
-  boolean hasRoom() {
-    return isSuitable && (size == 0 || size >= necessary());
-  }
-
-  /** As text, a ciphertext has a marker and is encoded with Base64. */
-  private int necessary() {
-    int bytes = longest + OVERHEAD;
-    return isBinary ? bytes : 3 + (bytes + 2) / 3 * 4;
-  }
-
-  /** The statement that makes room. */
-  String alter() {
-    return alteration.formatted(
-        "%s(%s)".formatted(isBinary ? "varbinary" : "varchar", Math.max(255, necessary())));
   }
 }

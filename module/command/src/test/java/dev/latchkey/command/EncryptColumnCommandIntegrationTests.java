@@ -2,6 +2,9 @@ package dev.latchkey.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
+import dev.latchkey.fields.FieldCipherAutoConfiguration;
+import dev.latchkey.fields.FieldCiphers;
 import dev.latchkey.test.internal.database.MariaDbServer;
 import dev.latchkey.test.internal.database.PostgresServer;
 import jakarta.persistence.EntityManager;
@@ -18,6 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Configuration;
@@ -74,7 +78,7 @@ class EncryptColumnCommandIntegrationTests {
     movesRows(
         shop,
         "alter table shop_customer modify born varchar(255);",
-        "alter table shop_customer modify first_name varchar(255) not null;");
+        "alter table shop_customer modify first_name varchar(255) collate latin1_swedish_ci not null;");
   }
 
   /** What the command printed in the end. */
@@ -151,12 +155,58 @@ class EncryptColumnCommandIntegrationTests {
     jdbc.sql("alter table shop_customer alter column born set data type varchar(255)").update();
     jdbc.sql("alter table shop_customer alter column first_name set data type varchar(255)")
         .update();
-    jdbc.sql("alter table shop_customer add check (first_name like 'Alice %')").update();
+    jdbc.sql("alter table shop_customer add check (id < 0 or first_name like 'Alice %')").update();
 
     Run run = Run.in(project, "encrypt-column", "--apply");
 
     assertThat(run.code()).isEqualTo(1);
-    assertThat(run.err()).contains("SQL state 23514").doesNotContain("Alice", "lk:");
+    assertThat(run.out()).contains("Encrypted 0, failed 2");
+    assertThat(run.out() + run.err()).contains("SQL state 23514").doesNotContain("Alice", "lk:");
+  }
+
+  @Test
+  void encryptsOnlyWhatTheApplicationWouldReadAlike() throws IOException {
+    Files.delete(project.resolve("target/classes/ShopCustomer.class"));
+    compile("ShopVisit");
+    configure(PostgresServer.shared().url(), "postgres");
+    jdbc.sql(
+            "create table shop_customer (id bigint primary key, note oid, began text, lasted text,"
+                + " ended text)")
+        .update();
+    String time = "2026-05-04 10:00:00+00";
+    jdbc.sql("insert into shop_customer values (1, lo_from_bytea(0, 'secret'), ?, '90', ?)")
+        .params(time, time)
+        .update();
+
+    Run advised = Run.in(project, "encrypt-column", "--apply");
+    advised
+        .out()
+        .lines()
+        .filter(line -> line.startsWith("  alter"))
+        .forEach(statement -> jdbc.sql(statement).update());
+    Run applied = Run.in(project, "encrypt-column", "--apply");
+
+    assertThat(applied.code()).isEqualTo(1);
+    assertThat(applied.out())
+        .contains("shop_customer.began: only the application knows")
+        .contains("shop_customer.lasted: only the application knows")
+        .contains("shop_customer.guide: only the application knows");
+    Map<String, Object> row = jdbc.sql("select * from shop_customer").query().singleRow();
+    assertThat(row).containsEntry("began", time).containsEntry("ended", time);
+    new ApplicationContextRunner()
+        .withConfiguration(
+            AutoConfigurations.of(
+                KeysetAutoConfiguration.class, FieldCipherAutoConfiguration.class))
+        .withPropertyValues(
+            Files.readAllLines(project.resolve("application.properties")).toArray(String[]::new))
+        .run(
+            shop ->
+                assertThat(
+                        shop.getBean(FieldCiphers.class)
+                            .of("customers")
+                            .column("visit", "note", String.class)
+                            .fromText((String) row.get("note")))
+                    .isEqualTo("secret"));
   }
 
   @Test
