@@ -19,11 +19,14 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Lob;
 import jakarta.validation.constraints.Size;
 import java.nio.file.Path;
+import java.util.Map;
 import org.hibernate.annotations.ColumnDefault;
 import org.hibernate.annotations.ColumnTransformer;
 import org.hibernate.annotations.DynamicInsert;
 import org.hibernate.annotations.DynamicUpdate;
+import org.hibernate.annotations.JdbcTypeCode;
 import org.hibernate.envers.Audited;
+import org.hibernate.type.SqlTypes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -229,6 +232,18 @@ class ColumnsIntegrationTests {
     @Encrypted("customers")
     String appendix = "漢".repeat(2500);
 
+    @JdbcTypeCode(SqlTypes.CHAR)
+    @Encrypted("customers")
+    String code = "short";
+
+    @JdbcTypeCode(SqlTypes.CLOB)
+    @Encrypted("customers")
+    String archive = "漢".repeat(30_000);
+
+    @JdbcTypeCode(SqlTypes.JSON)
+    @Encrypted("customers")
+    Map<String, String> details = Map.of("text", "漢".repeat(3_000));
+
     Street address = new Street();
   }
 
@@ -241,6 +256,7 @@ class ColumnsIntegrationTests {
         version(database.create(), keys, Letter.class).withPropertyValues(CREATE),
         application -> {
           application.save(letter);
+          application.endKey("customers");
           assertThat(application.find(Letter.class, 1L))
               .usingRecursiveComparison()
               .isEqualTo(letter);

@@ -19,7 +19,6 @@ import jakarta.persistence.AttributeConverter;
 import jakarta.persistence.ElementCollection;
 import jakarta.persistence.EmbeddedId;
 import jakarta.persistence.Id;
-import jakarta.persistence.Lob;
 import jakarta.persistence.Version;
 import java.io.Serializable;
 import java.lang.annotation.Annotation;
@@ -34,17 +33,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.hibernate.Length;
-import org.hibernate.annotations.JdbcTypeCode;
 import org.hibernate.annotations.NaturalId;
+import org.hibernate.engine.jdbc.spi.JdbcServices;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.hibernate.mapping.Column;
 import org.hibernate.models.spi.MemberDetails;
 import org.hibernate.service.ServiceRegistry;
-import org.hibernate.type.SqlTypes;
-import org.hibernate.type.descriptor.jdbc.JdbcType;
 import org.hibernate.usertype.UserType;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
@@ -56,20 +52,6 @@ import org.springframework.util.ClassUtils;
  * so that its logs and its caches contain ciphertexts only.
  */
 final class EncryptedAttribute implements UserType<Object> {
-
-  private static final Set<Integer> BYTES =
-      Set.of(SqlTypes.BINARY, SqlTypes.VARBINARY, SqlTypes.LONGVARBINARY, SqlTypes.LONG32VARBINARY);
-
-  private static final Set<Integer> TEXT =
-      Set.of(
-          SqlTypes.CHAR,
-          SqlTypes.VARCHAR,
-          SqlTypes.LONGVARCHAR,
-          SqlTypes.LONG32VARCHAR,
-          SqlTypes.NCHAR,
-          SqlTypes.NVARCHAR,
-          SqlTypes.LONGNVARCHAR,
-          SqlTypes.LONG32NVARCHAR);
 
   /** The most bytes of UTF-8 for a character. */
   private static final int BYTES_PER_CHARACTER = 4;
@@ -86,7 +68,7 @@ final class EncryptedAttribute implements UserType<Object> {
   private static final String CACHE = "\0cache";
 
   private final Attribute attribute;
-  private final int sqlType;
+  private final ColumnType column;
   private final FieldCodec<Object> codec;
   private final boolean isMutable;
   private final boolean isBound;
@@ -96,9 +78,9 @@ final class EncryptedAttribute implements UserType<Object> {
   private @Nullable Column indexColumn;
   private @Nullable Long length;
 
-  private EncryptedAttribute(Attribute attribute, int sqlType, @Nullable BlindIndex index) {
+  private EncryptedAttribute(Attribute attribute, ColumnType column, @Nullable BlindIndex index) {
     this.attribute = attribute;
-    this.sqlType = sqlType;
+    this.column = column;
     this.index = index;
     this.codec = FieldCodec.of(attribute.type());
     this.isMutable = !codec.isImmutable();
@@ -125,11 +107,12 @@ final class EncryptedAttribute implements UserType<Object> {
           "%s cannot be encrypted: Jackson cannot read %s".formatted(name, type.getTypeName()),
           "Use a type such as String, LocalDate or a record, or add Jackson's annotations.");
     }
-    int sqlType = sqlType(member, type);
-    StoredForm form = BYTES.contains(sqlType) ? StoredForm.BYTES : StoredForm.TEXT;
+    ColumnType column =
+        ColumnType.of(member, type, services.requireService(JdbcServices.class).getDialect());
     return new EncryptedAttribute(
-        new Attribute(name, annotation, type, form, HibernateConventions.of(member, services)),
-        sqlType,
+        new Attribute(
+            name, annotation, type, column.form(), HibernateConventions.of(member, services)),
+        column,
         index(name, annotation, indexes));
   }
 
@@ -159,27 +142,8 @@ final class EncryptedAttribute implements UserType<Object> {
         : ((Method) member).getGenericReturnType();
   }
 
-  /**
-   * Text, unless the attribute has bytes or names another type. A type such as JSON is that of the
-   * plaintext, and a large object of PostgreSQL would hide its key from a count.
-   */
-  private static int sqlType(MemberDetails member, Type type) {
-    JdbcTypeCode code = member.getDirectAnnotationUsage(JdbcTypeCode.class);
-    if (code != null && (BYTES.contains(code.value()) || TEXT.contains(code.value()))) {
-      return code.value();
-    }
-    boolean isLarge =
-        member.hasDirectAnnotationUsage(Lob.class)
-            || (code != null
-                && (JdbcType.isLob(code.value()) || SqlTypes.isJsonType(code.value())));
-    if (type == byte[].class || (code != null && code.value() == SqlTypes.BLOB)) {
-      return isLarge ? SqlTypes.LONG32VARBINARY : SqlTypes.VARBINARY;
-    }
-    return isLarge ? SqlTypes.LONG32VARCHAR : SqlTypes.VARCHAR;
-  }
-
-  void bind(String table, String column, ColumnCiphers ciphers) {
-    declared = DeclaredColumn.of(attribute, table, column, ciphers);
+  void bind(String table, String name, ColumnCiphers ciphers) {
+    declared = DeclaredColumn.of(attribute, table, name, ciphers);
   }
 
   DeclaredColumn declared() {
@@ -200,9 +164,8 @@ final class EncryptedAttribute implements UserType<Object> {
     return attribute.form() == StoredForm.TEXT;
   }
 
-  /** Whether its values have any length. */
-  boolean isLarge() {
-    return sqlType == SqlTypes.LONG32VARCHAR || sqlType == SqlTypes.LONG32VARBINARY;
+  ColumnType columnType() {
+    return column;
   }
 
   /** Notes the length of its column before that becomes the length of a ciphertext. */
@@ -282,7 +245,7 @@ final class EncryptedAttribute implements UserType<Object> {
 
   @Override
   public int getSqlType() {
-    return sqlType;
+    return column.code();
   }
 
   @Override
@@ -321,7 +284,7 @@ final class EncryptedAttribute implements UserType<Object> {
       SharedSessionContractImplementor session)
       throws SQLException {
     if (value == null) {
-      statement.setNull(position, sqlType);
+      statement.setNull(position, column.code());
       return;
     }
     RowValue.Open open = (RowValue.Open) value;

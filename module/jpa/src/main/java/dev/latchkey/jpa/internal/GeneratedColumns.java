@@ -8,6 +8,7 @@ import org.hibernate.dialect.Dialect;
 import org.hibernate.dialect.MySQLDialect;
 import org.hibernate.mapping.Column;
 import org.hibernate.mapping.Table;
+import org.hibernate.type.SqlTypes;
 
 /**
  * Lets Hibernate create columns that can store ciphertexts, although their lengths and constraints
@@ -36,7 +37,11 @@ final class GeneratedColumns {
       for (Column column : encrypted) {
         long size = size(column);
         // beyond the longest varchar, Hibernate creates a text, which is stored outside of the row
-        column.setLength(isCrowded ? Math.max(size, dialect.getMaxVarcharLength() + 1L) : size);
+        boolean isMoved =
+            isCrowded
+                && size > Length.DEFAULT
+                && EncryptedAttributes.require(column).columnType().code() == SqlTypes.VARCHAR;
+        column.setLength(isMoved ? Math.max(size, dialect.getMaxVarcharLength() + 1L) : size);
         column.getCheckConstraints().stream()
             .filter(check -> check.getConstraint().matches(".*[<>]=.*"))
             .forEach(check -> check.setConstraint("1 = 1")); // they cannot be removed
@@ -46,8 +51,9 @@ final class GeneratedColumns {
 
   private static long size(Column column) {
     EncryptedAttribute attribute = EncryptedAttributes.require(column);
-    return attribute.isLarge()
-        ? Length.LONG32
-        : LiveColumn.sizeFor(attribute.plaintextBytes(), attribute.declared().form());
+    ColumnType type = attribute.columnType();
+    long plaintext =
+        type.isPadded() && !attribute.declaresLength() ? 0 : attribute.plaintextBytes();
+    return type.isLarge() ? Length.LONG32 : LiveColumn.sizeFor(plaintext, type.form());
   }
 }

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.hibernate.boot.Metadata;
-import org.hibernate.dialect.PostgreSQLDialect;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.mapping.Column;
 import org.hibernate.mapping.Join;
@@ -119,8 +118,7 @@ final class MappedTables {
         new TableColumn.Mapping(
             isWritten,
             attribute.declaresLength() ? attribute.plaintextBytes() : 0,
-            attribute.isLarge()
-                && factory.getJdbcServices().getDialect() instanceof PostgreSQLDialect));
+            attribute.columnType().wasLargeObject()));
   }
 
   private TableColumn.Row row(Column column, Column ofAttribute) {

@@ -1,0 +1,63 @@
+package dev.latchkey.jpa.internal;
+
+import dev.latchkey.fields.value.internal.StoredForm;
+import jakarta.persistence.Lob;
+import java.lang.reflect.Type;
+import org.hibernate.annotations.JdbcTypeCode;
+import org.hibernate.dialect.Dialect;
+import org.hibernate.dialect.PostgreSQLDialect;
+import org.hibernate.models.spi.MemberDetails;
+import org.hibernate.type.SqlTypes;
+import org.hibernate.type.descriptor.jdbc.JdbcType;
+
+/**
+ * The SQL type of an encrypted attribute: text, unless the attribute has bytes or names a type for
+ * text or bytes. Any other type, such as JSON, is that of the plaintext.
+ *
+ * @param code one of {@link SqlTypes}
+ * @param wasLargeObject whether PostgreSQL stored the attribute as a large object
+ */
+record ColumnType(int code, boolean wasLargeObject) {
+
+  static ColumnType of(MemberDetails member, Type type, Dialect dialect) {
+    JdbcTypeCode annotation = member.getDirectAnnotationUsage(JdbcTypeCode.class);
+    int named = annotation == null ? SqlTypes.OTHER : annotation.value();
+    boolean isLob = JdbcType.isLob(named);
+    boolean isPostgres = dialect instanceof PostgreSQLDialect;
+    boolean isTextOrBytes =
+        SqlTypes.isCharacterType(named) || SqlTypes.isBinaryType(named) || isLarge(named);
+    // the number of a large object would hide its key from a count
+    if (isTextOrBytes && !(isLob && isPostgres)) {
+      return new ColumnType(named, false);
+    }
+    isLob |= member.hasDirectAnnotationUsage(Lob.class);
+    boolean isLarge = isLob || SqlTypes.isJsonType(named);
+    int bytes = isLarge ? SqlTypes.LONG32VARBINARY : SqlTypes.VARBINARY;
+    int text = isLarge ? SqlTypes.LONG32VARCHAR : SqlTypes.VARCHAR;
+    return new ColumnType(
+        type == byte[].class || named == SqlTypes.BLOB ? bytes : text, isLob && isPostgres);
+  }
+
+  StoredForm form() {
+    return SqlTypes.isBinaryType(code) || code == SqlTypes.LONG32VARBINARY
+        ? StoredForm.BYTES
+        : StoredForm.TEXT;
+  }
+
+  /** Whether its values have any length. */
+  boolean isLarge() {
+    return isLarge(code);
+  }
+
+  private static boolean isLarge(int code) {
+    return code == SqlTypes.LONG32VARCHAR
+        || code == SqlTypes.LONG32NVARCHAR
+        || code == SqlTypes.LONG32VARBINARY
+        || JdbcType.isLob(code);
+  }
+
+  /** Whether each value takes the whole length, which databases limit. */
+  boolean isPadded() {
+    return code == SqlTypes.CHAR || code == SqlTypes.NCHAR;
+  }
+}
