@@ -23,7 +23,7 @@ record StsEndpoint(URI uri, @Nullable String region) {
       Pattern.compile("(?:^|\\.)sts(?:-fips)?\\.([a-z]+(?:-[a-z]+)+-\\d+)\\.");
 
   /**
-   * @param ambient the region of the environment, which counts where there is no global endpoint
+   * @param ambient the region of the environment, used if its partition has no global endpoint
    */
   static StsEndpoint of(@Nullable URI uri, @Nullable String region, String ambient) {
     String configured = StringUtils.hasText(region) ? region : null;
