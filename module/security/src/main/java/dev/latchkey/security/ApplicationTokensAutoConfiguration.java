@@ -4,6 +4,7 @@ import com.nimbusds.jose.jwk.source.JWKSource;
 import com.nimbusds.jose.proc.SecurityContext;
 import dev.latchkey.key.KeysetAccess;
 import dev.latchkey.key.live.internal.KeysetRegistry;
+import jakarta.servlet.Filter;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
@@ -28,7 +29,9 @@ import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
 import org.springframework.security.oauth2.jwt.JwtEncoder;
 import org.springframework.security.oauth2.jwt.NimbusJwtDecoder;
+import org.springframework.security.oauth2.jwt.ReactiveJwtDecoder;
 import org.springframework.security.web.context.SecurityContextHolderFilter;
+import reactor.core.publisher.Mono;
 
 /**
  * Auto-configuration of the application's own tokens: makes the keyset that {@code
@@ -42,7 +45,8 @@ import org.springframework.security.web.context.SecurityContextHolderFilter;
 @AutoConfiguration(
     beforeName = {
       "org.springframework.boot.security.oauth2.server.authorization.autoconfigure.servlet.OAuth2AuthorizationServerJwtAutoConfiguration",
-      "org.springframework.boot.security.oauth2.server.resource.autoconfigure.OAuth2ResourceServerAutoConfiguration"
+      "org.springframework.boot.security.oauth2.server.resource.autoconfigure.OAuth2ResourceServerAutoConfiguration",
+      "org.springframework.boot.security.oauth2.server.resource.autoconfigure.reactive.ReactiveOAuth2ResourceServerAutoConfiguration"
     })
 @ConditionalOnBooleanProperty(name = "latchkey.enabled", matchIfMissing = true)
 @ConditionalOnProperty(ApplicationTokensAutoConfiguration.KEYSET)
@@ -80,14 +84,37 @@ public final class ApplicationTokensAutoConfiguration {
       JwtProperties properties,
       Environment environment,
       ObjectProvider<OAuth2TokenValidator<Jwt>> validators) {
-    NimbusJwtDecoder decoder = beans.decoder(keyset);
+    return decoder(beans, properties, environment, validators);
+  }
+
+  private static NimbusJwtDecoder decoder(
+      SecurityBeans beans,
+      JwtProperties properties,
+      Environment environment,
+      ObjectProvider<OAuth2TokenValidator<Jwt>> validators) {
+    NimbusJwtDecoder decoder = beans.decoder(environment.getRequiredProperty(KEYSET));
     decoder.setJwtValidator(
         TokenValidators.of(environment, properties.types(), validators.orderedStream().toList()));
     return decoder;
   }
 
   @Configuration(proxyBeanMethods = false)
-  @ConditionalOnClass(HttpSecurity.class)
+  @ConditionalOnClass(Mono.class)
+  static class ReactiveConfiguration {
+
+    @Bean
+    @ConditionalOnMissingBean
+    ReactiveJwtDecoder latchkeyReactiveJwtDecoder(
+        SecurityBeans beans,
+        JwtProperties properties,
+        Environment environment,
+        ObjectProvider<OAuth2TokenValidator<Jwt>> validators) {
+      return ReactiveSecurityBeans.adapt(decoder(beans, properties, environment, validators));
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass({HttpSecurity.class, Filter.class})
   static class MetadataConfiguration {
 
     @Bean

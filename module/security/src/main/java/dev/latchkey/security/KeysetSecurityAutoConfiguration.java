@@ -4,6 +4,7 @@ import com.nimbusds.jose.jwk.source.JWKSource;
 import com.nimbusds.jose.proc.SecurityContext;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import dev.latchkey.key.live.internal.KeysetRegistry;
+import jakarta.servlet.Filter;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -14,6 +15,7 @@ import org.springframework.security.config.Customizer;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.oauth2.jwt.JwtEncoder;
 import org.springframework.security.oauth2.jwt.NimbusJwtEncoder;
+import reactor.core.publisher.Mono;
 
 /**
  * Auto-configuration of Spring Security's types for keysets, such as {@code @RotatingKey("tokens")
@@ -31,7 +33,17 @@ public final class KeysetSecurityAutoConfiguration {
   }
 
   @Configuration(proxyBeanMethods = false)
-  @ConditionalOnClass(HttpSecurity.class)
+  @ConditionalOnClass(Mono.class)
+  static class ReactiveConfiguration {
+
+    @Bean
+    ReactiveSecurityBeans latchkeyReactiveSecurityBeans(SecurityBeans beans) {
+      return new ReactiveSecurityBeans(beans);
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass({HttpSecurity.class, Filter.class})
   static class AuthorizationServerConfiguration {
 
     /**

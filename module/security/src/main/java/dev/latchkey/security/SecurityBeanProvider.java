@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
 import org.springframework.security.oauth2.jwt.JwtEncoder;
+import org.springframework.security.oauth2.jwt.ReactiveJwtDecoder;
+import org.springframework.util.ClassUtils;
 
 /** Adds Spring Security's types to the keysets that suit them. */
 final class SecurityBeanProvider implements KeysetBeanProvider {
@@ -18,8 +20,7 @@ final class SecurityBeanProvider implements KeysetBeanProvider {
   public List<KeysetBeanType> beans(ConfiguredKeysets.Keyset keyset) {
     return switch (keyset.template().family()) {
       case AEAD -> List.of(bean(KeysetEncryptors.class, "encryptors"));
-      case JWT_MAC ->
-          List.of(bean(JwtEncoder.class, "macEncoder"), bean(JwtDecoder.class, "macDecoder"));
+      case JWT_MAC -> withDecoders(List.of(bean(JwtEncoder.class, "macEncoder")), "macDecoder");
       case JWT_SIGNATURE -> JwkSets.canHold(keyset.template()) ? tokens(keyset) : List.of();
       default -> List.of();
     };
@@ -30,9 +31,19 @@ final class SecurityBeanProvider implements KeysetBeanProvider {
     if (keyset.access() != KeysetAccess.PUBLIC) {
       tokens.add(bean(JwtEncoder.class, "encoder"));
     }
-    tokens.add(bean(JwtDecoder.class, "decoder"));
     tokens.add(bean(JWKSource.class, "source"));
-    return tokens;
+    return withDecoders(tokens, "decoder");
+  }
+
+  private static List<KeysetBeanType> withDecoders(List<KeysetBeanType> others, String method) {
+    List<KeysetBeanType> beans = new ArrayList<>(others);
+    beans.add(bean(JwtDecoder.class, method));
+    if (ClassUtils.isPresent(
+        "reactor.core.publisher.Mono", SecurityBeanProvider.class.getClassLoader())) {
+      beans.add(
+          new KeysetBeanType(ReactiveJwtDecoder.class, "latchkeyReactiveSecurityBeans", method));
+    }
+    return beans;
   }
 
   private static KeysetBeanType bean(Class<?> type, String factoryMethod) {
