@@ -49,6 +49,7 @@
     <module>samples/database</module>
     <module>samples/kotlin</module>
     <module>compatibility</module>
+    <module>compatibility/reactive</module>
     <module>compatibility/releases</module>
     <module>docs</module>
     <module>benchmarks</module>
@@ -62,6 +63,8 @@
     <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djava.util.concurrent.ForkJoinPool.common.parallelism=2 -Dsun.net.httpserver.nodelay=true</argLine>
     <!-- Processes for the tests of one module, which mostly wait for servers. -->
     <forkCount>2</forkCount>
+    <!-- Tags of tests whose server needs micromamba. The profile 'mysql' runs them. -->
+    <excludedGroups>mysql</excludedGroups>
     <!-- Seconds for the tests of one module. A deadlock then fails the build, and its threads are dumped. -->
     <surefire.timeout>1200</surefire.timeout>
     <failsafe.timeout>${surefire.timeout}</failsafe.timeout>
@@ -70,6 +73,9 @@
     <spring-boot.run.skip>true</spring-boot.run.skip>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <spring-boot.version>4.1.2</spring-boot.version>
+    <!-- Since Spring Boot 4.2, it is spring-boot-rabbitmq. -->
+    <spring-boot.rabbitmq-module>spring-boot-amqp</spring-boot.rabbitmq-module>
+    <hibernate-models.version>1.1.2</hibernate-models.version>
     <spring-vault.version>4.0.4</spring-vault.version>
     <tink.version>1.24.0</tink.version>
     <aws-sdk.version>2.59.7</aws-sdk.version>
@@ -106,7 +112,7 @@
         <!-- hibernate-core brings it at run time only: the version that it requires -->
         <groupId>org.hibernate.models</groupId>
         <artifactId>hibernate-models</artifactId>
-        <version>1.1.2</version>
+        <version>${hibernate-models.version}</version>
       </dependency>
       <dependency>
         <groupId>org.springframework.vault</groupId>
@@ -440,6 +446,33 @@
                 <latchkey.race.keysets>100</latchkey.race.keysets>
                 <latchkey.race.rotations>100</latchkey.race.rotations>
                 <latchkey.hsm.writes>100000</latchkey.hsm.writes>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Also runs the tests on MySQL, from conda-forge. -->
+      <id>mysql</id>
+      <properties>
+        <excludedGroups/>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Replaces OpenBao with HashiCorp Vault, from conda-forge. It has no namespaces, and lists no versions. -->
+      <id>hashicorp</id>
+      <properties>
+        <excludedGroups>mysql,openbao</excludedGroups>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <systemPropertyVariables>
+                <latchkey.test.server>hashicorp</latchkey.test.server>
               </systemPropertyVariables>
             </configuration>
           </plugin>

@@ -151,7 +151,7 @@
     <dependency>
       <!-- only for the metadata of its properties -->
       <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-amqp</artifactId>
+      <artifactId>${spring-boot.rabbitmq-module}</artifactId>
       <scope>test</scope>
       <exclusions>
         <exclusion>

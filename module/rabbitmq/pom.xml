@@ -25,7 +25,7 @@
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-amqp</artifactId>
+      <artifactId>${spring-boot.rabbitmq-module}</artifactId>
       <optional>true</optional>
     </dependency>
 

@@ -19,6 +19,7 @@ import org.springframework.boot.kafka.autoconfigure.SslBundleSslEngineFactory;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Role;
+import org.springframework.core.env.Environment;
 import org.springframework.kafka.core.KafkaAdmin;
 import org.springframework.util.StringUtils;
 
@@ -70,6 +71,12 @@ public final class KafkaSecretAutoConfiguration {
   @Bean
   static KafkaListenerRetry latchkeyKafkaListenerRetry() {
     return new KafkaListenerRetry();
+  }
+
+  @Bean
+  static SeparateAdmins latchkeyKafkaSeparateAdmins(
+      Environment environment, ObjectProvider<SecretClients> clients, KafkaSecretClient client) {
+    return new SeparateAdmins(environment, clients, client);
   }
 
   /**

@@ -7,6 +7,7 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.verify;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.autoconfigure.internal.BootVersion;
 import dev.latchkey.client.RotatingCredentials;
 import dev.latchkey.secret.RotatingSecret;
 import dev.latchkey.secret.rotating.internal.RotatingSecrets;
@@ -23,7 +24,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.kafka.autoconfigure.KafkaAutoConfiguration;
 import org.springframework.boot.kafka.autoconfigure.KafkaConnectionDetails;
@@ -103,6 +106,31 @@ class KafkaSecretTests {
               assertThat(context.getBean(KafkaAdmin.class).getConfigurationProperties())
                   .containsEntry("bootstrap.servers", List.of("127.0.0.1:1"));
               assertThat(context.getBean(RotatingSecrets.class).status()).isEmpty();
+            });
+  }
+
+  /** Before Spring Boot 4.2, these properties have no effect, and the admin is the bean. */
+  @ParameterizedTest
+  @CsvSource({"template, kafkaTemplate", "listener, kafkaListenerContainerFactory"})
+  void connectsTheAdminOfTheTemplateAndOfListeners(String group, String bean) {
+    runner
+        .withPropertyValues(
+            "spring.kafka.%s.admin.client-id=separate".formatted(group),
+            "spring.kafka.%s.admin.operation-timeout=8s".formatted(group))
+        .run(
+            context -> {
+              boolean isSeparate = !BootVersion.current().isBefore(new BootVersion("4.2"));
+              KafkaAdmin admin =
+                  isSeparate
+                      ? (KafkaAdmin)
+                          new DirectFieldAccessor(context.getBean(bean))
+                              .getPropertyValue("kafkaAdmin")
+                      : context.getBean(KafkaAdmin.class);
+              assertThat(admin.getConfigurationProperties())
+                  .containsKeys(RotatingCredentials.class.getName(), "sasl.jaas.config");
+              assertThat(admin.getConfigurationProperties().get("client.id"))
+                  .isEqualTo(isSeparate ? "separate" : null);
+              assertThat(admin.getOperationTimeout()).isEqualTo(isSeparate ? 8 : 30);
             });
   }
 

@@ -12,13 +12,14 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.boot.amqp.autoconfigure.CachingConnectionFactoryConfigurer;
-import org.springframework.boot.amqp.autoconfigure.ConnectionFactoryCustomizer;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.AnyNestedCondition;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Primary;
 import org.springframework.context.annotation.Role;
 
@@ -28,17 +29,19 @@ import org.springframework.context.annotation.Role;
  * @since 0.1
  */
 @AutoConfiguration(
-    afterName = "org.springframework.boot.amqp.autoconfigure.RabbitAutoConfiguration")
+    afterName = {
+      BootRabbit.BEFORE_4_2 + "RabbitAutoConfiguration",
+      BootRabbit.SINCE_4_2 + "RabbitAutoConfiguration"
+    })
 @ConditionalOnBooleanProperty(name = "latchkey.enabled", matchIfMissing = true)
-@ConditionalOnSecret(
-    value = "latchkey.rabbitmq.secret",
-    library = {
-      "org.springframework.amqp.rabbit.connection.CachingConnectionFactory",
-      "org.springframework.boot.amqp.autoconfigure.ConnectionFactoryCustomizer"
-    },
-    starter = "org.springframework.boot:spring-boot-starter-amqp")
+@ConditionalOnSecret(RabbitSecretAutoConfiguration.SECRET)
 @EnableConfigurationProperties(LatchkeyRabbitProperties.class)
 public final class RabbitSecretAutoConfiguration {
+
+  static final String SECRET = "latchkey.rabbitmq.secret";
+
+  private static final String LIBRARY =
+      "org.springframework.amqp.rabbit.connection.CachingConnectionFactory";
 
   private static final String TWIN = "latchkeyRabbitTwin";
 
@@ -52,21 +55,22 @@ public final class RabbitSecretAutoConfiguration {
   }
 
   @Bean
-  ConnectionFactoryCustomizer latchkeyRabbitCredentials(
-      SecretClients clients, RabbitSecretClient client) {
-    return factory -> clients.connect(client, factory, RabbitSecretClient.BEAN);
+  static BootRabbit.CustomizerFactory latchkeyRabbitCredentials(
+      ObjectProvider<SecretClients> clients, ObjectProvider<RabbitSecretClient> client) {
+    return new BootRabbit.CustomizerFactory(
+        factory ->
+            clients.getObject().connect(client.getObject(), factory, RabbitSecretClient.BEAN));
   }
 
   @Bean(name = TWIN, defaultCandidate = false)
-  @ConditionalOnBean(
-      name = RabbitSecretClient.BEAN,
-      value = CachingConnectionFactoryConfigurer.class)
+  @ConditionalOnBean(name = RabbitSecretClient.BEAN)
+  @Conditional(OnConfigurer.class)
   CachingConnectionFactory latchkeyRabbitTwin(
       @Qualifier(RabbitSecretClient.BEAN) CachingConnectionFactory factory,
-      CachingConnectionFactoryConfigurer configurer) {
+      ConfigurableListableBeanFactory beans) {
     CachingConnectionFactory twin =
         new CachingConnectionFactory(factory.getRabbitConnectionFactory().clone());
-    configurer.configure(twin);
+    BootRabbit.configure(twin, beans, beans.getBeanClassLoader());
     return twin;
   }
 
@@ -104,5 +108,37 @@ public final class RabbitSecretAutoConfiguration {
     return Stream.of(beans.getBeanNamesForType(MessageListenerContainer.class, false, false))
         .filter(beans::containsSingleton)
         .map(name -> beans.getBean(name, MessageListenerContainer.class));
+  }
+
+  /** Fails startup with the name of the starter that Spring Boot has before 4.2. */
+  @Configuration(proxyBeanMethods = false)
+  @Conditional(BootRabbit.OnOldModule.class)
+  @ConditionalOnSecret(
+      value = SECRET,
+      library = {LIBRARY, BootRabbit.BEFORE_4_2 + BootRabbit.CUSTOMIZER},
+      starter = "org.springframework.boot:spring-boot-starter-amqp")
+  static class OldStarterCheck {}
+
+  /** Fails startup with the name of the starter that Spring Boot has since 4.2. */
+  @Configuration(proxyBeanMethods = false)
+  @Conditional(BootRabbit.OnNewModule.class)
+  @ConditionalOnSecret(
+      value = SECRET,
+      library = {LIBRARY, BootRabbit.SINCE_4_2 + BootRabbit.CUSTOMIZER},
+      starter = "org.springframework.boot:spring-boot-starter-rabbitmq")
+  static class NewStarterCheck {}
+
+  /** Matches if Spring Boot's auto-configuration of RabbitMQ is active. */
+  static final class OnConfigurer extends AnyNestedCondition {
+
+    OnConfigurer() {
+      super(ConfigurationPhase.REGISTER_BEAN);
+    }
+
+    @ConditionalOnBean(type = BootRabbit.BEFORE_4_2 + BootRabbit.CONFIGURER)
+    static class OldModule {}
+
+    @ConditionalOnBean(type = BootRabbit.SINCE_4_2 + BootRabbit.CONFIGURER)
+    static class NewModule {}
   }
 }

@@ -30,7 +30,7 @@ final class RabbitSecretClient implements SecretClient<ConnectionFactory> {
 
   @Override
   public String connectionDetails() {
-    return "org.springframework.boot.amqp.autoconfigure.PropertiesRabbitConnectionDetails";
+    return BootRabbit.name("PropertiesRabbitConnectionDetails");
   }
 
   @Override

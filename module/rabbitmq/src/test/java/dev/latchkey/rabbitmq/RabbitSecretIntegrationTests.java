@@ -36,6 +36,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.mockito.Mockito;
+import org.mockito.stubbing.Answer;
 import org.springframework.amqp.AmqpConnectException;
 import org.springframework.amqp.core.Message;
 import org.springframework.amqp.core.Queue;
@@ -46,7 +48,8 @@ import org.springframework.amqp.rabbit.connection.ConnectionFactory;
 import org.springframework.amqp.rabbit.connection.ConnectionListener;
 import org.springframework.amqp.rabbit.core.RabbitTemplate;
 import org.springframework.amqp.support.AmqpHeaders;
-import org.springframework.boot.amqp.autoconfigure.RabbitConnectionDetails;
+import org.springframework.beans.factory.BeanRegistrar;
+import org.springframework.beans.factory.BeanRegistry;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -54,9 +57,12 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.Environment;
 import org.springframework.messaging.handler.annotation.Header;
 import org.springframework.messaging.handler.annotation.Payload;
+import org.springframework.util.ClassUtils;
 
 /** A real RabbitMQ server, whose users are created and deleted under load. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -605,27 +611,33 @@ final class RabbitSecretIntegrationTests {
   }
 
   @Configuration(proxyBeanMethods = false)
-  static class Container {
+  @Import(ContainerDetails.class)
+  static class Container {}
 
-    @Bean
-    RabbitConnectionDetails details() {
-      return new RabbitConnectionDetails() {
+  /** The type of the details depends on the version of Spring Boot. */
+  static class ContainerDetails implements BeanRegistrar {
 
-        @Override
-        public String getUsername() {
-          return RabbitServer.ADMIN;
-        }
+    @Override
+    public void register(BeanRegistry registry, Environment environment) {
+      register(
+          registry, ClassUtils.resolveClassName(BootRabbit.name("RabbitConnectionDetails"), null));
+    }
 
-        @Override
-        public String getPassword() {
-          return RabbitServer.ADMIN_PASSWORD;
-        }
-
-        @Override
-        public List<Address> getAddresses() {
-          return List.of(new Address("127.0.0.1", server.port()));
-        }
-      };
+    private static <T> void register(BeanRegistry registry, Class<T> type) {
+      Answer<Object> details =
+          call ->
+              switch (call.getMethod().getName()) {
+                case "getUsername" -> RabbitServer.ADMIN;
+                case "getPassword" -> RabbitServer.ADMIN_PASSWORD;
+                case "getAddresses" ->
+                    List.of(
+                        ClassUtils.forName(type.getName() + "$Address", null)
+                            .getConstructor(String.class, int.class)
+                            .newInstance("127.0.0.1", server.port()));
+                default -> call.callRealMethod();
+              };
+      registry.registerBean(
+          "details", type, bean -> bean.supplier(context -> Mockito.mock(type, details)));
     }
   }
 }
