@@ -23,6 +23,12 @@ jobs:
           - java: 17
             script: newest-spring-boot
           - java: 17
+            script: older-spring-boot
+          - java: 17
+            script: hashicorp-vault
+          - java: 17
+            script: mysql
+          - java: 17
             script: quickstart
     name: Java ${{ matrix.java }}, .ci/${{ matrix.script }}
     steps:
@@ -34,6 +40,10 @@ jobs:
           distribution: temurin
           java-version: ${{ matrix.java }}
           cache: maven
+      - if: contains(fromJSON('["run", "hashicorp-vault", "mysql"]'), matrix.script)
+        uses: mamba-org/setup-micromamba@v2.0.2
+        with:
+          init-shell: none
       - run: .ci/${{ matrix.script }}
       - if: failure()
         uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2

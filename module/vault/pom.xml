@@ -73,4 +73,41 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <!-- After all tests on OpenBao, a short selection on HashiCorp Vault, from conda-forge. -->
+      <id>hashicorp-selection</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>hashicorp</id>
+                <goals>
+                  <goal>integration-test</goal>
+                  <goal>verify</goal>
+                </goals>
+                <configuration>
+                  <includes>
+                    <include>**/ChangeMarkIntegrationTests.java</include>
+                    <include>**/VaultErasureIntegrationTests.java</include>
+                    <include>**/VaultKeysetStoreIntegrationTests.java</include>
+                  </includes>
+                  <excludedGroups>openbao</excludedGroups>
+                  <reportsDirectory>${project.build.directory}/failsafe-reports/hashicorp</reportsDirectory>
+                  <summaryFile>${project.build.directory}/failsafe-reports/hashicorp/summary.xml</summaryFile>
+                  <systemPropertyVariables>
+                    <latchkey.test.server>hashicorp</latchkey.test.server>
+                  </systemPropertyVariables>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -41,6 +41,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.actuate.autoconfigure.endpoint.EndpointAutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -108,6 +109,7 @@ final class VaultPolicyIntegrationTests {
 
   /** Policy paths are relative to the namespace. */
   @Test
+  @Tag("openbao")
   void needsTheSamePoliciesInANamespace() {
     String team = server.newName("team");
     server.post("sys/namespaces/" + team, Map.of());

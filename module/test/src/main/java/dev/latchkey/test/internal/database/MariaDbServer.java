@@ -2,7 +2,6 @@ package dev.latchkey.test.internal.database;
 
 import dev.latchkey.test.BaoServer;
 import dev.latchkey.test.internal.software.Software;
-import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,10 +16,6 @@ import java.util.stream.Collectors;
  * own. It stops with the JVM, even if the JVM is killed.
  */
 public final class MariaDbServer {
-
-  /** Stops the server when standard input ends, which a killed JVM cannot prevent. */
-  private static final String WATCHED =
-      "\"$0\" \"$@\" 2>&1 </dev/null & server=$!; cat >/dev/null; kill -9 $server";
 
   private final Path root;
   private final Path data;
@@ -103,19 +98,7 @@ public final class MariaDbServer {
             "--socket=" + data.resolve("s"),
             "--init-file=" + grants);
     server.command().addAll(options);
-    server.command().addAll(0, List.of("sh", "-c", WATCHED));
-    BufferedReader output = server.start().inputReader();
-    List<String> lines = new ArrayList<>();
-    for (String line = output.readLine(); line != null; line = output.readLine()) {
-      lines.add(line);
-      if (line.contains("ready for connections")) {
-        Thread reader = new Thread(() -> output.lines().forEach(rest -> {}), "mariadb output");
-        reader.setDaemon(true);
-        reader.start();
-        return;
-      }
-    }
-    throw new IllegalStateException(String.join("\n", lines));
+    WatchedServer.start(server, "ready for connections");
   }
 
   private ProcessBuilder server(String... options) throws IOException {

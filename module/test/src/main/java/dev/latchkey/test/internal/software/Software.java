@@ -38,6 +38,28 @@ public final class Software {
         });
   }
 
+  /** The prefix of packages from conda-forge, with those that they depend on. Needs micromamba. */
+  public static Path fromCondaForge(String name, String... packages) {
+    return once(
+            name,
+            List.of(packages),
+            home -> {
+              List<String> create =
+                  List.of(
+                      "micromamba",
+                      "create",
+                      "-q",
+                      "-y",
+                      "--override-channels",
+                      "-c",
+                      "conda-forge",
+                      "-p",
+                      home.resolve("prefix").toString());
+              require(run(home, create, List.of(packages)), packages);
+            })
+        .resolve("prefix");
+  }
+
   /** The root directory of Debian's packages, without those that they depend on. */
   public static Path fromDebian(String name, String... packages) {
     return once(

@@ -47,6 +47,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -442,6 +443,7 @@ final class VaultKeysetStoreIntegrationTests extends KeysetStoreContract {
   }
 
   @Test
+  @Tag("openbao")
   void failsWhenTheNamespaceIsUnknown() {
     VaultSettings settings = VaultTestConnection.settings(server.uri());
     VaultConnection elsewhere =
@@ -465,6 +467,7 @@ final class VaultKeysetStoreIntegrationTests extends KeysetStoreContract {
   }
 
   @Test
+  @Tag("openbao")
   void worksInANamespace() {
     String namespace = server.newName("ns");
     server.post("sys/namespaces/" + namespace, Map.of());

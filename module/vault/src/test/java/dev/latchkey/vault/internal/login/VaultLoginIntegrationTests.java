@@ -24,6 +24,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.mock.env.MockEnvironment;
@@ -269,6 +270,7 @@ final class VaultLoginIntegrationTests {
   }
 
   @Test
+  @Tag("openbao")
   void logsInWithinANamespace() {
     String namespace = server.newName("team");
     server.post("sys/namespaces/" + namespace, Map.of());

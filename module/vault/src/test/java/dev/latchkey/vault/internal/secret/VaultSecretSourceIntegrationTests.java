@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -79,6 +80,7 @@ final class VaultSecretSourceIntegrationTests extends VersionedSecretSourceContr
   }
 
   @Test
+  @Tag("openbao")
   void rejectsPathsOfVaultItselfInANamespace() {
     String namespace = server.newName("team");
     server.post("sys/namespaces/" + namespace, Map.of());
