@@ -460,7 +460,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- Replaces OpenBao with HashiCorp Vault, from conda-forge. It has no namespaces, and lists no versions. -->
+      <!-- Replaces OpenBao with HashiCorp Vault, from conda-forge. Omits the tests of OpenBao's own features. -->
       <id>hashicorp</id>
       <properties>
         <excludedGroups>mysql,openbao</excludedGroups>

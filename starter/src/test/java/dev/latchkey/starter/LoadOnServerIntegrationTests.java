@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.WebApplicationType;
@@ -55,6 +56,7 @@ class LoadOnServerIntegrationTests {
   }
 
   @Test
+  @Tag("openbao")
   void receivesAtMostAHundredRequestsAnHourWhileNothingChanges() {
     try (RecordingProxy proxy = RecordingProxy.before(server)) {
       Map<String, Long> requests = requestsInAnHour(proxy);
@@ -82,6 +84,7 @@ class LoadOnServerIntegrationTests {
   }
 
   @Test
+  @Tag("openbao")
   void receivesOneRequestForEachKeysetWhenTheTokenMayNotListVersions(CapturedOutput output) {
     start(server.uri().toString(), "1h"); // creates the keysets
     try (RecordingProxy proxy = RecordingProxy.before(server)) {

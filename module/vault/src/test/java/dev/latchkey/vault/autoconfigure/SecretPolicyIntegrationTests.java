@@ -23,8 +23,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.springframework.boot.actuate.autoconfigure.endpoint.EndpointAutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.assertj.AssertableWebApplicationContext;
@@ -42,11 +42,18 @@ class SecretPolicyIntegrationTests {
   private final BaoServer server = BaoServer.shared();
   private final PostgresServer database = PostgresServer.shared();
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void needsEveryLineOfThePolicyForSecrets(boolean inNamespace) {
-    Place place = new Place(inNamespace ? newNamespace() : "");
+  @Test
+  void needsEveryLineOfThePolicyForSecrets() {
+    assertNeedsEveryLine(new Place(""));
+  }
 
+  @Test
+  @Tag("openbao")
+  void needsTheSameLinesInANamespace() {
+    assertNeedsEveryLine(new Place(newNamespace()));
+  }
+
+  private void assertNeedsEveryLine(Place place) {
     String policy = place.policy();
     assertThat(policy.lines())
         .containsExactlyInAnyOrder(

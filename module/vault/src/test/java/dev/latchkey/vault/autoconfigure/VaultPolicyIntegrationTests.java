@@ -29,6 +29,7 @@ import dev.latchkey.store.StorePolicies;
 import dev.latchkey.test.BaoServer;
 import dev.latchkey.test.internal.RecordingProxy;
 import dev.latchkey.vault.internal.client.PolicyLine;
+import dev.latchkey.vault.internal.client.VaultTestConnection;
 import dev.latchkey.vault.internal.policy.Policies;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -135,7 +136,11 @@ final class VaultPolicyIntegrationTests {
                 .policies(false)
                 .application()
                 .lines()
-                .filter(line -> !isForProof(line) && !line.contains(".references"))
+                .filter(
+                    line ->
+                        !isForProof(line)
+                            && !line.contains(".references")
+                            && !line.contains("/.changes"))
                 .toList())
         .noneMatch(line -> line.contains("create"))
         .noneMatch(line -> line.contains("/keys/") && line.contains("update"));
@@ -312,7 +317,9 @@ final class VaultPolicyIntegrationTests {
   /** Each line and capability, such as {@code path|read}. */
   private static List<String> capabilities(String policy) {
     List<String> all = new ArrayList<>();
-    for (String line : policy.lines().filter(line -> !isForProof(line)).toList()) {
+    // another test takes away those on the change mark
+    for (String line :
+        policy.lines().filter(line -> !isForProof(line) && !line.contains("/.changes")).toList()) {
       List<String> quoted =
           Pattern.compile("\"([^\"]+)\"").matcher(line).results().map(it -> it.group(1)).toList();
       quoted.stream().skip(1).forEach(capability -> all.add(quoted.get(0) + "|" + capability));
@@ -368,7 +375,7 @@ final class VaultPolicyIntegrationTests {
           transit,
           List.of(new StorePolicies.Keyset(RECEIPTS, KeysetAccess.OWN, true, create)),
           List.of(PolicyLine.allowing(mount + "/data/orders-db", "read")),
-          hashiCorp != null);
+          hashiCorp != null || VaultTestConnection.isHashiCorpVault());
     }
 
     private String withoutMark(Function<Policies, String> policy, String capability) {

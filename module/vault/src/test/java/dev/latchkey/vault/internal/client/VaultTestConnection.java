@@ -26,6 +26,11 @@ public final class VaultTestConnection {
 
   private VaultTestConnection() {}
 
+  /** Whether the servers of the tests are HashiCorp Vault, which needs change marks. */
+  public static boolean isHashiCorpVault() {
+    return BaoServer.binary().endsWith("vault");
+  }
+
   public static VaultConnection root(BaoServer server) {
     return to(server.uri(), server.rootToken());
   }

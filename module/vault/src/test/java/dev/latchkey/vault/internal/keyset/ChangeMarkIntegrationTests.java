@@ -208,8 +208,14 @@ final class ChangeMarkIntegrationTests extends KeysetStoreContract {
             .formatted(documents, transit);
     for (boolean marked : List.of(true, false)) {
       String token = marked ? server.rootToken() : server.token(server.policy(rules), "default");
+      VaultConnection connection = connection(token);
       try (VaultInstance instance =
-          VaultInstance.of(connection(token), mount, transit, policy, Duration.ofHours(12))
+          VaultInstance.of(
+                  connection,
+                  new VaultKeysetStore(connection, mount, "latchkey"),
+                  transit,
+                  policy,
+                  Duration.ofHours(12))
               .opened()) {
         instance.rotator().perform(KeyAction.COMPROMISE, null, false);
 

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Instances with standbys, replication lag and nodes that are cut off. */
@@ -112,6 +113,7 @@ final class VaultClusterIntegrationTests {
   }
 
   @Test
+  @Tag("openbao")
   void readsCurrentDataThroughAStandbyWithoutReplication() {
     BaoServer standby = cluster.standbys().get(0);
     try (VaultInstance elsewhere = instance(cluster.active(), VaultInstance.BY_HAND).opened();
@@ -137,6 +139,7 @@ final class VaultClusterIntegrationTests {
   }
 
   @Test
+  @Tag("openbao")
   void reportsNoRollbackWhenAStandbyLags() {
     BaoServer standby = cluster.standbys().get(0);
     try (VaultInstance instance =
@@ -171,6 +174,7 @@ final class VaultClusterIntegrationTests {
   }
 
   @Test
+  @Tag("openbao")
   void isUnprovenAndPerformsNoStepWhileItsNodeIsCutOff() throws Exception {
     RotationPolicy alwaysDue =
         RotationPolicy.of("rotation.", Duration.ofMillis(1), Duration.ZERO, Duration.ZERO, false);
@@ -216,6 +220,7 @@ final class VaultClusterIntegrationTests {
   }
 
   @Test
+  @Tag("openbao")
   void showsCurrentVersionsThroughAStandbyWithoutReplicationAndNoneWhenItIsCutOff() {
     BaoServer standby = cluster.standbys().get(0);
     BaoServer active = cluster.active();
@@ -251,6 +256,7 @@ final class VaultClusterIntegrationTests {
   }
 
   @Test
+  @Tag("openbao")
   void createsNothingWhenAbsenceIsUnproven() {
     BaoServer standby = cluster.standbys().get(0);
     VaultKeysetStore store =
@@ -270,6 +276,7 @@ final class VaultClusterIntegrationTests {
   }
 
   @Test
+  @Tag("openbao")
   void needsEachCapabilityOnTheCubbyholeToProveReads() {
     BaoServer node = cluster.active();
     instance(node, VaultInstance.BY_HAND).opened().close();
@@ -287,6 +294,7 @@ final class VaultClusterIntegrationTests {
 
   /** With a single node, everything works without that line. */
   @Test
+  @Tag("openbao")
   void rotatesOnlyWhenThePolicyAllowsTheCubbyhole() {
     BaoServer standby = cluster.standbys().get(0);
     String policy =
@@ -325,6 +333,7 @@ final class VaultClusterIntegrationTests {
   }
 
   @Test
+  @Tag("openbao")
   void provesNothingWhenTheTokenHasNoCubbyhole() {
     BaoServer node = cluster.active();
     instance(node, VaultInstance.BY_HAND).opened().close();

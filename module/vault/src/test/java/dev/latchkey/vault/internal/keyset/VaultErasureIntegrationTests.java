@@ -289,7 +289,11 @@ final class VaultErasureIntegrationTests {
       scheduleFirstKey(instance);
       int before = proxy.requests().size();
       destroy(instance, false);
-      List<String> requests = proxy.requests().subList(before, proxy.requests().size());
+      List<String> requests =
+          proxy.requests().stream()
+              .skip(before)
+              .filter(request -> !request.endsWith("/.changes"))
+              .toList();
       assertThat(requests).hasSizeLessThanOrEqualTo(31);
       assertThat(requests)
           .filteredOn(

@@ -4,6 +4,7 @@ import com.google.crypto.tink.Aead;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.PrimitiveFamily;
+import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.internal.KeysetRepository;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.KeyAction;
@@ -11,12 +12,16 @@ import dev.latchkey.key.rotation.RotationPolicy;
 import dev.latchkey.key.rotation.internal.KeysetDefinition;
 import dev.latchkey.key.rotation.internal.Rotator;
 import dev.latchkey.vault.internal.client.VaultConnection;
+import dev.latchkey.vault.internal.client.VaultTestConnection;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import org.aopalliance.intercept.MethodInterceptor;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.ProxyFactory;
 
 /** One instance of an application with one keyset, refreshed by the test. */
 public final class VaultInstance implements AutoCloseable {
@@ -44,8 +49,38 @@ public final class VaultInstance implements AutoCloseable {
       String transit,
       RotationPolicy policy,
       @Nullable Duration maxStaleness) {
+    KeysetStore store = new VaultKeysetStore(connection, mount, "latchkey");
+    return of(
+        connection,
+        VaultTestConnection.isHashiCorpVault() ? withoutWaitingForMarks(store) : store,
+        transit,
+        policy,
+        maxStaleness);
+  }
+
+  /**
+   * The tests refresh every instance themselves, so that a key need not wait until pollers have
+   * noticed a change mark. {@link ChangeMarkIntegrationTests} tests that wait.
+   */
+  private static KeysetStore withoutWaitingForMarks(KeysetStore store) {
+    ProxyFactory proxy = new ProxyFactory(store);
+    proxy.addAdvice(
+        (MethodInterceptor)
+            call ->
+                call.getMethod().getName().equals("noticeableSince")
+                    ? Optional.of(call.getArguments()[2])
+                    : call.proceed());
+    return (KeysetStore) proxy.getProxy();
+  }
+
+  /** Prepares an instance with a store as it is. */
+  static VaultInstance of(
+      VaultConnection connection,
+      KeysetStore store,
+      String transit,
+      RotationPolicy policy,
+      @Nullable Duration maxStaleness) {
     KeysetRegistry registry = new KeysetRegistry(Map.of(ORDERS.name(), PrimitiveFamily.AEAD));
-    VaultKeysetStore store = new VaultKeysetStore(connection, mount, "latchkey");
     Rotator rotator =
         new Rotator(
             new KeysetDefinition(

@@ -71,6 +71,7 @@ final class VaultKeysetStoreIntegrationTests extends KeysetStoreContract {
   }
 
   @Test
+  @Tag("openbao")
   void writesNoDocumentThatItCannotReadAgain() {
     int largest = 7 * 1024 * 1024;
     store.save(ORDERS, "a".repeat(largest), 0);
@@ -82,6 +83,7 @@ final class VaultKeysetStoreIntegrationTests extends KeysetStoreContract {
   }
 
   @Test
+  @Tag("openbao")
   void showsNoVersionWhenTheNewestWasDeleted() {
     store.save(ORDERS, "text", 0);
     assertThat(store.versions("shop").orElseThrow().newest()).containsKey(ORDERS);
