@@ -14,8 +14,10 @@ import dev.latchkey.reencryption.Reencryption;
 import dev.latchkey.reencryption.ReencryptionAutoConfiguration;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.UUID;
 import org.bson.Document;
+import org.bson.conversions.Bson;
 import org.jooq.DSLContext;
 import org.jooq.SQLDialect;
 import org.jooq.impl.DSL;
@@ -30,7 +32,10 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.data.mongodb.core.convert.MappingMongoConverter;
 import org.springframework.data.mongodb.core.convert.MongoCustomConversions;
 import org.springframework.data.mongodb.core.convert.NoOpDbRefResolver;
+import org.springframework.data.mongodb.core.convert.UpdateMapper;
 import org.springframework.data.mongodb.core.mapping.MongoMappingContext;
+import org.springframework.data.mongodb.core.query.Update;
+import org.springframework.data.projection.EntityProjectionIntrospector;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** The examples of the page, which does without entities. */
@@ -143,6 +148,61 @@ class ColumnExamplesTests {
                 assertThat(converter.read(MongoCustomers.Customer.class, stored))
                     .isEqualTo(customer);
               }
+            });
+  }
+
+  record Unregistered(Object iban) {}
+
+  @Test
+  void convertsOnlyForRegisteredTypesWithMongo() {
+    runner
+        .withUserConfiguration(MongoCustomers.class)
+        .run(
+            context -> {
+              var mapping = new MongoMappingContext();
+              var converter = new MappingMongoConverter(NoOpDbRefResolver.INSTANCE, mapping);
+              converter.setCustomConversions(context.getBean(MongoCustomConversions.class));
+              converter.afterPropertiesSet();
+              Document stored = new Document();
+              converter.write(new MongoCustomers.Customer(null, "canary"), stored);
+              var projections =
+                  EntityProjectionIntrospector.create(
+                      converter.getProjectionFactory(),
+                      (target, source) -> target.isRecord(),
+                      mapping);
+              var entity = MongoCustomers.Customer.class;
+
+              assertThat(stored).doesNotContainKey("_id");
+              assertThat(
+                      converter
+                          .project(
+                              projections.introspect(MongoCustomers.IbanOnly.class, entity), stored)
+                          .iban())
+                  .isEqualTo("canary");
+              assertThat(
+                      converter
+                          .project(projections.introspect(Unregistered.class, entity), stored)
+                          .iban())
+                  .isNotEqualTo("canary");
+
+              var updates = new UpdateMapper(converter);
+              Bson update = Update.update("iban", "canary").getUpdateObject();
+              assertThat(
+                      updates
+                          .getMappedObject(update, mapping.getPersistentEntity(entity))
+                          .toString())
+                  .doesNotContain("canary");
+              assertThat(updates.getMappedObject(update, Optional.empty()).toString())
+                  .contains("canary");
+              assertThat(
+                      MongoCustomers.collectionOptions()
+                          .getValidationOptions()
+                          .orElseThrow()
+                          .getValidator()
+                          .orElseThrow()
+                          .toDocument()
+                          .toJson())
+                  .contains("\"iban\": {\"bsonType\": \"binData\"}");
             });
   }
 
