@@ -53,6 +53,7 @@
     <module>compatibility/releases</module>
     <module>docs</module>
     <module>benchmarks</module>
+    <module>benchmarks/entities</module>
   </modules>
 
   <properties>

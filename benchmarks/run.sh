@@ -3,6 +3,7 @@
 #
 #   benchmarks/run.sh calls [JMH options]
 #   benchmarks/run.sh calls-in-turns [threads [rounds]]
+#   benchmarks/run.sh entities [rounds]
 #   benchmarks/run.sh re-encryption [rows [times]]
 #   benchmarks/run.sh rotations [JMH options]
 #   benchmarks/run.sh start-up [times [paths [latency [applications]]]]
@@ -10,20 +11,24 @@ set -eu
 
 root=$(cd "$(dirname "$0")/.." && pwd)
 what=${1:-}
+module=benchmarks
 [ $# -eq 0 ] || shift
 case $what in
   calls) main=dev.latchkey.benchmarks.Calls ;;
   calls-in-turns) main=dev.latchkey.benchmarks.CallsInTurns ;;
+  entities)
+    module=benchmarks/entities
+    main=dev.latchkey.benchmarks.entities.Reading ;;
   re-encryption) main=dev.latchkey.benchmarks.ReEncryption ;;
   rotations)
     main=dev.latchkey.benchmarks.Calls
     set -- CallBenchmark -bm thrpt,sample -p size=16,256,4096 \
       -p through=tink,delegate,injected,rotating "$@" ;;
   start-up) main=dev.latchkey.benchmarks.StartUp ;;
-  *) sed -n '2,8s/^# \{0,1\}//p' "$0" >&2; exit 2 ;;
+  *) sed -n '2,9s/^# \{0,1\}//p' "$0" >&2; exit 2 ;;
 esac
 
-mvn -q -f "$root/pom.xml" -pl benchmarks -am -DskipTests \
+mvn -q -f "$root/pom.xml" -pl "$module" -am -DskipTests \
   package dependency:build-classpath -Dmdep.outputFile=target/class-path
-cd "$root/benchmarks"
+cd "$root/$module"
 exec java -cp "$PWD/target/classes:$(cat target/class-path)" "$main" "$@"

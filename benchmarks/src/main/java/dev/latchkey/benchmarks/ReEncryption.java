@@ -12,6 +12,7 @@ import dev.latchkey.reencryption.Progress;
 import dev.latchkey.reencryption.Reencryption;
 import dev.latchkey.test.internal.RotatingKeyset;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -20,8 +21,12 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import javax.sql.DataSource;
 import org.slf4j.LoggerFactory;
 
@@ -62,8 +67,11 @@ public final class ReEncryption {
     List<Double> byHand = new ArrayList<>();
     List<Double> ours = new ArrayList<>();
     for (int i = 0; i <= times; i++) {
-      double hand = rowsPerSecond(this::byHand);
-      double we = rowsPerSecond(this::ours);
+      boolean isHandFirst = i % 2 == 0;
+      double first = rowsPerSecond(isHandFirst ? this::byHand : this::ours);
+      double second = rowsPerSecond(isHandFirst ? this::ours : this::byHand);
+      double hand = isHandFirst ? first : second;
+      double we = isHandFirst ? second : first;
       System.out.printf(
           Locale.ROOT,
           "%s by hand %,.0f, Latchkey %,.0f rows/s%n",
@@ -127,7 +135,7 @@ public final class ReEncryption {
         .withBatch(BATCH);
   }
 
-  /** Re-encrypts without Latchkey. This loop cannot be stopped and does not check key ids. */
+  /** Re-encrypts without Latchkey. This loop cannot be stopped, and ends at a row that fails. */
   private long byHand() throws Exception {
     Aead aead =
         keyset
@@ -135,6 +143,7 @@ public final class ReEncryption {
             .snapshot("orders")
             .handle()
             .getPrimitive(RegistryConfiguration.get(), Aead.class);
+    int primary = (int) keyset.primaryKeyId();
     long renewed = 0;
     long last = 0;
     try (Connection connection = dataSource.getConnection();
@@ -142,17 +151,25 @@ public final class ReEncryption {
             connection.prepareStatement(
                 "select id, iban from customer where id > ? order by id limit " + BATCH);
         PreparedStatement update =
-            connection.prepareStatement("update customer set iban = ? where id = ? and iban = ?")) {
+            connection.prepareStatement("update customer set iban = ? where id = ? and iban = ?");
+        PreparedStatement readBack =
+            connection.prepareStatement("select id, iban from customer where id = any(?)")) {
       connection.setAutoCommit(false);
       while (true) {
         select.setLong(1, last);
         int found = 0;
+        Map<Long, byte[]> written = new LinkedHashMap<>();
         try (ResultSet row = select.executeQuery()) {
           while (row.next()) {
             found++;
             last = row.getLong(1);
             byte[] old = row.getBytes(2);
-            update.setBytes(1, renewed(old, last, aead));
+            if (old[0] == 1 && ByteBuffer.wrap(old).getInt(1) == primary) {
+              continue;
+            }
+            byte[] replacement = renewed(old, last, aead);
+            written.put(last, replacement);
+            update.setBytes(1, replacement);
             update.setLong(2, last);
             update.setBytes(3, old);
             update.addBatch();
@@ -161,11 +178,32 @@ public final class ReEncryption {
         if (found == 0) {
           return renewed;
         }
+        Iterator<Long> ids = written.keySet().iterator();
         for (int count : update.executeBatch()) {
-          renewed += count;
+          ids.next();
+          if (count == 0) {
+            ids.remove();
+          }
         }
+        verify(written, readBack);
         connection.commit();
+        renewed += written.size();
       }
+    }
+  }
+
+  private static void verify(Map<Long, byte[]> written, PreparedStatement readBack)
+      throws SQLException {
+    readBack.setArray(
+        1, readBack.getConnection().createArrayOf("bigint", written.keySet().toArray()));
+    int equal = 0;
+    try (ResultSet row = readBack.executeQuery()) {
+      while (row.next()) {
+        equal += Arrays.equals(written.get(row.getLong(1)), row.getBytes(2)) ? 1 : 0;
+      }
+    }
+    if (equal != written.size()) {
+      throw new IllegalStateException("The database stores other values");
     }
   }
 

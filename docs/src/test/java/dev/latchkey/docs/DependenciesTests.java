@@ -24,7 +24,7 @@ class DependenciesTests {
 
   /** Modules that no application uses. */
   private static final Pattern INTERNAL =
-      Pattern.compile("bom|docs|benchmarks|compatibility.*|samples/.*");
+      Pattern.compile("bom|docs|benchmarks.*|compatibility.*|samples/.*");
 
   static Stream<Page> pages() {
     return Page.all().filter(page -> page.snippets("xml").findAny().isPresent());
