@@ -1,10 +1,13 @@
 package dev.latchkey.reencryption;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.latchkey.LatchkeyException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
+import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,7 +47,7 @@ final class ReencryptionWork implements Runnable {
   @Override
   public void run() {
     try {
-      List<Part<?>> parts = data.stream().flatMap(ReencryptionWork::parts).toList();
+      List<Part<?>> parts = parts();
       if (runAll(parts)) {
         progress = progress.completed();
       }
@@ -86,11 +89,30 @@ final class ReencryptionWork implements Runnable {
     return total;
   }
 
-  /** The rows of one table and tenant. */
-  private record Part<I>(Reencryption<I> data, Rows<I> rows) {}
+  /**
+   * The rows of one table and tenant.
+   *
+   * @param name what a position calls them
+   */
+  private record Part<I>(Reencryption<I> data, Rows<I> rows, String name) {}
 
-  private static <I> Stream<Part<?>> parts(Reencryption<I> data) {
-    return data.rows().stream().map(rows -> new Part<>(data, rows));
+  private List<Part<?>> parts() {
+    List<Part<?>> parts = new ArrayList<>();
+    CRC32 tenants = new CRC32();
+    data.forEach(each -> addParts(each, tenants, parts));
+    return parts;
+  }
+
+  /** A name has a checksum of the tenants so far, so that resuming skips none that was added. */
+  private static <I> void addParts(Reencryption<I> data, CRC32 tenants, List<Part<?>> parts) {
+    for (Rows<I> rows : data.rows()) {
+      String name = rows.what();
+      if (!name.equals(data.what())) {
+        tenants.update(name.getBytes(UTF_8));
+      }
+      long sum = tenants.getValue();
+      parts.add(new Part<>(data, rows, sum == 0 ? name : name + " #" + Long.toHexString(sum)));
+    }
   }
 
   /** Hidden rows do not hold up the others, but the work is not complete. */
@@ -100,9 +122,7 @@ final class ReencryptionWork implements Runnable {
       parts.forEach(each -> each.rows.hidden("read").ifPresent(ReencryptionWork::stillHidden));
     }
     int last =
-        reached == null
-            ? -1
-            : parts.stream().map(each -> each.rows.what()).toList().indexOf(reached.data());
+        reached == null ? -1 : parts.stream().map(Part::name).toList().indexOf(reached.data());
     if (last < 0) {
       progress = JobProgress.NONE;
       readBefore = 0;
@@ -144,7 +164,7 @@ final class ReencryptionWork implements Runnable {
             run,
             more -> {
               Position reached =
-                  hidden == null ? Position.of(part.rows.what(), more.position()) : FROM_THE_START;
+                  hidden == null ? Position.of(part.name, more.position()) : FROM_THE_START;
               progress = before.plus(more, reached, rate(before.read() + more.read()));
               if (stopped) {
                 Thread.currentThread().interrupt();

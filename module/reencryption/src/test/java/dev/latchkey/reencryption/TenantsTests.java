@@ -163,12 +163,16 @@ final class TenantsTests {
     JobState stored =
         new JobState(1, "alice", Instant.EPOCH, null, Duration.ZERO, first.get().progress(), null);
     JobProgress reached = JobState.read(stored.write()).progress();
-    assertThat(reached.position()).isEqualTo(Position.of("rows of person.name of tenant b", 2L));
+    assertThat(reached.position().data()).startsWith("rows of person.name of tenant b");
+    assertThat(reached.position().id()).isEqualTo(2L);
 
     assertThat(work(reached, names(routing, tenants)))
         .returns(true, JobProgress::complete)
         .returns(6L, JobProgress::read)
         .returns(6L, JobProgress::reencrypted);
+
+    names.add("added");
+    assertThat(work(reached, names(routing, tenants)).read()).as("starts again").isEqualTo(9);
   }
 
   @Test
