@@ -102,23 +102,15 @@ final class RefreshSchedule implements SmartLifecycle {
   /** Polls all keysets of an owner together, and then refreshes each on its own. */
   private void follow(String owner, List<Rotator> rotators) {
     List<Following> keysets = new ArrayList<>();
+    List<Runnable> afterStartup = new ArrayList<>();
     for (Rotator rotator : rotators) {
-      Following data =
-          repeat(
-              "Data of keyset " + rotator.name(),
-              Pacing.SHORTEST,
-              new DataChecking(rotator),
-              () -> {});
+      Runnable askDatabases = inTheBackground(rotator);
+      afterStartup.add(() -> when(rotator.followReferences(), askDatabases));
       keysets.add(
           repeat(
               "Keyset " + rotator.name(),
               null,
-              () -> {
-                if (rotator.refreshKeys()) {
-                  CompletableFuture<?> ignored = data.refresh();
-                }
-                return null;
-              },
+              once(() -> when(rotator.refreshKeys(), askDatabases)),
               () -> {}));
       repeat(
           "Usage of keyset " + rotator.name(),
@@ -126,6 +118,11 @@ final class RefreshSchedule implements SmartLifecycle {
           new UsageSharing(rotator),
           rotator::shareLastUsage);
     }
+    repeat(
+        "Data of " + owner,
+        Pacing.SHORTEST,
+        once(() -> afterStartup.forEach(Runnable::run)),
+        () -> {});
     Polls polls =
         new Polls(
             interval,
@@ -136,6 +133,32 @@ final class RefreshSchedule implements SmartLifecycle {
               keysets.forEach(Following::refresh);
             });
     repeat("Keysets of " + owner, polls.first(), polls::next, () -> {});
+  }
+
+  /** Takes the steps that wait for a database on a thread of their own, if there is any data. */
+  private Runnable inTheBackground(Rotator rotator) {
+    if (!rotator.hasReferences()) {
+      return rotator::takePostponedSteps;
+    }
+    Following data =
+        repeat(
+            "Data of keyset " + rotator.name(), null, once(rotator::takePostponedSteps), () -> {});
+    return () -> {
+      CompletableFuture<?> ignored = data.refresh();
+    };
+  }
+
+  private static void when(boolean needed, Runnable task) {
+    if (needed) {
+      task.run();
+    }
+  }
+
+  private static Supplier<@Nullable Duration> once(Runnable task) {
+    return () -> {
+      task.run();
+      return null;
+    };
   }
 
   /**
@@ -191,27 +214,6 @@ final class RefreshSchedule implements SmartLifecycle {
   @Override
   public int getPhase() {
     return PHASE;
-  }
-
-  /** Reads the names of the data after startup, and later takes the steps that need a count. */
-  private static final class DataChecking implements Supplier<@Nullable Duration> {
-
-    private final Rotator rotator;
-    private boolean first = true;
-
-    private DataChecking(Rotator rotator) {
-      this.rotator = rotator;
-    }
-
-    @Override
-    public @Nullable Duration get() {
-      boolean needed = !first || rotator.followReferences();
-      first = false;
-      if (needed) {
-        rotator.takePostponedSteps();
-      }
-      return null;
-    }
   }
 
   /** Shares uses immediately, at intervals, and in between if a crash could soon lose some. */

@@ -310,6 +310,11 @@ public final class Rotator {
     data.references().add(source);
   }
 
+  /** Whether this instance counts any data for the keyset. */
+  public boolean hasReferences() {
+    return !data.references().isEmpty();
+  }
+
   /** Adds the names of data from the store that the keyset was moved out of. */
   public void inheritReferences(ReferenceNames.Names names) {
     data.registered().inherit(names);

@@ -1,8 +1,8 @@
 package dev.latchkey.file.internal;
 
 import dev.latchkey.WriteConflictException;
+import dev.latchkey.file.internal.PendingChanges.Change;
 import dev.latchkey.file.internal.StoreContents.Document;
-import dev.latchkey.file.internal.StoreFile.Change;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.Erased;
 import dev.latchkey.key.document.KeysetStore;

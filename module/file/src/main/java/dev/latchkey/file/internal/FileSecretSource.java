@@ -2,8 +2,8 @@ package dev.latchkey.file.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.WriteConflictException;
+import dev.latchkey.file.internal.PendingChanges.Change;
 import dev.latchkey.file.internal.StoreContents.Secret;
-import dev.latchkey.file.internal.StoreFile.Change;
 import dev.latchkey.internal.Shell;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.secret.SecretValue;

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.json.JsonWriteFeature;
@@ -66,9 +67,9 @@ record StoreContents(Map<String, Document> documents, Map<String, List<Secret>> 
   }
 
   StoreContents with(String name, Document document) {
-    Map<String, Document> changed = new TreeMap<>(documents);
+    SortedMap<String, Document> changed = new TreeMap<>(documents);
     changed.put(name, document);
-    return new StoreContents(Collections.unmodifiableMap(changed), secrets);
+    return new StoreContents(Collections.unmodifiableSortedMap(changed), secrets);
   }
 
   StoreContents with(String path, Secret newest) {

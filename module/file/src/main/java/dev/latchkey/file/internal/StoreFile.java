@@ -5,21 +5,25 @@ import com.google.crypto.tink.subtle.Bytes;
 import com.google.crypto.tink.subtle.Random;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
+import dev.latchkey.file.internal.PendingChanges.Change;
+import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 
 /**
  * The single file of a store, encrypted and authenticated as a whole: no part of it can be moved,
- * renamed, removed or rolled back on its own, and a copy of it is always consistent. Every read
- * reads the file, so the file system is the only source of truth.
+ * renamed, removed or rolled back on its own, and a copy of it is always consistent. A read reads
+ * the file, so the file system is the only source of truth, but decrypts it only if its bytes have
+ * changed.
  */
 final class StoreFile {
 
-  /** A change to write. */
-  record Change<T>(StoreContents contents, T result) {}
+  /** What a file contains. */
+  private record Decrypted(ByteBuffer file, StoreContents contents) {}
 
   private static final int STORE_ID_BYTES = 8;
 
@@ -28,6 +32,9 @@ final class StoreFile {
   private final String storeId;
   private final DerivedKeys keys;
   private final Aead aead;
+  private final PendingChanges changes;
+  private volatile @Nullable StoreContents whileWriting;
+  private @Nullable Decrypted last;
   private long newestGeneration;
   private boolean closed;
 
@@ -38,6 +45,7 @@ final class StoreFile {
     this.storeId = storeId;
     this.keys = keys;
     this.aead = keys.key().aead("store");
+    this.changes = new PendingChanges(lock, this::read, this::write);
   }
 
   static StoreFile open(StoreDirectory directory, DirectoryLock lock, KeyFiles keyFiles) {
@@ -75,7 +83,16 @@ final class StoreFile {
     return keys;
   }
 
+  /**
+   * During a write, returns what the writer has just read and does not wait, so that further
+   * changes can join the next write.
+   */
   StoreContents read() {
+    StoreContents current = whileWriting;
+    return current != null ? current : readAgain();
+  }
+
+  private StoreContents readAgain() {
     synchronized (lock) {
       refuseWhenClosed();
       lock.requireHeld();
@@ -84,25 +101,27 @@ final class StoreFile {
       if (!header.storeId().equals(storeId) || header.generation() < newestGeneration) {
         throw damaged(directory, "was replaced by another or an older one while it was open");
       }
-      StoreContents contents = decrypt(header, file);
+      Decrypted known = last;
+      StoreContents contents =
+          known != null && known.file().equals(ByteBuffer.wrap(file))
+              ? known.contents()
+              : decrypt(header, file);
       newestGeneration = header.generation();
+      last = new Decrypted(ByteBuffer.wrap(file), contents);
       return contents;
     }
   }
 
   /** Applies a change to the current contents; writes nothing if the change throws. */
   <T> T update(Function<StoreContents, Change<T>> change) {
-    synchronized (lock) {
-      Change<T> changed = change.apply(read());
-      write(changed.contents());
-      return changed.result();
-    }
+    return changes.apply(change);
   }
 
   /** Rewrites the current contents, and returns what happened to all files before. */
   Replaced rewrite() {
     synchronized (lock) {
       write(read());
+      last = null; // the evidence says that it was read back
       read();
       return lock.replaced();
     }
@@ -113,20 +132,30 @@ final class StoreFile {
     synchronized (lock) {
       boolean first = !closed;
       closed = true;
+      last = null;
       return first;
     }
   }
 
   private void write(StoreContents contents) {
     StoreHeader header = new StoreHeader(storeId, newestGeneration + 1, keys.key().id());
-    byte[] json = contents.toJson();
+    Decrypted before = last;
+    byte[] json = new byte[0];
     try {
+      whileWriting = before == null ? null : before.contents();
+      json = contents.toJson();
       byte[] body = aead.encrypt(json, header.line());
-      lock.replaced(directory.write(Bytes.concat(header.line(), body)));
+      byte[] file = Bytes.concat(header.line(), body);
+      lock.replaced(directory.write(file));
       newestGeneration = header.generation();
+      // the fields of a new secret are read back as JSON has them, not as the caller passed them
+      boolean sameSecrets =
+          before != null && before.contents().secrets().equals(contents.secrets());
+      last = sameSecrets ? new Decrypted(ByteBuffer.wrap(file), contents) : null;
     } catch (GeneralSecurityException ex) {
       throw new IllegalStateException("The embedded store cannot be encrypted", ex);
     } finally {
+      whileWriting = null;
       Arrays.fill(json, (byte) 0);
     }
   }
