@@ -58,11 +58,19 @@ public class RotationEndpointWebExtension {
 
   /**
    * Returns the policy for a holder at {@code policies/<holder>}, with the application's own names,
-   * as accepted by {@code vault policy write}. Responds with 404 and the holders if there is none.
+   * as accepted by {@code vault policy write}. Responds with 404 and the holders if there is none,
+   * and with 409 and the reason if the configuration is invalid.
    */
   @ReadOperation(produces = "text/plain")
   public WebEndpointResponse<String> policy(@Selector String section, @Selector String holder) {
-    Map<String, String> texts = policies.get();
+    Map<String, String> texts;
+    try {
+      texts = policies.get();
+    } catch (LatchkeyException ex) {
+      return new WebEndpointResponse<>(
+          "The policies cannot be determined: %s. %s\n".formatted(ex.getMessage(), ex.action()),
+          ex instanceof StoreUnavailableException ? 503 : 409);
+    }
     String text = section.equals(POLICIES) ? texts.get(holder) : null;
     return text != null
         ? new WebEndpointResponse<>(text)

@@ -2,6 +2,7 @@ package dev.latchkey.actuate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.mockito.Mockito.mock;
 
 import com.google.crypto.tink.Aead;
 import com.google.crypto.tink.InsecureSecretKeyAccess;
@@ -21,6 +22,7 @@ import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
 import dev.latchkey.memory.internal.MemoryKeysetStore;
 import dev.latchkey.memory.internal.MemorySecretSource;
+import dev.latchkey.secret.SecretReference;
 import dev.latchkey.store.Backend;
 import java.io.IOException;
 import java.net.URI;
@@ -41,11 +43,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.actuate.audit.AuditEvent;
 import org.springframework.boot.actuate.audit.AuditEventRepository;
 import org.springframework.boot.actuate.audit.InMemoryAuditEventRepository;
 import org.springframework.boot.actuate.audit.listener.AuditListener;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -482,6 +487,58 @@ class RotationEndpointWebTests {
           .doesNotContain(Base64.getUrlEncoder().withoutPadding().encodeToString(key))
           .doesNotContain(HexFormat.of().formatHex(key));
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void refusesALargeRequestWhetherItStatesItsLengthOrNot(boolean ownPort) throws Exception {
+    start(
+        "management.endpoint.rotation.access=unrestricted",
+        ownPort ? "management.server.port=0" : "spring.mvc.servlet.path=/app");
+    URI orders =
+        ownPort
+            ? URI.create(
+                "http://localhost:%s/actuator/rotation/orders"
+                    .formatted(application().getEnvironment().getProperty("local.management.port")))
+            : uri("/app/actuator/rotation/orders");
+    for (int size : new int[] {64 * 1024, 64 * 1024 + 1}) {
+      String action = "{\"action\": \"rotate\"}";
+      HttpRequest.BodyPublisher body =
+          HttpRequest.BodyPublishers.ofString(action + " ".repeat(size - action.length()));
+      for (HttpRequest.BodyPublisher each :
+          List.of(body, HttpRequest.BodyPublishers.fromPublisher(body))) {
+        JsonNode response =
+            send(
+                HttpRequest.newBuilder(orders)
+                    .header("Content-Type", "application/json")
+                    .POST(each)
+                    .build(),
+                size > 64 * 1024 ? 413 : 200);
+        assertThat(response.toString())
+            .contains(size > 64 * 1024 ? "larger than 64 KiB" : "rotate");
+      }
+    }
+  }
+
+  @Test
+  void showsItsStateAlthoughAPlaceholderIsCircular() throws Exception {
+    start("one=${other}", "other=${one}", "nested=${${one}}");
+
+    assertThat(get("/actuator/rotation", 200).at("/keysets/orders/generation").asInt()).isOne();
+  }
+
+  @Test
+  void saysWhyItCannotShowAPolicy() {
+    RotationEndpointWebExtension web =
+        new RotationEndpointWebExtension(
+            mock(RotationEndpoint.class),
+            () -> Map.of("application", SecretReference.parsePath("vault@secret//x").path()),
+            Clock.systemUTC());
+
+    WebEndpointResponse<String> response = web.policy("policies", "application");
+
+    assertThat(response.getStatus()).isEqualTo(409);
+    assertThat(response.getBody()).startsWith("The policies cannot be determined: ");
   }
 
   private void start(String... properties) {

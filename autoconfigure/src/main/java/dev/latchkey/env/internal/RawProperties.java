@@ -30,6 +30,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyS
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.PropertySource;
+import org.springframework.util.PlaceholderResolutionException;
 
 /**
  * The property sources of an environment without ours, and their raw texts including placeholders.
@@ -157,7 +158,16 @@ public final class RawProperties implements Iterable<PropertySource<?>> {
     if (Placeholders.in(text).isEmpty() || leadsToSecret(text)) {
       return text;
     }
-    return environment.resolvePlaceholders(text);
+    return resolveIfPossible(text);
+  }
+
+  /** Spring reports a circular placeholder to whatever reads the property. */
+  private String resolveIfPossible(String text) {
+    try {
+      return environment.resolvePlaceholders(text);
+    } catch (PlaceholderResolutionException ex) {
+      return text;
+    }
   }
 
   /** Returns the reference to the field that an imported property is. */
@@ -288,7 +298,7 @@ public final class RawProperties implements Iterable<PropertySource<?>> {
       if (found.size() > before) {
         continue; // a name that contains a secret is not resolved
       }
-      String key = Placeholders.in(name).isEmpty() ? name : environment.resolvePlaceholders(name);
+      String key = Placeholders.in(name).isEmpty() ? name : resolveIfPossible(name);
       String value = visited.add(key) ? raw(key) : null;
       if (value != null) {
         importOf(key).ifPresentOrElse(found::add, () -> collectReferences(value, visited, found));
