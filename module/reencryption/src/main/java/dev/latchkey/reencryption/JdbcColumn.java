@@ -117,6 +117,15 @@ public final class JdbcColumn<I> implements Ciphertexts<I> {
   }
 
   /**
+   * Leaves the rows in which this column is computed from another source, such as those of another
+   * subclass in the same table.
+   */
+  public JdbcColumn<I> unlessComputedFrom(String other) {
+    return new JdbcColumn<>(
+        dataSource, sql.unlessComputedFrom(other), encoding, associatedData, tenants);
+  }
+
+  /**
    * A column of text whose ciphertexts are a marker followed by standard Base64, and which may also
    * contain other text. The {@code Reencryptor} receives and returns the whole text in UTF-8.
    */

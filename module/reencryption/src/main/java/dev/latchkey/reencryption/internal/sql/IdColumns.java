@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -28,6 +29,13 @@ public record IdColumns<I>(Map<String, Class<?>> types, boolean isList) {
     Map<String, Class<?>> all = new LinkedHashMap<>(types);
     all.put(name, type);
     return new IdColumns<>(all, true);
+  }
+
+  /** The same ID with an expression for each column. */
+  IdColumns<I> as(UnaryOperator<String> expression) {
+    Map<String, Class<?>> all = new LinkedHashMap<>();
+    types.forEach((name, type) -> all.put(expression.apply(name), type));
+    return new IdColumns<>(all, isList);
   }
 
   /** They are the first ones of a result. */

@@ -1,5 +1,7 @@
 package dev.latchkey.reencryption.internal.sql;
 
+import static java.util.stream.Collectors.joining;
+
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.reencryption.internal.catalog.Dialect;
 import dev.latchkey.reencryption.internal.catalog.SqlName;
@@ -14,6 +16,7 @@ import java.util.regex.Pattern;
  * @param source the same column, or the one from which it is computed
  * @param more further columns to read
  * @param others columns that are counted as well, of which this may be a view
+ * @param otherSources columns from which it is computed in other rows
  */
 public record JdbcColumnSql<I>(
     String table,
@@ -21,9 +24,12 @@ public record JdbcColumnSql<I>(
     String column,
     String source,
     List<String> more,
-    List<Other> others) {
+    List<Other> others,
+    List<String> otherSources) {
 
   record Other(String table, String column) {}
+
+  static final String HISTORY = " for system_time all";
 
   private static final Pattern COLUMN = Pattern.compile(SqlName.PART);
   private static final Pattern TABLE = Pattern.compile(SqlName.QUALIFIED);
@@ -35,24 +41,31 @@ public record JdbcColumnSql<I>(
     require(TABLE, "table", table);
     requireNames(id);
     require(COLUMN, "column", column);
-    return new JdbcColumnSql<>(table, id, column, column, List.of(), List.of());
+    return new JdbcColumnSql<>(table, id, column, column, List.of(), List.of(), List.of());
   }
 
   public JdbcColumnSql<I> with(String... columns) {
     for (String each : columns) {
       require(COLUMN, "column", each);
     }
-    return new JdbcColumnSql<>(table, id, column, source, List.of(columns), others);
+    return new JdbcColumnSql<>(table, id, column, source, List.of(columns), others, otherSources);
   }
 
   public JdbcColumnSql<I> computedFrom(String other) {
     require(COLUMN, "column", other);
-    return new JdbcColumnSql<>(table, id, column, other, more, others);
+    return new JdbcColumnSql<>(table, id, column, other, more, others, otherSources);
+  }
+
+  public JdbcColumnSql<I> unlessComputedFrom(String other) {
+    require(COLUMN, "column", other);
+    List<String> all = new ArrayList<>(otherSources);
+    all.add(other);
+    return new JdbcColumnSql<>(table, id, column, source, more, others, List.copyOf(all));
   }
 
   public <J> JdbcColumnSql<J> identifiedBy(IdColumns<J> other) {
     requireNames(other);
-    return new JdbcColumnSql<>(table, other, column, source, more, others);
+    return new JdbcColumnSql<>(table, other, column, source, more, others, otherSources);
   }
 
   public JdbcColumnSql<I> unlessViewOf(String otherTable, String otherColumn) {
@@ -60,12 +73,12 @@ public record JdbcColumnSql<I>(
     require(COLUMN, "column", otherColumn);
     List<Other> all = new ArrayList<>(others);
     all.add(new Other(otherTable, otherColumn));
-    return new JdbcColumnSql<>(table, id, column, source, more, List.copyOf(all));
+    return new JdbcColumnSql<>(table, id, column, source, more, List.copyOf(all), otherSources);
   }
 
   /** The same for reading, with the earlier versions of rows. */
   JdbcColumnSql<I> withHistory() {
-    return new JdbcColumnSql<>(table + " for system_time all", id, column, source, more, others);
+    return new JdbcColumnSql<>(table + HISTORY, id, column, source, more, others, otherSources);
   }
 
   private static void requireNames(IdColumns<?> id) {
@@ -87,8 +100,10 @@ public record JdbcColumnSql<I>(
 
   /** Includes computed values that have outlived their source. */
   private String hasValue() {
+    String unclaimed =
+        otherSources.stream().map(each -> " and " + each + " is null").collect(joining());
     return isComputed()
-        ? "(%s is not null or %s is not null)".formatted(source, column)
+        ? "(%s is not null or %s is not null%s)".formatted(source, column, unclaimed)
         : column + " is not null";
   }
 
@@ -112,6 +127,11 @@ public record JdbcColumnSql<I>(
    * @param conditions further ones, which all must hold
    */
   String page(List<String> conditions, int size, Dialect dialect) {
+    return page(conditions, id, size, dialect);
+  }
+
+  /** The same in the order of other expressions for the IDs. */
+  String page(List<String> conditions, IdColumns<I> order, int size, Dialect dialect) {
     List<String> all = new ArrayList<>(List.of(hasValue()));
     all.addAll(conditions);
     return "select %s, %s from %s where %s order by %s %s"
@@ -120,7 +140,7 @@ public record JdbcColumnSql<I>(
             String.join(", ", selected()),
             table,
             String.join(" and ", all),
-            id,
+            order,
             dialect.limit(size));
   }
 
@@ -155,12 +175,22 @@ public record JdbcColumnSql<I>(
 
   /** Replaces a value. Parameters: the new one, the ID. */
   String update() {
-    return "update %s set %s = ? where %s".formatted(table, column, id.equal());
+    return update(List.of());
   }
 
-  /** Further parameters: the bytes of the old value, and those of the source if there is one. */
-  String updateIfUnchanged(Dialect dialect, boolean isText, boolean isSourceText) {
-    String update = update() + " and " + same(column, "?", isText, dialect);
+  private String update(List<String> kept) {
+    String keep = kept.stream().map(each -> ", " + each + " = " + each).collect(joining());
+    return "update %s set %s = ?%s where %s".formatted(table, column, keep, id.equal());
+  }
+
+  /**
+   * Further parameters: the bytes of the old value, and those of the source if there is one.
+   *
+   * @param kept columns that the database would change unless they are assigned
+   */
+  String updateIfUnchanged(
+      Dialect dialect, boolean isText, boolean isSourceText, List<String> kept) {
+    String update = update(kept) + " and " + same(column, "?", isText, dialect);
     return isComputed() ? update + " and " + same(source, "?", isSourceText, dialect) : update;
   }
 

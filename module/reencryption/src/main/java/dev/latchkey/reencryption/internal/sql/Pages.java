@@ -30,6 +30,7 @@ public final class Pages<I> implements Iterator<StoredRow<I>> {
   private Iterator<StoredRow<I>> page = Collections.emptyIterator();
   private @Nullable I last;
   private @Nullable I expected;
+  private IdColumns<I> order;
   private boolean started;
   private boolean ended;
 
@@ -58,6 +59,7 @@ public final class Pages<I> implements Iterator<StoredRow<I>> {
     this.column = column;
     this.sql = column.sql();
     this.id = sql.id();
+    this.order = id;
     this.last = after;
     this.size = size;
     this.associatedData = associatedData;
@@ -90,6 +92,7 @@ public final class Pages<I> implements Iterator<StoredRow<I>> {
   private Iterator<StoredRow<I>> read(Connection connection) throws SQLException {
     if (!started) {
       requireIds(connection);
+      order = id.as(MySqlColumns.of(sql.table(), Dialect.of(connection), connection)::comparable);
       started = true;
     }
     List<StoredRow<I>> rows = new ArrayList<>();
@@ -128,11 +131,11 @@ public final class Pages<I> implements Iterator<StoredRow<I>> {
       parameters.addAll(filter.parameters);
     }
     if (last != null) {
-      conditions.add(id.after(dialect));
+      conditions.add(order.after(dialect));
       parameters.addAll(id.afterValues(last, dialect));
     }
     PreparedStatement statement =
-        connection.prepareStatement(sql.page(conditions, size + 1, dialect));
+        connection.prepareStatement(sql.page(conditions, order, size + 1, dialect));
     IdColumns.set(statement, 1, parameters);
     return statement;
   }

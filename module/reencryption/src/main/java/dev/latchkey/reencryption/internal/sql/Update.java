@@ -100,7 +100,8 @@ final class Update<I> {
     if (dialect == Dialect.POSTGRESQL && idType != null && writes.size() > 1) {
       return compareAndSetAll(writes, idType, isSourceText);
     }
-    String update = sql.updateIfUnchanged(dialect, column.encoding().isText(), isSourceText);
+    List<String> kept = MySqlColumns.of(sql.table(), dialect, connection).stamped();
+    String update = sql.updateIfUnchanged(dialect, column.encoding().isText(), isSourceText, kept);
     return execute(update, writes, true, i -> true);
   }
 

@@ -58,7 +58,7 @@ class JdbcColumnSqlTests {
 
   @Test
   void comparesTheOldValueWhenUpdating() {
-    assertThat(sql.updateIfUnchanged(Dialect.POSTGRESQL, false, false))
+    assertThat(sql.updateIfUnchanged(Dialect.POSTGRESQL, false, false, List.of()))
         .isEqualTo("update shop.customer set iban = ? where id = ? and iban = ?");
   }
 
