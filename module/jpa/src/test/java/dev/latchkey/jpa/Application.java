@@ -39,6 +39,8 @@ record Application(ApplicationContext context) {
             "latchkey.keysets.customers.rotation.decrypt-for=30d",
             "latchkey.keysets.customers.rotation.destroy-after=10ms",
             "latchkey.keysets.index.template=HMAC_SHA256_PRF",
+            "latchkey.keysets.index.rotation.decrypt-for=30d",
+            "latchkey.keysets.index.rotation.destroy-after=10ms",
             "spring.datasource.url=" + schema.url(),
             "spring.datasource.username=" + schema.user(),
             "spring.datasource.hikari.minimum-idle=1",

@@ -20,6 +20,7 @@ import jakarta.persistence.Lob;
 import jakarta.validation.constraints.Size;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.UUID;
 import org.hibernate.annotations.ColumnDefault;
 import org.hibernate.annotations.ColumnTransformer;
 import org.hibernate.annotations.DynamicInsert;
@@ -137,6 +138,114 @@ class ColumnsIntegrationTests {
           assertThat(application.find(Memo.class, 1L).body).isEqualTo("OLD");
           assertThat(application.find(Memo.class, 2L).body).isEqualTo("NEW");
         });
+  }
+
+  @Test
+  void replacesADomainWhoseConstraintRejectsCiphertexts() {
+    Schema schema =
+        Database.POSTGRESQL
+            .create()
+            .execute(
+                "create domain email as text check (value like '%@%')",
+                "create table memo (id bigint primary key, title text, body email)");
+    ApplicationContextRunner version = version(schema, keys, Memo.class);
+
+    follow(refusal(version), schema);
+
+    run(version, application -> application.save(Memo.of(1, "a@b.c")));
+    assertThat(schema.text("select body from memo")).startsWith("lk:");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"H2", "POSTGRESQL", "MARIADB"})
+  void refusesAColumnToWhichAForeignKeyRefers(Database database, CapturedOutput output) {
+    Schema schema =
+        memos(database, "varchar(255) unique")
+            .execute(
+                "create table copy (body varchar(255),"
+                    + " foreign key (body) references memo (body) on update cascade)",
+                "insert into memo values (1, null, 'text')",
+                "insert into copy values ('text')");
+    ApplicationContextRunner version = version(schema, keys, Memo.class);
+
+    LatchkeyException refusal = refusal(version);
+    assertThat(refusal).hasMessageContaining("has a foreign key that refers to it");
+    follow(refusal, schema);
+
+    run(
+        version,
+        application -> assertThat(application.reencrypt("customers").reencrypted()).isOne());
+    assertThat(schema.text("select body from copy")).isEqualTo("text");
+    assertThat(output).contains("Column memo.body has a unique constraint");
+  }
+
+  @Entity(name = "Memo")
+  static class UuidAsText {
+    @Id Long id;
+
+    @Encrypted(value = "customers", plaintext = ACCEPT)
+    UUID body;
+  }
+
+  @Entity(name = "Memo")
+  static class UuidAsBytes {
+    @Id Long id;
+
+    @JdbcTypeCode(SqlTypes.VARBINARY)
+    @Encrypted(value = "customers", plaintext = ACCEPT)
+    UUID body;
+  }
+
+  @Test
+  void neverConvertsBytesToText() {
+    Schema schema =
+        memos(Database.LENIENT_MARIADB, "binary(16)")
+            .execute("insert into memo values (1, null, x'a0eebc999c0b4ef8bb6d6bb9bd380a11')");
+
+    LatchkeyException refusal = refusal(version(schema, keys, UuidAsText.class));
+    assertThat(refusal).hasMessageContaining("@JdbcTypeCode(SqlTypes.VARBINARY)");
+    follow(refusal, schema);
+
+    run(
+        version(schema, keys, UuidAsText.class),
+        application -> assertThat(application.reencrypt("customers").failed()).isOne());
+    run(
+        version(schema, keys, UuidAsBytes.class),
+        application -> {
+          assertThat(application.reencrypt("customers").reencrypted()).isOne();
+          assertThat(application.find(UuidAsBytes.class, 1L).body)
+              .hasToString("a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11");
+        });
+  }
+
+  @Entity(name = "Contact")
+  static class Contact {
+    @Id String kind;
+    @Id Long person;
+
+    @Encrypted(value = "customers", plaintext = ACCEPT)
+    String body;
+  }
+
+  @Test
+  void reachesAllRowsWithAnEnumInTheirIdAndKeepsTheirTimestamps() {
+    Schema schema =
+        Database.MARIADB
+            .create()
+            .execute(
+                "create table contact (kind enum('PHONE', 'POST', 'EMAIL'), person bigint, body text,"
+                    + " changed datetime default '2020-01-01' on update current_timestamp,"
+                    + " primary key (kind, person))",
+                "insert into contact (kind, person, body)"
+                    + " select kinds.seq, seq_1_to_300.seq, 'text' from seq_1_to_3 kinds, seq_1_to_300");
+
+    run(
+        version(schema, keys, Contact.class),
+        application -> assertThat(application.reencrypt("customers").reencrypted()).isEqualTo(900));
+
+    assertThat(schema.text("select count(*) from contact where body not like 'lk:%'"))
+        .isEqualTo("0");
+    assertThat(schema.text("select year(max(changed)) from contact")).isEqualTo("2020");
   }
 
   @Test

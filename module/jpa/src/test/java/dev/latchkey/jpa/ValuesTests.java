@@ -11,6 +11,9 @@ import dev.latchkey.fields.annotation.BlindIndex;
 import dev.latchkey.fields.annotation.Encrypted;
 import dev.latchkey.fields.annotation.Normalization;
 import dev.latchkey.jpa.Database.Schema;
+import jakarta.persistence.AttributeConverter;
+import jakarta.persistence.Convert;
+import jakarta.persistence.Converter;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import java.nio.file.Path;
@@ -132,6 +135,90 @@ class ValuesTests {
 
           assertThat(search("MIKE@example.com", application)).containsExactly(1L);
           assertThat(search("Mıke@example.com", application)).contains(2L);
+        });
+  }
+
+  @Entity(name = "Party")
+  static class Party {
+    @Id Long id;
+  }
+
+  @Entity(name = "Person")
+  static class Person extends Party {
+    @Encrypted(value = "customers", index = @BlindIndex(attribute = "hash", keyset = "index"))
+    String passport = "P-1";
+
+    byte[] hash;
+  }
+
+  @Entity(name = "Firm")
+  static class Firm extends Party {
+    @Encrypted(value = "customers", index = @BlindIndex(attribute = "hash", keyset = "index"))
+    String vat = "V-1";
+
+    byte[] hash;
+  }
+
+  @Test
+  void keepsTheIndexesOfSubclassesThatShareAColumn() {
+    run(
+        version(schema, keys, Party.class, Person.class, Firm.class)
+            .withPropertyValues("spring.jpa.hibernate.ddl-auto=create-only"),
+        application -> {
+          Person person = new Person();
+          person.id = 1L;
+          Firm firm = new Firm();
+          firm.id = 2L;
+          application.save(person);
+          application.save(firm);
+          application.rotate("index");
+
+          assertThat(application.reencrypt("index").reencrypted()).isEqualTo(2);
+
+          BlindIndexes indexes = application.context().getBean(BlindIndexes.class);
+          assertThat(application.find(Person.class, 1L).hash)
+              .isEqualTo(indexes.of("index").toStore("P-1"));
+          assertThat(application.find(Firm.class, 2L).hash)
+              .isEqualTo(indexes.of("index").toStore("V-1"));
+        });
+  }
+
+  enum Risk {
+    LOW,
+    HIGH
+  }
+
+  @Converter(autoApply = true)
+  static class RiskConverter implements AttributeConverter<Risk, Integer> {
+
+    @Override
+    public Integer convertToDatabaseColumn(Risk risk) {
+      return risk == Risk.LOW ? 10 : 20;
+    }
+
+    @Override
+    public Risk convertToEntityAttribute(Integer code) {
+      return code == 10 ? Risk.LOW : Risk.HIGH;
+    }
+  }
+
+  @Entity(name = "Rating")
+  static class Rating {
+    @Id Long id = 1L;
+
+    @Convert(disableConversion = true)
+    @Encrypted("customers")
+    Risk risk = Risk.HIGH;
+  }
+
+  @Test
+  void encryptsAnAttributeWhoseAutomaticConverterIsDisabled() {
+    run(
+        Entities.with(Rating.class, RiskConverter.class),
+        application -> {
+          application.save(new Rating());
+
+          assertThat(application.find(Rating.class, 1L).risk).isEqualTo(Risk.HIGH);
         });
   }
 

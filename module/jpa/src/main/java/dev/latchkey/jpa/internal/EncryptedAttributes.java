@@ -124,7 +124,9 @@ public final class EncryptedAttributes implements EncryptedTypes {
       throw new LatchkeyException(
           "%s.%s cannot be encrypted: another annotation converts it"
               .formatted(entity.getJpaEntityName(), attribute.getName()),
-          "Remove the other annotation, such as @Convert.");
+          "Remove the other annotation, such as @Convert. If a converter has autoApply, add"
+              + " @Convert(disableConversion = true). Update existing rows first: Latchkey does"
+              + " not know what the converter wrote.");
     }
     if (entity.getIdentifier() instanceof Component id && id.getProperties().contains(attribute)) {
       throw EncryptedAttribute.refused(encrypted.toString(), "it is part of an ID");

@@ -105,6 +105,7 @@ public final class ColumnChecks {
   private void check(TableColumn column, Connection connection) throws SQLException {
     Optional<LiveColumn> live = LiveColumn.find(connection, column.table(), column.name());
     if (live.isPresent()) { // else the sample warns
+      checkKeys(column, live.get().keys());
       checkValues(column, live.get());
     }
     TableColumn.Index index = column.index();
@@ -120,6 +121,22 @@ public final class ColumnChecks {
                 .formatted(column.table(), index.name(), stored.type(), INDEX, attribute(column)));
         statements.addAll(stored.statementsToStore(StoredForm.BYTES, INDEX));
       }
+    }
+  }
+
+  /** Ciphertexts of equal values differ, so that the database can no longer compare them. */
+  private void checkKeys(TableColumn column, KeyConstraints keys) {
+    if (!keys.foreignKeys().isEmpty()) {
+      problems.add(
+          "Column %s has a foreign key that refers to it, which the ciphertexts of %s would break"
+              .formatted(column, attribute(column)));
+      statements.addAll(keys.foreignKeys());
+    } else if (keys.isUnique()) {
+      logger.warn(
+          "Column {} has a unique constraint, which does not notice equal values once they are"
+              + " encrypted. Add a blind index for {}, and move the constraint there",
+          column,
+          attribute(column));
     }
   }
 
@@ -168,6 +185,11 @@ public final class ColumnChecks {
   private void refuse(TableColumn column, String reason, LiveColumn live, long needed)
       throws SQLException {
     problems.add("Column %s %s the ciphertexts of %s".formatted(column, reason, attribute(column)));
+    if (live.isBinary() && column.form() == StoredForm.TEXT) {
+      problems.add(
+          "If %s is stored as bytes, also annotate it with @JdbcTypeCode(SqlTypes.VARBINARY)"
+              .formatted(attribute(column)));
+    }
     statements.addAll(live.statementsToStore(column.form(), needed));
   }
 

@@ -12,6 +12,7 @@ import java.sql.Types;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.springframework.util.StringUtils;
 
 /**
  * A column of any other database, as its driver describes it. Check constraints are known for H2.
@@ -41,6 +42,13 @@ record JdbcCatalog(Connection connection, String product, String table, String c
   @Override
   public Optional<ColumnShape> shape() throws SQLException {
     return describe().map(Described::shape);
+  }
+
+  @Override
+  public Optional<Location> location() throws SQLException {
+    return describe()
+        .filter(it -> StringUtils.hasLength(it.table))
+        .map(it -> new Location(null, it.schema, it.table, it.column));
   }
 
   private Optional<Described> describe() throws SQLException {

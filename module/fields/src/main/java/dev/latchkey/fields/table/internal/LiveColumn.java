@@ -95,7 +95,14 @@ public final class LiveColumn {
         : List.of(catalog.alter(shape, StoredForm.TEXT, ColumnShape.UNLIMITED), update.get());
   }
 
-  /** Whether a number in it stands for a large object. */
+  KeyConstraints keys() throws SQLException {
+    Optional<Catalog.Location> location = catalog.location();
+    return location.isEmpty()
+        ? new KeyConstraints(false, List.of())
+        : KeyConstraints.of(location.get(), connection.getMetaData());
+  }
+
+  /** Whether a number in it is that of a large object. */
   boolean isLargeObject(long number) throws SQLException {
     return catalog instanceof PostgresCatalog postgres && postgres.hasLargeObject(number);
   }
@@ -135,6 +142,8 @@ public final class LiveColumn {
     boolean keepsType = stores(form);
     boolean needsRoom = !keepsType || !fits(least) || shape.kind() == ColumnShape.Kind.PADDED_BYTES;
     long size = Math.max(least, sizeFor(shape.plaintextBytes(), form));
+    // such a database would replace bytes that are not text, without an error
+    boolean keepsBytes = isBinary() && catalog.takesTextAsBytes();
     List<String> statements = new ArrayList<>();
     for (Check check : catalog.checks()) {
       if (!keepsType || (form == StoredForm.TEXT && rejects(check, needsRoom ? size : least))) {
@@ -146,7 +155,7 @@ public final class LiveColumn {
       }
     }
     if (needsRoom) {
-      statements.add(catalog.alter(shape, keepsType && isBinary() ? StoredForm.BYTES : form, size));
+      statements.add(catalog.alter(shape, keepsBytes ? StoredForm.BYTES : form, size));
     }
     return statements;
   }

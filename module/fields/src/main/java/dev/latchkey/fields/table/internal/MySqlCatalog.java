@@ -51,6 +51,14 @@ record MySqlCatalog(Connection connection, String table, String column) implemen
     }
   }
 
+  @Override
+  public Optional<Location> location() throws SQLException {
+    String[] parts = table.split("\\.", 2);
+    String database = parts.length > 1 ? SqlNames.unquoted(parts[0]) : connection.getCatalog();
+    String name = SqlNames.unquoted(parts[parts.length - 1]);
+    return Optional.of(new Location(database, null, name, SqlNames.unquoted(column)));
+  }
+
   private static ColumnShape shape(ResultSet row) throws SQLException {
     String type = row.getString("Type").toLowerCase(Locale.ROOT);
     String collation = String.valueOf(row.getString("Collation"));

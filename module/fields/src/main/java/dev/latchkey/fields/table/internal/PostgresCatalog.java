@@ -10,6 +10,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 
 /**
  * A column of PostgreSQL. The queries need no privilege and do not fail for a missing table, since
@@ -37,6 +38,22 @@ record PostgresCatalog(Connection connection, String table, String column) imple
       from pg_constraint c
       join pg_attribute a on a.attrelid = c.conrelid and c.conkey = array[a.attnum]
       where c.contype = 'c' and a.attrelid = to_regclass(?) and a.attname = ?
+      """;
+
+  private static final String DOMAIN_CHECKS =
+      """
+      select pg_get_expr(c.conbin, 0)
+      from pg_constraint c join pg_attribute a on a.atttypid = c.contypid
+      where c.contype = 'c' and a.attrelid = to_regclass(?) and a.attname = ?
+      """;
+
+  private static final String LOCATION =
+      """
+      select n.nspname, c.relname, a.attname
+      from pg_attribute a
+      join pg_class c on c.oid = a.attrelid
+      join pg_namespace n on n.oid = c.relnamespace
+      where a.attrelid = to_regclass(?) and a.attname = ?
       """;
 
   @Override
@@ -77,7 +94,25 @@ record PostgresCatalog(Connection connection, String table, String column) imple
                 "alter table %s drop constraint %s".formatted(table, row.getString(2))));
       }
     }
+    try (PreparedStatement query = prepare(DOMAIN_CHECKS);
+        ResultSet row = query.executeQuery()) {
+      while (row.next()) {
+        String condition =
+            row.getString(1).replaceAll("\\bVALUE\\b", Matcher.quoteReplacement(column));
+        checks.add(new Check(condition, ""));
+      }
+    }
     return checks;
+  }
+
+  @Override
+  public Optional<Location> location() throws SQLException {
+    try (PreparedStatement query = prepare(LOCATION);
+        ResultSet row = query.executeQuery()) {
+      return row.next()
+          ? Optional.of(new Location(null, row.getString(1), row.getString(2), row.getString(3)))
+          : Optional.empty();
+    }
   }
 
   private PreparedStatement prepare(String sql) throws SQLException {

@@ -74,6 +74,9 @@ public record TableColumn(
     JdbcColumn<?> stored = stored(name, database);
     JdbcColumn<?> indexed = index == null ? null : stored(index.name, database).computedFrom(name);
     for (TableColumn other : others) {
+      if (indexed != null && sharesIndexWith(other)) {
+        indexed = indexed.unlessComputedFrom(other.name);
+      }
       if (!other.table.equals(table) && other.declared.isEncryptedLike(declared)) {
         stored = stored.unlessViewOf(other.table, other.name);
         if (indexed != null && other.index != null) {
@@ -104,6 +107,14 @@ public record TableColumn(
     return Stream.concat(
         declared.cipher().acceptsPlaintext() ? values.map(each -> each.after(indexes)) : values,
         Stream.of(indexes));
+  }
+
+  private boolean sharesIndexWith(TableColumn other) {
+    return index != null
+        && other.index != null
+        && other.table.equals(table)
+        && other.index.name.equals(index.name)
+        && !other.name.equals(name);
   }
 
   private JdbcColumn<?> stored(String column, DataSource database) {
