@@ -21,6 +21,7 @@ import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Optional;
 import tools.jackson.core.JacksonException;
 
 /**
@@ -103,9 +104,7 @@ final class KeysetDocument {
           && !Arrays.equals(envelope.metadata(), take(inner, length(inner)))) {
         throw damaged("carries metadata that differs from the encrypted metadata");
       }
-      KeysetMetadata described =
-          (envelope.format() == 1 ? DocumentJson.LONG : DocumentJson.COMPACT)
-              .readValue(envelope.metadata(), KeysetMetadata.class);
+      KeysetMetadata described = metadata(envelope);
       TinkKeys.register(described);
       keys = take(inner, inner.remaining());
       KeysetHandle handle = TinkProtoKeysetFormat.parseKeyset(keys, InsecureSecretKeyAccess.get());
@@ -119,6 +118,23 @@ final class KeysetDocument {
       Arrays.fill(keys, (byte) 0);
       Arrays.fill(plaintext, (byte) 0);
     }
+  }
+
+  /**
+   * What a document says about its keys. Needs no key-encryption key, and so is not authenticated:
+   * a document that opens says the same, any other may say anything.
+   */
+  Optional<KeysetMetadata> claimed(StoredDocument stored) {
+    try {
+      return Optional.ofNullable(metadata(envelope(stored)));
+    } catch (LatchkeyException | JacksonException | IllegalArgumentException ex) {
+      return Optional.empty(); // opening it says what is wrong
+    }
+  }
+
+  private static KeysetMetadata metadata(Envelope envelope) {
+    return (envelope.format() == 1 ? DocumentJson.LONG : DocumentJson.COMPACT)
+        .readValue(envelope.metadata(), KeysetMetadata.class);
   }
 
   /** A generation as wrapped by the key-encryption key. */

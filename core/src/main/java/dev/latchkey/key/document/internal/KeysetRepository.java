@@ -2,10 +2,12 @@ package dev.latchkey.key.document.internal;
 
 import com.google.crypto.tink.Aead;
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.WriteConflictException;
 import dev.latchkey.key.KeyDestruction;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeysetId;
+import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.document.Closing;
 import dev.latchkey.key.document.Erased;
 import dev.latchkey.key.document.KekVersion;
@@ -169,6 +171,8 @@ public final class KeysetRepository {
    * @param held what is in use: returned, without opening anything, if the store still holds it, or
    *     if it returns an older generation that is not proven to be the newest
    * @return empty only if the store says with authority that the keyset never existed
+   * @throws RolledBackException if it is older than {@code held}. It is not opened then, since its
+   *     key-encryption key may be gone
    * @throws LatchkeyException if it cannot be read or opened
    */
   public Optional<KeysetReading> load(KeysetId keyset, @Nullable KeysetSnapshot held) {
@@ -177,6 +181,9 @@ public final class KeysetRepository {
 
   private KeysetReading reading(
       KeysetId keyset, StoredDocument stored, @Nullable KeysetSnapshot held) {
+    if (held != null && stored.proved() && older(keyset, stored, held).isPresent()) {
+      throw new RolledBackException(location(keyset), stored.generation());
+    }
     return held != null && isNoNews(held, stored)
         ? new KeysetReading(
             held, null, stored.readAt(), stored.content().length(), stored.provedAt())
@@ -186,6 +193,16 @@ public final class KeysetRepository {
             stored.readAt(),
             stored.content().length(),
             stored.provedAt());
+  }
+
+  /** What a document claims to hold, if it is older. After a restore, a lower generation is not. */
+  private Optional<KeysetMetadata> older(
+      KeysetId keyset, StoredDocument stored, KeysetSnapshot held) {
+    return keyEncryptionKeys == NotTheOwner.INSTANCE || stored.generation() >= held.generation()
+        ? Optional.empty()
+        : document(keyset)
+            .claimed(stored)
+            .filter(it -> it.restores() <= held.metadata().restores());
   }
 
   private @Nullable KekVersion wrappedBy(KeysetId keyset, StoredDocument stored) {
@@ -292,25 +309,35 @@ public final class KeysetRepository {
    * @return empty only if the store says with authority that the keyset never existed
    * @throws LatchkeyException if it cannot be read
    */
-  public Optional<StoredState> storedState(KeysetId keyset) {
-    return store.load(keyset).map(stored -> state(keyset, stored));
+  public Optional<StoredState> storedState(KeysetId keyset, KeysetSnapshot held) {
+    return store.load(keyset).map(stored -> state(keyset, stored, held));
   }
 
-  private StoredState state(KeysetId keyset, StoredDocument stored) {
+  private StoredState state(KeysetId keyset, StoredDocument stored, KeysetSnapshot held) {
     try {
       KeysetSnapshot opened = opener.apply(keyset, stored);
-      return new StoredState(stored.generation(), stored.proved(), opened, null);
-    } catch (UnopenedDocumentException ex) {
-      return new StoredState(stored.generation(), stored.proved(), null, ex);
+      return new StoredState(stored.generation(), stored.proved(), opened, null, null);
+    } catch (LatchkeyException ex) {
+      KeysetMetadata older = older(keyset, stored, held).orElse(null);
+      if (older == null && !(ex instanceof UnopenedDocumentException)) {
+        throw ex;
+      }
+      return new StoredState(stored.generation(), stored.proved(), null, ex, older);
     }
   }
 
-  /** What a store holds. */
+  /**
+   * What a store holds.
+   *
+   * @param unopened why it does not open, or null
+   * @param older what it claims to hold if it does not open and is older than the keys in use
+   */
   public record StoredState(
       long generation,
       boolean proved,
       @Nullable KeysetSnapshot opened,
-      @Nullable UnopenedDocumentException unopened) {}
+      @Nullable LatchkeyException unopened,
+      @Nullable KeysetMetadata older) {}
 
   /**
    * Ensures that the next generation is wrapped by a newer version of the key-encryption key than
@@ -368,6 +395,15 @@ public final class KeysetRepository {
    */
   public Closing closing(KeysetId keyset, Instant before) {
     return keyEncryptionKeys.closing(keyset, before, wrapped(keyset));
+  }
+
+  /** Whether a new process could open the keyset; true during an outage, which says nothing. */
+  public boolean opensOrIsUnavailable(KeysetId keyset) {
+    try {
+      return load(keyset, null).isPresent();
+    } catch (LatchkeyException ex) {
+      return ex instanceof StoreUnavailableException;
+    }
   }
 
   private byte[] wrapped(KeysetId keyset) {

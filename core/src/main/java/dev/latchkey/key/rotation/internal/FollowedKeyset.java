@@ -9,6 +9,8 @@ import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.document.KekVersion;
 import dev.latchkey.key.document.internal.KeysetReading;
 import dev.latchkey.key.document.internal.KeysetRepository;
+import dev.latchkey.key.document.internal.RolledBackException;
+import dev.latchkey.key.document.internal.UnopenedDocumentException;
 import dev.latchkey.key.internal.KeysetDraft;
 import dev.latchkey.key.internal.KeysetEditor;
 import dev.latchkey.key.internal.KeysetSnapshot;
@@ -43,6 +45,7 @@ final class FollowedKeyset {
   private final Receipts receipts;
 
   private @Nullable KeysetEditor first;
+  private boolean refusedWrite;
   private volatile @Nullable Held held;
   private volatile @Nullable Refused refused;
   private volatile @Nullable KekVersion wrappedBy;
@@ -297,14 +300,38 @@ final class FollowedKeyset {
         throw ex;
       }
       accept(now, askedAt); // the write succeeded, only its response was lost
+    } catch (LatchkeyException ex) {
+      refusedWrite = divergence == null;
+      throw ex;
     }
+  }
+
+  /** Whether the store or the KMS has refused a write since the last call. */
+  boolean takeRefusedWrite() {
+    boolean was = refusedWrite;
+    refusedWrite = false;
+    return was;
   }
 
   private KeysetReading load() {
     Held now = held;
-    return repository
-        .load(definition.id(), now == null ? null : now.snapshot())
-        .orElseThrow(() -> diverged("Keyset %s is gone from %s".formatted(name(), location())));
+    try {
+      return repository
+          .load(definition.id(), now == null ? null : now.snapshot())
+          .orElseThrow(() -> diverged("Keyset %s is gone from %s".formatted(name(), location())));
+    } catch (RolledBackException ex) {
+      throw doesNotFollow(ex.generation());
+    } catch (UnopenedDocumentException ex) {
+      throw diverged(
+          ex.getMessage()
+              + ": it was changed, moved or rolled back, or is wrapped by another key-encryption key");
+    }
+  }
+
+  private RotationRefusedException doesNotFollow(long generation) {
+    return diverged(
+        "%s holds generation %s of keyset %s, which does not follow generation %s in use: it was rolled back or replaced"
+            .formatted(location(), generation, name(), held().snapshot().generation()));
   }
 
   private KeysetDraft draft(KeysetEditor editor) {
@@ -320,9 +347,7 @@ final class FollowedKeyset {
     if (before == null) {
       definition.requireFits(next.metadata(), location());
     } else if (!successorRule.test(next, before)) {
-      throw diverged(
-          "%s holds generation %s of keyset %s, which does not follow generation %s in use: it was rolled back or replaced"
-              .formatted(location(), next.generation(), name(), before.generation()));
+      throw doesNotFollow(next.generation());
     }
     trust.observe(reading.readAt());
     if (before == null) {

@@ -205,7 +205,7 @@ final class KeysetSteps {
       keyset.followProved();
       publishIfPossible();
       if (action == KeyAction.REWRAP) {
-        rewrapper.look();
+        lookForNewestVersion();
       }
       if (action == KeyAction.ROTATE && !force) {
         boolean ignored = data.allowsRotation(findings); // the planner sees the result
@@ -220,6 +220,15 @@ final class KeysetSteps {
       followOldGenerations();
     }
     return note;
+  }
+
+  private void lookForNewestVersion() {
+    try {
+      rewrapper.look();
+    } catch (LatchkeyException ex) {
+      rewrapper.failed(ex);
+      throw ex;
+    }
   }
 
   void forget(@Nullable String name, String by) {

@@ -3,6 +3,7 @@ package dev.latchkey.key.rotation.internal;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.WriteConflictException;
 import dev.latchkey.key.KeyMetadata;
+import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.document.internal.KeysetRepository.StoredState;
 import dev.latchkey.key.internal.KeysetEditor;
@@ -67,7 +68,11 @@ final class Restorer {
   }
 
   private Optional<String> writeUnion(boolean force) {
-    StoredState state = keyset.repository().storedState(keyset.definition().id()).orElse(null);
+    StoredState state =
+        keyset
+            .repository()
+            .storedState(keyset.definition().id(), keyset.held().snapshot())
+            .orElse(null);
     if (state != null && !state.proved()) {
       throw keyset.notProved();
     }
@@ -82,13 +87,33 @@ final class Restorer {
               "There is nothing to restore: this instance follows the store."));
     }
     LatchkeyException unopened = state == null ? null : state.unopened();
-    RotationRefusedException refusal = unopened == null ? null : doesNotOpen(unopened);
+    KeysetMetadata older = state == null ? null : state.older();
+    RotationRefusedException refusal =
+        unopened == null || (older != null && addsNothing(older, held.metadata()))
+            ? null
+            : doesNotOpen(unopened);
     if (refusal != null && !force) {
       throw refusal;
     }
     long generation = state == null ? 0 : state.generation();
     keyset.write(KeysetEditor.restore(held, stored, generation), generation);
     return note(refusal, held.metadata());
+  }
+
+  /** Whether an older generation adds neither a key nor a compromise to what is in memory. */
+  private static boolean addsNothing(KeysetMetadata older, KeysetMetadata held) {
+    return older.destroyed().stream().allMatch(held::isErased)
+        && older.keys().stream()
+            .allMatch(
+                key ->
+                    held.isErased(key.id())
+                        || held.find(key.id())
+                            .filter(ours -> ours.compromised() || !key.compromised())
+                            .filter(
+                                ours ->
+                                    key.state() != KeyState.DESTROYED
+                                        || ours.state() == KeyState.DESTROYED)
+                            .isPresent());
   }
 
   private RotationRefusedException doesNotOpen(LatchkeyException unopened) {

@@ -1,6 +1,7 @@
 package dev.latchkey.key.rotation.internal;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.WriteConflictException;
 import dev.latchkey.internal.Durations;
 import dev.latchkey.key.document.KekVersion;
@@ -22,9 +23,13 @@ final class Rewrapper {
 
   private static final Duration RETRY = Duration.ofMinutes(5);
 
+  private static final String DO_NOT_RESTART = "DO NOT RESTART";
+
   private final FollowedKeyset keyset;
   private volatile @Nullable Wrapping looked;
   private volatile @Nullable String problem;
+  private volatile boolean refused;
+  private long failedGeneration;
   private @Nullable Attempt attempt;
   private @Nullable Instant next;
 
@@ -58,7 +63,7 @@ final class Rewrapper {
       // instances that start together do not all ask at the same time
       next = now.plusMillis(ThreadLocalRandom.current().nextLong(INTERVAL.toMillis()));
     }
-    if (now.isBefore(next)) {
+    if (now.isBefore(next) && (problem == null || failedGeneration == generation())) {
       return;
     }
     try {
@@ -70,23 +75,63 @@ final class Rewrapper {
         keyset.write(editor -> {});
         attempt = isCurrentAfterWrite() ? null : new Attempt(wrapping.newest(), now);
       }
-      problem = null;
+      recovered();
       next = now.plus(INTERVAL);
     } catch (WriteConflictException ex) {
       throw ex; // the next refresh tries again, unless that instance did it
     } catch (LatchkeyException ex) {
-      String text = RotationEvents.text(ex);
-      if (!text.equals(problem)) {
-        keyset.events().rewrapFailed(text);
-      }
-      problem = text;
-      next = now.plus(RETRY);
+      failed(ex);
     }
+  }
+
+  /** Looks now, because a write has failed or an operator has acted. Records what it finds. */
+  void check() {
+    try {
+      look();
+      recovered();
+    } catch (LatchkeyException ex) {
+      failed(ex);
+    }
+  }
+
+  /** Records a failure of the KMS. An outage does not replace a refusal, which still holds. */
+  void failed(LatchkeyException ex) {
+    next = keyset.now().plus(RETRY);
+    failedGeneration = generation();
+    boolean outage = ex instanceof StoreUnavailableException;
+    if (outage && refused) {
+      return;
+    }
+    String text = RotationEvents.text(ex);
+    if (!outage
+        && !text.contains(DO_NOT_RESTART)
+        && !keyset.repository().opensOrIsUnavailable(keyset.definition().id())) {
+      text = "%s: a new process cannot open the keyset. %s".formatted(DO_NOT_RESTART, text);
+    }
+    if (!text.equals(problem)) {
+      keyset.events().rewrapFailed(text);
+    }
+    problem = text;
+    refused = !outage;
+  }
+
+  /** Whether the problem is a response of the KMS, and not an outage. */
+  boolean isRefused() {
+    return refused;
+  }
+
+  private void recovered() {
+    problem = null;
+    refused = false;
+  }
+
+  private long generation() {
+    return keyset.held().snapshot().generation();
   }
 
   /** What the last look found no longer applies to the document. */
   void rewrappedByOperator() {
-    problem = null;
+    recovered();
     try {
       boolean ignored = isCurrentAfterWrite();
     } catch (LatchkeyException ex) {

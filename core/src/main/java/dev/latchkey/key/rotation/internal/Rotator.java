@@ -242,6 +242,7 @@ public final class Rotator {
       followed();
     } catch (LatchkeyException ex) {
       events.failed(ex);
+      checkKeyEncryptionKey();
     }
     reportFreshness();
   }
@@ -287,9 +288,27 @@ public final class Rotator {
   public Optional<String> perform(KeyAction action, @Nullable Long key, boolean force, String by) {
     Findings findings = steps.prepare(action, key, force);
     synchronized (this) {
-      Optional<String> note = steps.perform(action, key, force, by, findings);
-      keyset.receipts().follow(keyset.metadata());
-      return note;
+      try {
+        Optional<String> note = steps.perform(action, key, force, by, findings);
+        keyset.receipts().follow(keyset.metadata());
+        if (rewrapper.problem() != null) {
+          rewrapper.check(); // the write may have resolved it
+        }
+        return note;
+      } catch (LatchkeyException ex) {
+        if (RotationEvents.text(ex).equals(keyset.divergence())) {
+          events.failed(ex);
+        }
+        checkKeyEncryptionKey();
+        throw ex;
+      }
+    }
+  }
+
+  /** A write may have failed because the key-encryption key is gone, which a restart would need. */
+  private void checkKeyEncryptionKey() {
+    if (keyset.takeRefusedWrite()) {
+      rewrapper.check();
     }
   }
 
@@ -431,7 +450,7 @@ public final class Rotator {
   }
 
   private @Nullable String problem() {
-    String problem = events.problem() != null ? events.problem() : rewrapper.problem();
+    String problem = failures();
     if (problem != null || !definition.access().owns()) {
       return problem;
     }
@@ -441,6 +460,19 @@ public final class Rotator {
             ? keyset.size().warning()
             : doubt + ". No key is disabled or destroyed automatically until that is over";
     return attention == null ? null : "Keyset %s: %s".formatted(name(), attention);
+  }
+
+  /** A failing refresh must not hide that the key-encryption key is gone. */
+  private @Nullable String failures() {
+    String refresh = events.problem();
+    String kms = rewrapper.problem();
+    if (refresh == null || kms == null) {
+      return refresh != null ? refresh : kms;
+    }
+    if (!rewrapper.isRefused()) {
+      return refresh;
+    }
+    return kms.contains(refresh) ? kms : kms + "\n" + refresh;
   }
 
   private NextStep nextStep(Held held, Instant now, @Nullable String divergence) {

@@ -24,6 +24,7 @@ import dev.latchkey.key.rotation.RotationPolicy;
 import dev.latchkey.key.rotation.RotationRefusedException;
 import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
 import dev.latchkey.test.MutableClock;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -316,6 +317,45 @@ class RestoreTests {
   }
 
   @Test
+  void freezesAndRestoresWhenTheKeyOfAnOlderGenerationIsGone() {
+    TestInstance instance = instance();
+    long destroyed = instance.activeKey();
+    long backup = server.generation();
+    server.replaceKeyEncryptionKey();
+    byte[] made = rotate(instance).encrypt();
+    instance.perform(KeyAction.SCHEDULE_DESTROY, destroyed);
+    clock.advance(WEEK);
+    instance.perform(KeyAction.DESTROY, destroyed);
+    server.goBackTo(backup);
+
+    instance.rotator.refresh();
+    assertThat(instance.status().frozen()).isTrue();
+    assertThat(instance.status().problem()).contains("rolled back", "DO NOT RESTART");
+    assertThat(server.unopened).as("attempts to open it").isZero();
+
+    instance.perform(KeyAction.RESTORE, null);
+    assertThat(instance.status().frozen()).isFalse();
+    assertThat(instance().opens(made)).isTrue();
+    assertThat(instance().snapshot().metadata().state(destroyed)).hasValue(DESTROYED);
+  }
+
+  @Test
+  void needsForceWhenAnOlderGenerationThatDoesNotOpenHasOtherKeys() {
+    TestInstance kept = instance();
+    long backup = server.generation();
+    rotate(rotate(kept));
+    server.goBackTo(backup);
+    rotate(instance());
+    server.replaceKeyEncryptionKey();
+
+    assertThatExceptionOfType(RotationRefusedException.class)
+        .isThrownBy(() -> kept.perform(KeyAction.RESTORE, null))
+        .withMessageContaining("may hold keys that are not in memory");
+    assertThat(kept.rotator.perform(KeyAction.RESTORE, null, true)).isPresent();
+    assertThat(instance().activeKey()).isEqualTo(kept.activeKey());
+  }
+
+  @Test
   void writesTheFirstGenerationWhenTheStoreHoldsNothing() {
     TestInstance instance = instance();
     byte[] made = rotate(instance).encrypt();
@@ -390,6 +430,8 @@ class RestoreTests {
     private final List<StoredDocument> versions = new ArrayList<>();
     private MemoryKeyEncryptionKeys keys = new MemoryKeyEncryptionKeys();
     private boolean proves = true;
+    private boolean replaced;
+    private int unopened;
     private Runnable beforeNextWrite = () -> {};
 
     long generation() {
@@ -398,6 +440,12 @@ class RestoreTests {
 
     void goBackTo(long generation) {
       versions.subList((int) generation, versions.size()).clear();
+    }
+
+    /** Deletes the key, so that the KMS fails for what it wrapped, and creates another. */
+    void replaceKeyEncryptionKey() {
+      loseKeyEncryptionKey();
+      replaced = true;
     }
 
     void loseKeyEncryptionKey() {
@@ -443,7 +491,26 @@ class RestoreTests {
 
     @Override
     public Aead forKeyset(KeysetId keyset) {
-      return keys.forKeyset(keyset);
+      Aead key = keys.forKeyset(keyset);
+      return new Aead() {
+        @Override
+        public byte[] encrypt(byte[] plaintext, byte[] data) throws GeneralSecurityException {
+          return key.encrypt(plaintext, data);
+        }
+
+        @Override
+        public byte[] decrypt(byte[] ciphertext, byte[] data) throws GeneralSecurityException {
+          try {
+            return key.decrypt(ciphertext, data);
+          } catch (GeneralSecurityException ex) {
+            unopened++;
+            if (replaced) {
+              throw new StoreUnavailableException("The KMS has no such key", "Check it.");
+            }
+            throw ex;
+          }
+        }
+      };
     }
 
     @Override

@@ -1,10 +1,13 @@
 package dev.latchkey.pkcs11.internal;
 
 import com.google.crypto.tink.subtle.Random;
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.key.envelope.internal.DataKeys;
 import dev.latchkey.key.envelope.internal.WrappedKey;
 import java.security.GeneralSecurityException;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Data keys that a token wraps with the key of one keyset. */
@@ -88,7 +91,7 @@ final class TokenDataKeys implements DataKeys {
       label = kek;
     }
     byte[] dataKey = Random.randBytes(KEY_BYTES);
-    byte[] wrapped = token.withCipher(kek, cipher -> cipher.encrypt(dataKey, associatedData));
+    byte[] wrapped = withKey(kek, cipher -> cipher.encrypt(dataKey, associatedData), keys::missing);
     return new DataKey(dataKey, kek, null, wrapped);
   }
 
@@ -98,11 +101,31 @@ final class TokenDataKeys implements DataKeys {
       throw new GeneralSecurityException("wrapped by a key of another keyset: " + wrapped.key());
     }
     byte[] dataKey =
-        token
-            .withCipher(wrapped.key(), cipher -> cipher.decrypt(wrapped.dataKey(), associatedData))
+        withKey(
+                wrapped.key(),
+                cipher -> cipher.decrypt(wrapped.dataKey(), associatedData),
+                TokenDataKeys::wrappedByMissing)
             .orElseThrow(() -> new GeneralSecurityException("not wrapped by key " + wrapped.key()));
     deleteSuperfluous(wrapped.key());
     return dataKey;
+  }
+
+  /** A token that only lacks the key is not unavailable. */
+  private <T> T withKey(
+      String kek, Token.CipherOperation<T> operation, Function<String, LatchkeyException> missing) {
+    try {
+      return token.withCipher(kek, operation);
+    } catch (StoreUnavailableException ex) {
+      throw keys.has(kek) ? ex : missing.apply(kek);
+    }
+  }
+
+  private static LatchkeyException wrappedByMissing(String kek) {
+    return new LatchkeyException(
+        "The HSM has no key %s, which wraps the stored keyset".formatted(kek),
+        "If the store was restored from a backup, DO NOT RESTART instances that still run: the action"
+            + " 'restore' of their endpoint 'rotation' writes the keyset back. Otherwise check that"
+            + " latchkey.kms.pkcs11.* names the right token, or restore the key in the HSM.");
   }
 
   @Override

@@ -280,6 +280,19 @@ class Pkcs11KeyEncryptionKeysIntegrationTests extends KeyEncryptionKeysContract 
   }
 
   @Test
+  void takesAMissingKeyForNoOutage() throws GeneralSecurityException {
+    byte[] wrapped = wrapped(keys, orders);
+    String own = labels(orders).get(0);
+    hsm.delete(own);
+
+    assertThatThrownBy(() -> instance().forKeyset(orders).decrypt(wrapped, BOUND))
+        .hasMessageContaining("The HSM has no key " + own)
+        .satisfies(ex -> assertThat(ex.toString()).contains("DO NOT RESTART", "'restore'"));
+    assertThatThrownBy(() -> keys.forKeyset(orders).encrypt(KEYSET, BOUND))
+        .hasMessageContainingAll(own, "DO NOT RESTART");
+  }
+
+  @Test
   void noticesThatItsKeyIsGoneWhenAnotherHasTheSameNumber() throws GeneralSecurityException {
     wrapped(keys, orders);
     String own = labels(orders).get(0);
@@ -313,11 +326,11 @@ class Pkcs11KeyEncryptionKeysIntegrationTests extends KeyEncryptionKeysContract 
 
     for (KeyEncryptionKeys each : List.of(keys, instance())) {
       assertThatThrownBy(() -> each.forKeyset(orders).decrypt(wrapped, BOUND))
-          .isInstanceOf(StoreUnavailableException.class)
-          .hasMessageStartingWith("The HSM is unavailable: it has no key " + label);
+          .isExactlyInstanceOf(LatchkeyException.class)
+          .hasMessageStartingWith("The HSM has no key " + label);
     }
     assertThatThrownBy(() -> keys.forKeyset(orders).encrypt(KEYSET, BOUND))
-        .isInstanceOf(StoreUnavailableException.class);
+        .isInstanceOf(OperatorNeededException.class);
     assertThat(labels(orders)).isEmpty();
   }
 

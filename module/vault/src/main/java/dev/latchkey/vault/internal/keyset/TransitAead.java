@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import com.google.crypto.tink.Aead;
 import com.google.crypto.tink.util.Bytes;
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.internal.DaemonThreads;
 import dev.latchkey.vault.internal.client.VaultAnswer;
 import java.security.GeneralSecurityException;
@@ -49,7 +50,7 @@ final class TransitAead implements Aead {
     if (!verified && !key.exists()) {
       throw key.missing();
     }
-    String ciphertext = key.encrypt(plaintext, bound);
+    String ciphertext = encrypted(plaintext, bound);
     if (!isCanonical(ciphertext)) {
       throw new LatchkeyException(
           "Transit key %s returned an unknown ciphertext format".formatted(key),
@@ -60,6 +61,25 @@ final class TransitAead implements Aead {
     }
     encrypted = new Use(ciphertext, Bytes.copyFrom(bound), key.usedAt());
     return ciphertext.getBytes(US_ASCII);
+  }
+
+  /** Vault denies an encryption with a missing key, since that would create it. */
+  private String encrypted(byte[] plaintext, byte[] bound) {
+    try {
+      return key.encrypt(plaintext, bound);
+    } catch (StoreUnavailableException ex) {
+      throw ex;
+    } catch (LatchkeyException ex) {
+      throw isGone() ? key.lost() : ex;
+    }
+  }
+
+  private boolean isGone() {
+    try {
+      return !key.exists();
+    } catch (LatchkeyException ex) {
+      return false; // the first failure says more
+    }
   }
 
   @Override

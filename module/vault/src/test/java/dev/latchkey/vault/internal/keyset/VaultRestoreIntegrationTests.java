@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.rotation.KeyAction;
@@ -11,6 +12,7 @@ import dev.latchkey.key.rotation.RotationPolicy;
 import dev.latchkey.key.rotation.RotationRefusedException;
 import dev.latchkey.test.BaoCluster;
 import dev.latchkey.test.BaoServer;
+import dev.latchkey.vault.internal.client.VaultConnection;
 import dev.latchkey.vault.internal.client.VaultTestConnection;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
@@ -21,6 +23,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Restores a server from a snapshot while instances use its keys, then the keys from them. */
 final class VaultRestoreIntegrationTests {
@@ -93,6 +97,40 @@ final class VaultRestoreIntegrationTests {
           assertThat(load.made).allMatch(made -> load.isOpenedBy(restarted, made));
         }
       }
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"ROTATE", "REWRAP"})
+  void showsAtOnceThatTheTransitKeyIsGoneWhicheverActionNoticesIt(KeyAction action) {
+    BaoServer server = BaoServer.shared();
+    String mount = server.mountKv(2);
+    String transit = server.mountTransit();
+    String key = transit + "/keys/latchkey.shop.orders";
+    String policy =
+        """
+        path "%s/*" { capabilities = ["create", "read", "update"] }
+        path "%s/*" { capabilities = ["read", "update"] }
+        """
+            .formatted(mount, transit);
+    VaultConnection connection =
+        VaultTestConnection.to(server.uri(), server.token(server.policy(policy), "default"));
+    try (VaultInstance instance =
+        VaultInstance.of(connection, mount, transit, AT_ONCE, null).opened()) {
+      server.post(key + "/config", Map.of("deletion_allowed", true));
+      server.delete(key);
+
+      assertThatExceptionOfType(LatchkeyException.class)
+          .isThrownBy(() -> instance.rotator().perform(action, null, true))
+          .withMessageContaining("no longer exists")
+          .satisfies(ex -> assertThat(ex.action()).startsWith("DO NOT RESTART"));
+      assertThat(instance.rotator().status().problem()).contains("DO NOT RESTART");
+      instance.rotator().refresh();
+      assertThat(instance.rotator().status().problem()).contains("DO NOT RESTART");
+
+      server.post(key, Map.of());
+      instance.rotator().perform(KeyAction.REWRAP, null, false);
+      assertThat(instance.rotator().status().problem()).isNull();
     }
   }
 
