@@ -1,8 +1,6 @@
 package dev.latchkey.reencryption;
 
 import dev.latchkey.LatchkeyException;
-import java.util.HexFormat;
-import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -38,7 +36,7 @@ final class FailedRows<I> {
     log(
         ++notDecrypted - LOGGED_NOT_DECRYPTED,
         "Cannot decrypt %s of the %s with keyset %s and its associated data%s"
-            .formatted(text(id), rows.what(), keyset, reason == null ? "" : ": " + reason));
+            .formatted(rows.text(id), rows.what(), keyset, reason == null ? "" : ": " + reason));
   }
 
   void withoutAssociatedData(I id, RuntimeException error) {
@@ -47,13 +45,13 @@ final class FailedRows<I> {
         ++notDecrypted - LOGGED_NOT_DECRYPTED,
         "Cannot read the associated data of %s of the %s: %s"
             .formatted(
-                text(id), rows.what(), reason == null ? error.getClass().getName() : reason));
+                rows.text(id), rows.what(), reason == null ? error.getClass().getName() : reason));
   }
 
   void notWritten(I id, String reason) {
     log(
         ++notWritten - LOGGED_NOT_WRITTEN,
-        "Cannot write %s of the %s: %s".formatted(text(id), rows.what(), reason));
+        "Cannot write %s of the %s: %s".formatted(rows.text(id), rows.what(), reason));
   }
 
   private void log(long beyondLimit, String message) {
@@ -74,17 +72,6 @@ final class FailedRows<I> {
       return error.getMessage();
     }
     return error.getCause() instanceof LatchkeyException cause ? cause.getMessage() : null;
-  }
-
-  private String text(I id) {
-    return print(rows.printable(id));
-  }
-
-  static String print(Object id) {
-    if (id instanceof List<?> parts) {
-      return parts.stream().map(FailedRows::print).toList().toString();
-    }
-    return id instanceof byte[] bytes ? "0x" + HexFormat.of().formatHex(bytes) : String.valueOf(id);
   }
 
   long count() {

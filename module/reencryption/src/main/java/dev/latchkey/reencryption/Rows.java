@@ -7,6 +7,7 @@ import dev.latchkey.reencryption.internal.sql.ColumnWriter;
 import dev.latchkey.reencryption.internal.sql.Pages;
 import dev.latchkey.reencryption.internal.sql.StoredRow;
 import dev.latchkey.reencryption.internal.sql.StoredRow.Change;
+import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
@@ -45,6 +46,18 @@ interface Rows<I> {
 
   /** An ID for the log. */
   Object printable(I id);
+
+  /** The same as text. */
+  default String text(I id) {
+    return print(printable(id));
+  }
+
+  private static String print(Object id) {
+    if (id instanceof List<?> parts) {
+      return parts.stream().map(Rows::print).toList().toString();
+    }
+    return id instanceof byte[] bytes ? "0x" + HexFormat.of().formatHex(bytes) : String.valueOf(id);
+  }
 
   /** The rows of a {@link JdbcColumn}. */
   record OfColumn<I>(
