@@ -24,8 +24,11 @@ import dev.latchkey.test.MotoServer;
 import dev.latchkey.test.internal.database.PostgresServer;
 import dev.latchkey.test.internal.software.SoftHsm;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -174,6 +177,42 @@ class StoresAndKmsIntegrationTests {
               keys.clear();
               keys.addAll(keys(orders));
             });
+  }
+
+  /**
+   * A destruction moves the keyset to a new key of the HSM, and an operator deletes the old one.
+   */
+  @Test
+  void restoresFromMemoryAfterADumpWhoseKeyEncryptionKeyIsGone() {
+    ApplicationContextRunner application =
+        application(Pair.JDBC_PKCS11, "_dump").withPropertyValues("spring.application.name=dump");
+    KeysetId id = new KeysetId("dump", "orders");
+    PostgresServer database = PostgresServer.shared();
+    application.run(
+        running -> {
+          Rotator orders = orders(running);
+          Backend backend = running.getBean(Backend.class);
+          KeyEncryptionKeys hsm = backend.keyEncryptionKeys();
+          String old = hsm.newestVersion(id).orElseThrow().key();
+          database.execute("create table dump as select * from JDBC_PKCS11_dump");
+          byte[] stored =
+              Base64.getDecoder().decode(backend.keysets().load(id).orElseThrow().content());
+          int metadata = ByteBuffer.wrap(stored).getInt("LATCHKEY".length() + 1);
+          hsm.fence(id, Arrays.copyOfRange(stored, 13 + metadata, stored.length));
+          orders.perform(KeyAction.ROTATE, null, true);
+          byte[] made = aead(running).encrypt(TEXT, NONE);
+          SoftHsm.shared().delete(old);
+          database.execute(
+              "delete from JDBC_PKCS11_dump; insert into JDBC_PKCS11_dump select * from dump");
+
+          orders.refresh();
+          assertThat(orders.status().frozen()).isTrue();
+          assertThat(orders.status().problem()).contains("DO NOT RESTART");
+          orders.perform(KeyAction.RESTORE, null, false);
+
+          assertThat(orders.status().frozen()).isFalse();
+          application.run(next -> assertThat(aead(next).decrypt(made, NONE)).isEqualTo(TEXT));
+        });
   }
 
   @Test

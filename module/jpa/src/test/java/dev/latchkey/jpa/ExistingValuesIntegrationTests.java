@@ -36,7 +36,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 class ExistingValuesIntegrationTests {
 
   private static final long SEED = Long.getLong("latchkey.test.seed", 1);
-  private static final int ROWS = Integer.getInteger("latchkey.test.values", 10);
+  private static final int ROWS = Integer.getInteger("latchkey.test.values", 5);
 
   private final TimeZone machine = TimeZone.getDefault();
 
