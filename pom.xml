@@ -446,6 +446,8 @@
                 <latchkey.fleet.rotations>20</latchkey.fleet.rotations>
                 <latchkey.race.keysets>100</latchkey.race.keysets>
                 <latchkey.race.rotations>100</latchkey.race.rotations>
+                <latchkey.policies.namespace>true</latchkey.policies.namespace>
+                <latchkey.test.values>200</latchkey.test.values>
                 <latchkey.hsm.writes>100000</latchkey.hsm.writes>
               </systemPropertyVariables>
             </configuration>

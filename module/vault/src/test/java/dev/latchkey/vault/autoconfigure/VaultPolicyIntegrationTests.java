@@ -297,6 +297,9 @@ final class VaultPolicyIntegrationTests {
     boolean create = whole.isEmpty;
     String all = policy.apply(whole.policies(create));
     assertThat(task.failure(whole, all)).isNull();
+    if (!namespace.isEmpty() && !Boolean.getBoolean("latchkey.policies.namespace")) {
+      return; // a minute for the same lines as without a namespace: left to the profile 'thorough'
+    }
     for (String capability : capabilities(all)) {
       Place place = prepared.apply(new Place());
       String reduced =
