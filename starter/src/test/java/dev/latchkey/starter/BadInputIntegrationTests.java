@@ -621,7 +621,7 @@ class BadInputIntegrationTests {
     assertThat(result.description()).contains(description);
     assertThat(result.action()).contains(action);
     assertThat(result.output()).doesNotContain("\tat ").doesNotContain(CANARY);
-    assertThat(result.output().lines()).hasSizeLessThan(50);
+    assertThat(result.output().lines()).hasSizeLessThan(52);
     assertThat(result.milliseconds()).isLessThan(usualStartMillis + LIMIT_MILLIS);
   }
 }

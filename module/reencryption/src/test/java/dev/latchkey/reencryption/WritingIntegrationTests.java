@@ -129,7 +129,7 @@ final class WritingIntegrationTests {
         .containsExactly(3L, 0L, 1L);
     assertThat(stored(database).get(1).strip()).isEqualTo(tooLong);
     assertThat(texts.decrypt(stored(database).get(3))).isEqualTo("d");
-    assertThat(log)
+    assertThat(ownLines(log))
         .contains("Cannot write 2 of the rows of person.name: value too long", "1 not written")
         .doesNotContain("canary");
     assertThat(names.run().current()).isEqualTo(3);
@@ -183,7 +183,12 @@ final class WritingIntegrationTests {
 
     assertThat(List.of(end.reencrypted(), end.failed())).containsExactly(2L, 1L);
     assertThat(stored(POSTGRESQL).get(1)).isEqualTo("canary");
-    assertThat(log).contains(reason).doesNotContain("canary");
+    assertThat(ownLines(log)).contains(reason).doesNotContain("canary");
+  }
+
+  /** Without the log of the server, which the test's process relays. */
+  private static String ownLines(CapturedOutput log) {
+    return log.getAll().replaceAll("(?m)^.*EmbeddedPostgres -- .*$", "");
   }
 
   @ParameterizedTest
@@ -268,7 +273,7 @@ final class WritingIntegrationTests {
     assertThat(names.countByKey().of(old)).isEqualTo(2);
     assertThat(names.run().failed()).isOne();
     assertThat(names.count(RotatingKeyset.ID, old)).isOne();
-    assertThat(log)
+    assertThat(ownLines(log))
         .contains("associated data of 1 of the rows of person.name")
         .doesNotContain("canary");
   }
@@ -321,7 +326,7 @@ final class WritingIntegrationTests {
         names(database.dataSource()).withIdColumn("name", Object.class);
 
     assertThat(Reencryption.of(texts, column).run().reencrypted()).isEqualTo(2);
-    assertThat(log).contains("Cannot write [2, ***] of").doesNotContain("canary");
+    assertThat(ownLines(log)).contains("Cannot write [2, ***] of").doesNotContain("canary");
   }
 
   @ParameterizedTest

@@ -387,7 +387,7 @@ final class VaultAnswersTests {
     fails(
         () -> aead.decrypt("vault:v1:AAAA".getBytes(), plaintext),
         "ignores associated data",
-        "1.9");
+        "1.13");
   }
 
   @Test
