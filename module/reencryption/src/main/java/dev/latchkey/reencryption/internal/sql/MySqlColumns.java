@@ -20,7 +20,7 @@ record MySqlColumns(List<String> enums, List<String> stamped) {
 
   private static final MySqlColumns NONE = new MySqlColumns(List.of(), List.of());
 
-  /** Finds none in another database. */
+  /** The lists are empty for another database. */
   static MySqlColumns of(String table, Dialect dialect, Connection connection) throws SQLException {
     if (dialect != Dialect.MYSQL) {
       return NONE;
