@@ -64,8 +64,8 @@
     <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djava.util.concurrent.ForkJoinPool.common.parallelism=2 -Dsun.net.httpserver.nodelay=true</argLine>
     <!-- Processes for the tests of one module, which mostly wait for servers. -->
     <forkCount>2</forkCount>
-    <!-- Tags of tests whose server needs micromamba. The profile 'mysql' runs them. -->
-    <excludedGroups>mysql</excludedGroups>
+    <!-- Tags of tests whose server needs micromamba, or that take long. The profiles of these names run them. -->
+    <excludedGroups>mysql,thorough</excludedGroups>
     <!-- Seconds for the tests of one module. A deadlock then fails the build, and its threads are dumped. -->
     <surefire.timeout>1200</surefire.timeout>
     <failsafe.timeout>${surefire.timeout}</failsafe.timeout>
@@ -416,10 +416,11 @@
       </build>
     </profile>
     <profile>
-      <!-- These tests also run by default, with fewer iterations, but for a fleet on a database. -->
+      <!-- These tests also run by default, with fewer iterations, but for a fleet on a database and those with its tag. -->
       <id>thorough</id>
       <properties>
         <surefire.timeout>0</surefire.timeout>
+        <excludedGroups>mysql</excludedGroups>
       </properties>
       <build>
         <plugins>

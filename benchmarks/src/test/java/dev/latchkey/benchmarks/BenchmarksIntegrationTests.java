@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Every benchmark runs to its end. The numbers are meaningless. */
@@ -37,6 +38,7 @@ class BenchmarksIntegrationTests {
   }
 
   @Test
+  @Tag("thorough") // starts every measured application, which takes two minutes
   void measuresStartup() throws Exception {
     assertThat(output(StartUp::main, "0 1 0"))
         .contains(
