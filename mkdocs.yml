@@ -1,7 +1,6 @@
 # The documentation as a site. CONTRIBUTING.md shows how to build it.
 site_name: Latchkey
 site_description: Keys and secrets of Spring Boot applications, rotated automatically
-site_url: https://latchkey.dev/
 docs_dir: docs
 site_dir: target/site
 exclude_docs: |

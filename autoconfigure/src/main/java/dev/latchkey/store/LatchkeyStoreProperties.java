@@ -9,8 +9,8 @@ import org.springframework.util.unit.DataSize;
 /**
  * The store of keysets.
  *
- * @param type Type of the store: 'vault', 'jdbc', 'file', or 'bean' for your own. By default
- *     'vault' if 'latchkey.vault.uri' is set, else 'file' on a developer's machine.
+ * @param type Type of the store: 'vault', 'jdbc', 'file', 'memory', or 'bean' for your own. By
+ *     default 'vault' if 'latchkey.vault.uri' is set, else 'file' on a developer's machine.
  * @param maxDocumentSize Size up to which the store accepts the document of a keyset. From half of
  *     it, health and endpoint warn; from two thirds, the keyset no longer rotates, so that a
  *     compromised key can still be replaced. At most 4MB.

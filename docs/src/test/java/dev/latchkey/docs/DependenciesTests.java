@@ -72,6 +72,17 @@ class DependenciesTests {
     assertThat(dependencies).allSatisfy(each -> assertThat(page.text()).contains(each));
   }
 
+  @ParameterizedTest
+  @MethodSource("pages")
+  void dependencyHasAVersionOrThePageNamesTheBom(Page page) {
+    assertThat(
+            page.snippets("xml")
+                .flatMap(snippet -> DEPENDENCY.matcher(snippet.text()).results())
+                .filter(dependency -> dependency.group(1).equals("dev.latchkey"))
+                .filter(dependency -> dependency.group(4) == null))
+        .allSatisfy(unused -> assertThat(page.text()).containsAnyOf("[BOM](", "`latchkey-bom`"));
+  }
+
   private static String notation(MatchResult dependency) {
     String version = dependency.group(4) == null ? "" : ":" + dependency.group(4);
     return "mplementation(%s\"%s:%s%s\")"

@@ -226,13 +226,6 @@ class DocumentationTests {
     assertThat(Files.readString(Page.ROOT.resolve(".ci/run"))).contains("verify");
   }
 
-  @Test
-  void policyOnThePageIsTheTestedOne() throws IOException {
-    assertThat(Page.of("docs/how-to/set-up-vault.md").snippets("hcl").map(Snippet::text))
-        .containsExactly(
-            Files.readString(Page.ROOT.resolve("samples/quickstart/vault/policy.hcl")));
-  }
-
   @ParameterizedTest
   @ValueSource(strings = {"postgresql", "mariadb", "mysql", "oracle", "sqlserver"})
   void scriptOnThePageIsTheOneOfTheDatabase(String database) throws IOException {

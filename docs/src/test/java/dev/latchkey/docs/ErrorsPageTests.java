@@ -38,14 +38,13 @@ class ErrorsPageTests {
   }
 
   @Test
-  void hasTheAddressAndTheSectionsThatAnalysesLink() {
+  void hasThePathAndTheSectionsThatAnalysesName() {
     String links =
         Page.of(
                 "autoconfigure/src/main/java/dev/latchkey/autoconfigure/diagnostics/ErrorsPage.java")
             .text();
-    String site = Page.of("mkdocs.yml").text().replaceAll("(?s).*\nsite_url: (\\S+).*", "$1");
 
-    assertThat(links).contains("\"" + site + "reference/errors/\"");
+    assertThat(links).contains(" docs/reference/errors.md\"");
     assertThat(Pattern.compile("\"#(.*)\"").matcher(links).results())
         .isNotEmpty()
         .extracting(match -> match.group(1))

@@ -148,9 +148,10 @@ record KeysetProperties(
    *     limit.
    * @param decryptFor How long a retired key still decrypts and verifies, in days if there is no
    *     unit. If not set, indefinitely, so that no protected data is lost.
-   * @param destroyAfter How long a key waits for its destruction after 'decrypt-for', in days if
-   *     there is no unit: at least 7d on a shared store, where that is the time to notice that it
-   *     is still needed. If not set, the key is disabled and never destroyed automatically.
+   * @param destroyAfter How long a key waits for its destruction after 'decrypt-for', which must be
+   *     set too, in days if there is no unit: at least 7d on a shared store, where that is the time
+   *     to notice that it is still needed. If not set, the key is disabled and never destroyed
+   *     automatically.
    */
   record KeysetRotation(
       @DurationUnit(ChronoUnit.DAYS) @Nullable Duration period,

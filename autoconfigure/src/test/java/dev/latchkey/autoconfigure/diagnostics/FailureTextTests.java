@@ -104,7 +104,7 @@ class FailureTextTests {
               assertThat(analysis.getDescription())
                   .isEqualTo(
                       "There is no property latchkey.rotation.drian (from property source \"test\")");
-              assertThat(analysis.getAction()).endsWith("/errors/#property-names");
+              assertThat(analysis.getAction()).endsWith("/errors.md#property-names");
             });
   }
 

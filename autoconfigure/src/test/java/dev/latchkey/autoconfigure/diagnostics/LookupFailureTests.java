@@ -46,7 +46,7 @@ class LookupFailureTests {
 
             Set the property 'vault@secret/orders-db#password' to a value of your own. Or let Latchkey generate it at first startup: ${vault@secret/orders-db?generate=32#password}
 
-            See https://latchkey.dev/reference/errors/#lookups
+            See Latchkey's docs/reference/errors.md#lookups
             """
                 .formatted(file()))
         .doesNotContain("\tat ");

@@ -53,7 +53,7 @@ class RejectedLoginFailureAnalyzerTests {
 
             Set the generated password for the user in the database: Latchkey does not change it there. The next startup uses the same value.
 
-            See https://latchkey.dev/reference/errors/#lookups
+            See Latchkey's docs/reference/errors.md#lookups
             """);
     assertThat(output).contains("Generated a value for vault@secret/db#password (version 1)");
   }

@@ -290,7 +290,7 @@ class RotatingKeyFailureAnalyzerTests {
   @Test
   void linksThePageThatExplainsTheFailure(CapturedOutput output) {
     assertThat(startupFailure(Typo.class, output))
-        .endsWith("\n\nSee https://latchkey.dev/reference/errors/#injection-points\n");
+        .endsWith("\n\nSee Latchkey's docs/reference/errors.md#injection-points\n");
   }
 
   @Test
@@ -308,7 +308,7 @@ class RotatingKeyFailureAnalyzerTests {
   /** Returns the analysis without the link at its end. */
   private static String failureOf(Class<?> bean, CapturedOutput output, String... arguments) {
     return startupFailure(bean, output, arguments)
-        .replaceFirst("\n\nSee https://latchkey.dev/reference/errors/\\S*", "");
+        .replaceFirst("\n\nSee Latchkey's docs/reference/errors.md\\S*", "");
   }
 
   private static String startupFailure(Class<?> bean, CapturedOutput output, String... arguments) {

@@ -64,7 +64,8 @@ class CommandPagesTests {
     Path password = Files.writeString(directory.resolve("password"), "m4ster");
 
     DocumentedOutput.assertIn(
-        "move-from-jasypt.md", run("migrate", "--jasypt-password-file", password.toString()));
+        "move-from-another-library.md#jasypt",
+        run("migrate", "--jasypt-password-file", password.toString()));
   }
 
   @Test
@@ -85,7 +86,7 @@ class CommandPagesTests {
         "pom.xml",
         dependency("org.springframework.cloud", "spring-cloud-starter-vault-config", ""));
 
-    DocumentedOutput.assertIn("move-from-spring-cloud-vault.md", run("migrate"));
+    DocumentedOutput.assertIn("move-from-another-library.md#Spring Cloud Vault", run("migrate"));
   }
 
   @Test
@@ -95,7 +96,7 @@ class CommandPagesTests {
     write("application-prod.yml", "spring.datasource.password: correct-horse-1\n");
     write("orders.yml", "payments.api-key: s4mple-9f21c7\n");
 
-    DocumentedOutput.assertIn("move-from-spring-cloud-config.md", run("migrate"));
+    DocumentedOutput.assertIn("move-from-another-library.md#Spring Cloud Config", run("migrate"));
   }
 
   private static String dependency(String group, String artifact, String rest) {

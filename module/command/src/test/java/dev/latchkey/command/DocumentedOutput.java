@@ -17,9 +17,12 @@ final class DocumentedOutput {
 
   private DocumentedOutput() {}
 
+  /** Compares the blocks of a page, or with {@code page.md#Heading} those of one section. */
   static void assertIn(String page, String... outputs) throws IOException {
-    Path file = Path.of("../../docs/how-to", page);
-    String text = Files.readString(file);
+    String[] parts = page.split("#", 2);
+    Path file = Path.of("../../docs/how-to", parts[0]);
+    String whole = Files.readString(file);
+    String text = parts.length == 1 ? whole : section(whole, parts[1]);
     assertThat(BLOCK.matcher(text).results()).hasSameSizeAs(outputs);
     Iterator<String> next = List.of(outputs).iterator();
     String expected =
@@ -27,9 +30,16 @@ final class DocumentedOutput {
             .matcher(text)
             .replaceAll(each -> Matcher.quoteReplacement("```text\n" + next.next() + "```"));
     if (Boolean.getBoolean("docs.write")) {
-      Files.writeString(file, expected);
+      Files.writeString(file, whole.replace(text, expected));
     } else {
       assertThat(text).isEqualTo(expected);
     }
+  }
+
+  private static String section(String page, String heading) {
+    Matcher section =
+        Pattern.compile("(?ms)^## " + Pattern.quote(heading) + "$.*?(?=^## |\\z)").matcher(page);
+    assertThat(section.find()).as("section %s", heading).isTrue();
+    return section.group();
   }
 }

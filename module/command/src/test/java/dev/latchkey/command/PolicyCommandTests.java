@@ -85,7 +85,7 @@ class PolicyCommandTests {
         "{spring.application.name: shop, latchkey.keysets.orders.template: AES256_GCM}");
 
     DocumentedOutput.assertIn(
-        "write-policies.md", Run.of("policy", "consumer", "--project", project).out());
+        "set-up-vault.md", Run.of("policy", "consumer", "--project", project).out());
   }
 
   @Test

@@ -102,7 +102,7 @@ class SecretCommandIntegrationTests {
 
   /** Who moves without it loses the secrets that other systems know. */
   private static String[] documentedMove() throws IOException {
-    String page = Files.readString(Path.of("../../docs/how-to/move-from-the-embedded-store.md"));
+    String page = Files.readString(Path.of("../../docs/how-to/move-to-another-store.md"));
     Matcher command = Pattern.compile("`latchkey (secret copy .*?)`").matcher(page);
     assertThat(command.find()).isTrue();
     return command.group(1).split(" ");
