@@ -47,7 +47,6 @@ record ArchitectureRules(String root) {
             .mayNotAccessAnyLayer();
     house = room(house, "internal");
     house = room(house, "property", "internal");
-    house = room(house, "warmup", "internal", "property");
     house = room(house, "follow", "internal");
     house = room(house, "key", "internal", "follow");
     house = room(house, "secret", "internal", "follow");
@@ -71,27 +70,14 @@ record ArchitectureRules(String root) {
             "env",
             "annotation",
             "client",
-            "actuate",
-            "warmup");
-    house =
-        room(
-            house,
-            "file",
-            "key",
-            "secret",
-            "store",
-            "autoconfigure",
-            "internal",
-            "property",
-            "warmup");
+            "actuate");
+    house = room(house, "file", "key", "secret", "store", "autoconfigure", "internal", "property");
     house = room(house, "directory", "secret", "store", "internal");
     house = room(house, "vault", "key", "secret", "store", "autoconfigure", "internal", "property");
     house = room(house, "jdbc", "key", "store", "internal");
     house = room(house, "aws", "store", "property");
-    house = room(house, "awskms", "key", "store", "aws", "internal", "property", "warmup");
-    house =
-        room(
-            house, "awssecretsmanager", "secret", "store", "aws", "internal", "property", "warmup");
+    house = room(house, "awskms", "key", "store", "aws", "internal", "property");
+    house = room(house, "awssecretsmanager", "secret", "store", "aws", "internal", "property");
     house = room(house, "pkcs11", "key", "store", "internal", "property");
     for (String client : CLIENTS) {
       house = room(house, client, "client", "secret", "autoconfigure", "internal", "property");

@@ -66,11 +66,9 @@ public final class RotatingKeyPostProcessor
 
   @Override
   public @Nullable Object postProcessBeforeInstantiation(Class<?> type, String beanName) {
-    if (mayHaveKeys(type)) {
-      settersOf(type);
-      if (beanFactory != null && beanFactory.containsBeanDefinition(beanName)) {
-        checkConstructor(beanFactory.getMergedBeanDefinition(beanName), type);
-      }
+    settersOf(type);
+    if (beanFactory != null && beanFactory.containsBeanDefinition(beanName)) {
+      checkConstructor(beanFactory.getMergedBeanDefinition(beanName), type);
     }
     return null;
   }
@@ -78,24 +76,8 @@ public final class RotatingKeyPostProcessor
   @Override
   public void postProcessMergedBeanDefinition(
       RootBeanDefinition definition, Class<?> type, String beanName) {
-    if (mayHaveKeys(type)) {
-      settersOf(type);
-      checkConstructor(definition, type);
-    }
-  }
-
-  /**
-   * Most beans are Spring's, Jackson's or this module's own: looking through their members would
-   * take a tenth of startup. Samples share these packages, but are applications.
-   */
-  private static boolean mayHaveKeys(Class<?> type) {
-    String name = type.getName();
-    boolean isOfLibrary =
-        name.startsWith("org.springframework.")
-            || name.startsWith("tools.jackson.")
-            || (name.startsWith("dev.latchkey.")
-                && type.getProtectionDomain() == RotatingKey.class.getProtectionDomain());
-    return !isOfLibrary || name.contains(".samples.");
+    settersOf(type);
+    checkConstructor(definition, type);
   }
 
   /** Checks the constructor that Spring calls, if no method or supplier creates the bean. */
@@ -115,9 +97,7 @@ public final class RotatingKeyPostProcessor
 
   @Override
   public PropertyValues postProcessProperties(PropertyValues values, Object bean, String beanName) {
-    if (mayHaveKeys(bean.getClass())) {
-      settersOf(bean.getClass()).forEach(setter -> inject(setter, bean, beanName));
-    }
+    settersOf(bean.getClass()).forEach(setter -> inject(setter, bean, beanName));
     return values;
   }
 
@@ -151,7 +131,7 @@ public final class RotatingKeyPostProcessor
             refuseUnnamed(ResolvableType.forField(field), new InjectionPoint(field), field);
           }
         });
-    for (Executable constructor : type.getDeclaredConstructors()) {
+    for (Executable constructor : constructorsOf(type)) {
       checkParameters(constructor);
     }
     ReflectionUtils.doWithMethods(
@@ -168,6 +148,15 @@ public final class RotatingKeyPostProcessor
         },
         ReflectionUtils.USER_DECLARED_METHODS);
     return List.copyOf(found);
+  }
+
+  /** A factory method can create a bean whose other constructors need an optional library. */
+  private static List<Constructor<?>> constructorsOf(Class<?> type) {
+    try {
+      return List.of(type.getDeclaredConstructors());
+    } catch (NoClassDefFoundError ex) {
+      return List.of();
+    }
   }
 
   private void refuseUnnamed(Executable executable) {

@@ -29,7 +29,6 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.beans.factory.support.AutowireCandidateQualifier;
-import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.util.ClassUtils;
@@ -71,12 +70,6 @@ public final class StartupSummary implements ApplicationListener<ApplicationRead
     if (event.getApplicationContext().getBeanFactory() == beans && logger.isInfoEnabled()) {
       text().ifPresent(logger::info);
     }
-  }
-
-  /** Builds the summary of a sample to load the classes, and logs nothing. */
-  public static void rehearse(RotationDescriptor sample) {
-    DefaultListableBeanFactory none = new DefaultListableBeanFactory();
-    new StartupSummary(() -> sample, () -> "", none.getBeanProvider(Endpoint.class), none).text();
   }
 
   private Optional<String> text() {

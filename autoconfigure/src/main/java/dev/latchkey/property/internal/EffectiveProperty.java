@@ -2,7 +2,6 @@ package dev.latchkey.property.internal;
 
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
@@ -11,7 +10,6 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyS
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyState;
 import org.springframework.boot.origin.Origin;
-import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.Environment;
 
 /** Finds the property that takes effect: that of the first property source that has it. */
@@ -36,33 +34,12 @@ public final class EffectiveProperty {
         .findFirst();
   }
 
-  /** Whether a property has this text, ignoring case. Resolves no placeholder. */
-  public static boolean isSetTo(String property, String text, Environment environment) {
-    return find(property, environment)
-        .filter(each -> text.equalsIgnoreCase(each.getValue().toString()))
-        .isPresent();
-  }
-
   /** Whether any property source has a property below a name. Reads no value. */
   public static boolean existsBelow(String group, Environment environment) {
     ConfigurationPropertyName name = ConfigurationPropertyName.of(group);
     return StreamSupport.stream(ConfigurationPropertySources.get(environment).spliterator(), false)
         .anyMatch(
             source -> source.containsDescendantOf(name) == ConfigurationPropertyState.PRESENT);
-  }
-
-  /** Whether any property source has a matching value. Resolves no placeholder. */
-  public static boolean anyValueMatches(Predicate<String> test, Environment environment) {
-    for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
-      if (source.getUnderlyingSource() instanceof EnumerablePropertySource<?> properties) {
-        for (String name : properties.getPropertyNames()) {
-          if (properties.getProperty(name) instanceof String value && test.test(value)) {
-            return true;
-          }
-        }
-      }
-    }
-    return false;
   }
 
   /** A text about a property, with the origin of its value: file and line, or variable. */

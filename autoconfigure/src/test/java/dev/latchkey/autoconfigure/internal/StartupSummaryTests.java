@@ -171,8 +171,7 @@ class StartupSummaryTests {
 
     assertThat(output)
         .containsOnlyOnce("Keyset orders: opened generation 1")
-        .containsOnlyOnce("Keyset receipts: opened generation 1")
-        .doesNotContainPattern("(INFO|WARN|ERROR).*warm-up");
+        .containsOnlyOnce("Keyset receipts: opened generation 1");
   }
 
   @Test

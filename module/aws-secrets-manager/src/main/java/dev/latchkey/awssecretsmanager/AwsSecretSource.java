@@ -38,7 +38,6 @@ final class AwsSecretSource implements SecretSource, StorePolicies {
   private static final Pattern VERSION_ID = Pattern.compile("[0-9A-Za-z-]{32,64}");
 
   private final SecretsManager manager;
-  private final FirstRequest first = new FirstRequest();
 
   /** The current version of each secret that a server rejected last. */
   private final Map<String, String> rejectedVersions = new ConcurrentHashMap<>();
@@ -153,10 +152,6 @@ final class AwsSecretSource implements SecretSource, StorePolicies {
   }
 
   private <T> T request(String operation, String name, Supplier<T> request) {
-    return first.send(() -> send(operation, name, request));
-  }
-
-  private <T> T send(String operation, String name, Supplier<T> request) {
     try {
       return request.get();
     } catch (ResourceNotFoundException ex) {

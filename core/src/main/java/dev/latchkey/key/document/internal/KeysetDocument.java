@@ -59,14 +59,10 @@ final class KeysetDocument {
   }
 
   String seal(KeysetDraft draft, long generation) {
-    return seal(
-        DocumentJson.COMPACT.writeValueAsBytes(draft.metadata()), draft.handle(), generation);
-  }
-
-  String seal(byte[] metadata, KeysetHandle handle, long generation) {
+    byte[] metadata = DocumentJson.COMPACT.writeValueAsBytes(draft.metadata());
     byte[] keys = new byte[0];
     try {
-      keys = TinkProtoKeysetFormat.serializeKeyset(handle, InsecureSecretKeyAccess.get());
+      keys = TinkProtoKeysetFormat.serializeKeyset(draft.handle(), InsecureSecretKeyAccess.get());
       byte[] ciphertext =
           keyEncryptionKey.encrypt(keys, associatedData(FORMAT, generation, metadata));
       return Base64.getEncoder()

@@ -6,7 +6,6 @@ import dev.latchkey.aws.internal.AwsService;
 import java.net.URI;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import software.amazon.awssdk.core.SdkBytes;
 import software.amazon.awssdk.services.kms.KmsClient;
 
 /** The application's one client of AWS KMS. */
@@ -26,12 +25,5 @@ public final class AwsKms extends AwsConnection<KmsClient> {
   /** Creates a client. */
   public static KmsClient create(Optional<String> region, Optional<URI> endpoint) {
     return AwsClients.create(SERVICE, KmsClient.builder(), region, endpoint);
-  }
-
-  /** Loads the classes that a first request needs. */
-  public static void load() {
-    AwsClients.load(
-        KmsClient.builder(),
-        kms -> kms.decrypt(request -> request.ciphertextBlob(SdkBytes.fromUtf8String("none"))));
   }
 }

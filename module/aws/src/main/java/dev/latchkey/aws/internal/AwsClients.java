@@ -10,19 +10,14 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggingSystem;
-import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
-import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.client.builder.AwsClientBuilder;
 import software.amazon.awssdk.awscore.client.builder.AwsSyncClientBuilder;
-import software.amazon.awssdk.core.SdkClient;
 import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
-import software.amazon.awssdk.retries.DefaultRetryStrategy;
 
 /**
  * Creates clients with the SDK's default credentials and retries, and with timeouts that it does
@@ -93,7 +88,7 @@ public final class AwsClients {
    * A client for an emulator. It uses no proxy, which would see secrets in plaintext, and loads the
    * certificates of the JVM only for a request that needs them.
    */
-  private static SdkHttpClient direct() {
+  static SdkHttpClient direct() {
     return UrlConnectionHttpClient.create(
         uri -> {
           try {
@@ -106,29 +101,5 @@ public final class AwsClients {
             throw new UncheckedIOException(ex);
           }
         });
-  }
-
-  /**
-   * Loads the classes that a first request needs, which takes longer than the request. This one
-   * does not leave the machine: nothing accepts connections to port 0.
-   */
-  public static <B extends AwsSyncClientBuilder<B, C> & AwsClientBuilder<B, C>, C extends SdkClient>
-      void load(B builder, Consumer<C> request) {
-    try (C client =
-        builder
-            .httpClient(direct())
-            .region(Region.US_EAST_1)
-            .endpointOverride(URI.create("https://127.0.0.1:0"))
-            .credentialsProvider(
-                StaticCredentialsProvider.create(AwsBasicCredentials.create("none", "none")))
-            .overrideConfiguration(
-                it ->
-                    it.apiCallAttemptTimeout(ATTEMPT)
-                        .retryStrategy(DefaultRetryStrategy.doNotRetry()))
-            .build()) {
-      request.accept(client);
-    } catch (SdkClientException ex) {
-      // no connection
-    }
   }
 }

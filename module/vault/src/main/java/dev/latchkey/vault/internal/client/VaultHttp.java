@@ -93,8 +93,6 @@ final class VaultHttp {
       parameters.setCipherSuites(bundle.getOptions().getCiphers());
       parameters.setProtocols(bundle.getOptions().getEnabledProtocols());
       builder.sslContext(bundle.createSslContext()).sslParameters(parameters);
-    } else if (!address.isTls()) {
-      builder.sslContext(new NoTls()).sslParameters(new SSLParameters());
     }
     return new IsolatedHttpClient(builder.build());
   }
