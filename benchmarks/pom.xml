@@ -14,6 +14,7 @@
   <description>Costs of calls through injected primitives, and of the starter at startup</description>
 
   <properties>
+    <conscrypt.version>2.7.0</conscrypt.version>
     <jmh.version>1.37</jmh.version>
     <commons-io.version>2.21.0</commons-io.version>
   </properties>
@@ -36,27 +37,7 @@
     </dependency>
     <dependency>
       <groupId>dev.latchkey</groupId>
-      <artifactId>latchkey-aws-secrets-manager</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.latchkey</groupId>
-      <artifactId>latchkey-jwks</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.latchkey</groupId>
-      <artifactId>latchkey-kms-aws</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.latchkey</groupId>
-      <artifactId>latchkey-kms-pkcs11</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.latchkey</groupId>
       <artifactId>latchkey-reencryption</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.latchkey</groupId>
-      <artifactId>latchkey-store-jdbc</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.latchkey</groupId>
@@ -65,6 +46,10 @@
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-webmvc</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-actuator</artifactId>
     </dependency>
     <!-- Measured for comparison. Each measured application has one or the other. -->
     <dependency>
@@ -104,4 +89,17 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>conscrypt</id>
+      <dependencies>
+        <dependency>
+          <groupId>org.conscrypt</groupId>
+          <artifactId>conscrypt-openjdk-uber</artifactId>
+          <version>${conscrypt.version}</version>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -1,16 +1,21 @@
 #!/bin/sh
 # Builds the required modules and runs a benchmark:
 #
-#   benchmarks/run.sh calls [JMH options]
-#   benchmarks/run.sh calls-in-turns [threads [rounds]]
+#   benchmarks/run.sh [--conscrypt] calls [JMH options]
+#   benchmarks/run.sh [--conscrypt] calls-in-turns [threads [rounds]]
 #   benchmarks/run.sh entities [rounds]
 #   benchmarks/run.sh many-keysets [keysets]
 #   benchmarks/run.sh re-encryption [rows [times]]
 #   benchmarks/run.sh rotations [JMH options]
-#   benchmarks/run.sh start-up [times [paths [latency [applications]]]]
+#   benchmarks/run.sh start-up [rounds [paths [latency]]]
 set -eu
 
 root=$(cd "$(dirname "$0")/.." && pwd)
+profile=
+if [ "${1:-}" = --conscrypt ]; then
+  profile=-Pconscrypt
+  shift
+fi
 what=${1:-}
 module=benchmarks
 [ $# -eq 0 ] || shift
@@ -30,7 +35,7 @@ case $what in
   *) sed -n '2,10s/^# \{0,1\}//p' "$0" >&2; exit 2 ;;
 esac
 
-mvn -q -f "$root/pom.xml" -pl "$module" -am -DskipTests \
+mvn -q -f "$root/pom.xml" -pl "$module" -am -DskipTests $profile \
   package dependency:build-classpath -Dmdep.outputFile=target/class-path
 cd "$root/$module"
-exec java -cp "$PWD/target/classes:$(cat target/class-path)" "$main" "$@"
+exec java -cp "$(ls "$PWD"/target/latchkey-benchmarks-*.jar):$(cat target/class-path)" "$main" "$@"

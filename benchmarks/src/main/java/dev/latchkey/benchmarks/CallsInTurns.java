@@ -1,5 +1,6 @@
 package dev.latchkey.benchmarks;
 
+import com.google.crypto.tink.internal.ConscryptUtil;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -10,6 +11,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.ToDoubleFunction;
 
 /**
  * Runs the variants of {@link CallBenchmark} in short turns, and prints the medians of their ratios
@@ -37,7 +39,12 @@ public final class CallsInTurns {
         new CallsInTurns(
             arguments.length > 0 ? Integer.parseInt(arguments[0]) : 1,
             arguments.length > 1 ? Integer.parseInt(arguments[1]) : 300);
-    System.out.println("| throughput over Tink | injected | rotating |\n|---|---|---|");
+    // Tink takes its random nonces from Conscrypt if it can load it
+    System.out.printf(
+        "Threads: %d, Conscrypt: %s%n%n",
+        turns.threads, ConscryptUtil.providerWithReflectionOrNull() == null ? "no" : "yes");
+    System.out.println(
+        "| Call | Injected over Tink | Rotating over Tink | Injected, calls/s |\n|---|---|---|---|");
     try {
       for (int size : List.of(16, 256, 4096, 65536)) {
         turns.measure(size);
@@ -73,14 +80,16 @@ public final class CallsInTurns {
       }
     }
     System.out.printf(
-        Locale.ROOT, "| %s | %.3f | %.3f |%n", name, ratio(rates, 1), ratio(rates, 2));
+        Locale.ROOT,
+        "| %s | %.3f | %.3f | %,.0f |%n",
+        name,
+        median(rates, each -> each[1] / each[0]),
+        median(rates, each -> each[2] / each[0]),
+        median(rates, each -> each[1] * 1e9));
   }
 
-  private double ratio(double[][] rates, int variant) {
-    return Arrays.stream(rates)
-        .mapToDouble(each -> each[variant] / each[0])
-        .sorted()
-        .toArray()[rounds / 2];
+  private double median(double[][] rates, ToDoubleFunction<double[]> figure) {
+    return Arrays.stream(rates).mapToDouble(figure).sorted().toArray()[rounds / 2];
   }
 
   /** Returns the calls per nanosecond of all threads in one turn. */

@@ -34,25 +34,22 @@ final class DistantServer implements AutoCloseable {
 
   private final List<String> requests = new CopyOnWriteArrayList<>();
   private final ServerSocket entrance;
-  private volatile Duration latency = Duration.ZERO;
+  private final Duration latency;
 
-  private DistantServer(ServerSocket entrance) {
+  private DistantServer(ServerSocket entrance, Duration latency) {
+    this.latency = latency;
     this.entrance = entrance;
   }
 
-  static DistantServer before(URI server) throws IOException {
+  static DistantServer before(URI server, Duration latency) throws IOException {
     DistantServer distant =
-        new DistantServer(new ServerSocket(0, 0, InetAddress.getByName("localhost")));
+        new DistantServer(new ServerSocket(0, 0, InetAddress.getByName("localhost")), latency);
     distant.threads.execute(() -> distant.accept(server));
     return distant;
   }
 
   URI uri() {
     return URI.create("http://localhost:" + entrance.getLocalPort());
-  }
-
-  void answerAfter(Duration latency) {
-    this.latency = latency;
   }
 
   /** The requests so far, such as {@code GET /v1/secret/data/orders}, without token lookups. */

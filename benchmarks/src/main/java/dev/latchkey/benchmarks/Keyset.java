@@ -23,8 +23,6 @@ final class Keyset implements AutoCloseable {
           .run(
               "--latchkey.store.type=memory",
               "--spring.cloud.vault.enabled=false",
-              "--spring.autoconfigure.exclude="
-                  + "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration",
               "--latchkey.keysets.orders.template=AES256_GCM",
               "--spring.main.banner-mode=off",
               "--logging.level.root=warn");

@@ -6,7 +6,6 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -14,56 +13,51 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.util.ListStatistics;
+import org.springframework.util.FileSystemUtils;
 
 /**
  * Starts applications in turns, and prints their medians. Each round has another order, so that no
  * application always follows the same one.
  *
  * @param rounds how often each application is measured
- * @param selection finds the names of the applications to measure
- * @param distant the server that the applications use, if its requests count
+ * @param distant the server that the applications use
  */
-record StartUpRounds(int rounds, Pattern selection, @Nullable DistantServer distant) {
+record StartUpRounds(int rounds, DistantServer distant) {
 
-  StartUpRounds through(DistantServer distant) {
-    return new StartUpRounds(rounds, selection, distant);
-  }
+  /** What other benchmarks and the tests need. Classes are shared only if they are all in jars. */
+  private static final List<String> UNUSED = List.of("conscrypt-", "test-classes");
+
+  private static final String ARCHIVE = "classes.jsa";
 
   /**
    * @param applications the first one is empty: the others are compared with it
    */
   void measure(List<Application> applications) throws IOException, InterruptedException {
     Map<Application, List<Start>> starts = new LinkedHashMap<>();
-    select(applications).forEach(application -> starts.put(application, new ArrayList<>()));
-    if (starts.size() == 1) {
-      return;
-    }
+    applications.forEach(application -> starts.put(application, new ArrayList<>()));
     Path directory = Files.createTempDirectory("latchkey-start");
-    List<Application> order = new ArrayList<>(starts.keySet());
-    for (int round = 0; round <= rounds; round++) {
-      Collections.shuffle(order);
-      for (Application application : order) {
-        Start start = start(application, directory);
-        System.err.printf(
-            "Round %d of %d: %s: %d ms%n", round, rounds, application.name(), start.time());
-        if (round > 0 || rounds == 0) { // the first creates keysets and warms up the disk cache
-          requireNonNull(starts.get(application)).add(start);
+    List<Application> order = new ArrayList<>(applications);
+    try {
+      // round 0 creates the keyset and the archive of classes, and fills the disk cache
+      for (int round = 0; round <= rounds; round++) {
+        Collections.shuffle(order);
+        for (Application application : order) {
+          Start start = start(application, directory);
+          System.err.printf(
+              "Round %d of %d: %s: %d ms%n", round, rounds, application.name(), start.time());
+          if (round > 0) {
+            requireNonNull(starts.get(application)).add(start);
+          }
         }
       }
+    } finally {
+      FileSystemUtils.deleteRecursively(directory);
     }
     print(starts);
-  }
-
-  List<Application> select(List<Application> applications) {
-    return applications.stream()
-        .filter(each -> each.equals(applications.get(0)) || selection.matcher(each.name()).find())
-        .toList();
   }
 
   private Start start(Application application, Path directory)
@@ -71,52 +65,47 @@ record StartUpRounds(int rounds, Pattern selection, @Nullable DistantServer dist
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.add("-Duser.home=" + directory);
-    command.addAll(application.jvmOptions());
+    if (application.sharesClasses()) {
+      command.addAll(
+          Files.exists(directory.resolve(ARCHIVE))
+              ? List.of("-Xshare:on", "-XX:SharedArchiveFile=" + ARCHIVE)
+              : List.of("-XX:ArchiveClassesAtExit=" + ARCHIVE));
+    }
     command.addAll(List.of("-cp", application.classPath()));
     command.add(StartUpApplication.class.getName());
-    command.add("--server.port=0");
+    command.addAll(List.of("--server.port=0", "--spring.application.name=shop"));
     command.addAll(application.arguments());
-    if (distant != null) {
-      distant.answerAfter(application.latency());
-    }
-    int before = requests().size();
-    ProcessBuilder builder =
-        new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true);
-    builder.environment().putAll(Map.of("AWS_ACCESS_KEY_ID", "id", "AWS_SECRET_ACCESS_KEY", "key"));
-    Process process = builder.start();
+    int before = distant.requests().size();
+    Process process =
+        new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true).start();
     List<String> output = process.inputReader().lines().toList();
-    process.waitFor();
-    List<String> requests = requests();
+    if (process.waitFor() != 0) {
+      throw new IllegalStateException(String.join("\n", output));
+    }
+    int requests = distant.requests().size() - before;
     return output.stream()
         .filter(line -> line.startsWith(StartUpApplication.READY))
-        .map(line -> Start.parse(line, requests.subList(before, requests.size())))
+        .map(line -> Start.parse(line, requests))
         .findFirst()
         .orElseThrow(() -> new IllegalStateException(String.join("\n", output)));
-  }
-
-  private List<String> requests() {
-    return distant == null ? List.of() : distant.requests();
   }
 
   private static void print(Map<Application, List<Start>> starts) {
     List<Start> empty = starts.values().iterator().next();
     System.out.println(
-        "\n"
-            + "| application | latency, ms | startup, ms | added, ms | ratio | mean ratio, 95%"
-            + " interval | requests, of these logins | added heap, KiB | added other memory, KiB | added threads |\n"
-            + "|---|---|---|---|---|---|---|---|---|---|");
+        "| Application | Startup, ms | Added, ms | Ratio | Mean ratio, 95% interval | Requests"
+            + " | Added heap, KiB | Added other memory, KiB | Added threads |\n"
+            + "|---|---|---|---|---|---|---|---|---|");
     starts.forEach(
         (application, each) ->
             System.out.printf(
-                "| %s | %d | %d | %d | %.3f | %s | %d, %d | %d | %d | %d |%n",
+                "| %s | %d | %d | %.2f | %s | %d | %d | %d | %d |%n",
                 application.name(),
-                application.latency().toMillis(),
                 median(each, Start::time),
                 medianAdded(each, empty),
                 (double) median(each, Start::time) / median(empty, Start::time),
                 meanRatio(times(each), times(empty)),
                 median(each, Start::requests),
-                median(each, Start::logins),
                 median(each, Start::heap) - median(empty, Start::heap),
                 median(each, Start::otherMemory) - median(empty, Start::otherMemory),
                 median(each, Start::threads) - median(empty, Start::threads)));
@@ -160,23 +149,16 @@ record StartUpRounds(int rounds, Pattern selection, @Nullable DistantServer dist
    * An application.
    *
    * @param without prefixes of files that are not on its class path
-   * @param latency the latency added to each response of the server
    * @param arguments the arguments of its main method
-   * @param jvmOptions the options of its JVM
+   * @param sharesClasses whether its JVM uses class data sharing, with an archive of its first
+   *     start
    */
   record Application(
-      String name,
-      List<String> without,
-      Duration latency,
-      List<String> arguments,
-      List<String> jvmOptions) {
-
-    Application(String name, List<String> without, Duration latency, List<String> arguments) {
-      this(name, without, latency, arguments, List.of());
-    }
+      String name, List<String> without, List<String> arguments, boolean sharesClasses) {
 
     private String classPath() {
       return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
+          .filter(entry -> UNUSED.stream().noneMatch(fileName(entry)::startsWith))
           .filter(
               entry ->
                   fileName(entry).startsWith("latchkey-benchmarks")
@@ -197,23 +179,15 @@ record StartUpRounds(int rounds, Pattern selection, @Nullable DistantServer dist
    * @param otherMemory the memory in use outside the heap (classes and code), in KiB
    * @param threads the number of live threads
    * @param requests the number of requests to the server
-   * @param logins the number of requests to {@code auth/}
    */
-  private record Start(
-      long time, long heap, long otherMemory, long threads, long requests, long logins) {
+  private record Start(long time, long heap, long otherMemory, long threads, long requests) {
 
-    static Start parse(String line, List<String> requests) {
+    static Start parse(String line, int requests) {
       long[] figures =
           Arrays.stream(line.substring(StartUpApplication.READY.length()).split(" "))
               .mapToLong(Long::parseLong)
               .toArray();
-      return new Start(
-          figures[0],
-          figures[1],
-          figures[2],
-          figures[3],
-          requests.size(),
-          requests.stream().filter(request -> request.contains(" /v1/auth/")).count());
+      return new Start(figures[0], figures[1], figures[2], figures[3], requests);
     }
   }
 }

@@ -38,18 +38,11 @@ class BenchmarksIntegrationTests {
   }
 
   @Test
-  @Tag("thorough") // starts every measured application, which takes two minutes
+  @Tag("thorough") // starts every measured application twice, which takes a minute
   void measuresStartup() throws Exception {
-    assertThat(output(StartUp::main, "0 1 0"))
-        .contains(
-            "| Tink and AWS SDK alone, 1 keyset |",
-            "| Tink and SunPKCS11 alone, 1 keyset |",
-            "| AWS SDK alone, 1 secrets |")
-        .contains("| Latchkey, file store, 1 keyset |", "| Latchkey, 1 paths, 1 keyset |")
-        .containsPattern("Latchkey, 1 paths \\|.*\\| 2, 0 \\|") // the mount and the path
-        .contains("| Latchkey, 1 mounted files |")
-        .contains("| Latchkey, 1 secrets in AWS |", "| Latchkey, 1 secrets in AWS, TLS |")
-        .contains("| Spring Cloud Vault, 1 paths |");
+    assertThat(output(StartUp::main, "1 1 0"))
+        .contains("| Spring Cloud Vault |", "| Latchkey with a keyset |", "class data sharing |")
+        .containsPattern("Latchkey \\|.* rounds \\| 2 \\|"); // the mount and the path
   }
 
   private static String output(Benchmark benchmark, String arguments) throws Exception {

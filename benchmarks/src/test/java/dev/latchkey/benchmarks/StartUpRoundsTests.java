@@ -2,25 +2,9 @@ package dev.latchkey.benchmarks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.latchkey.benchmarks.StartUpRounds.Application;
-import java.time.Duration;
-import java.util.List;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class StartUpRoundsTests {
-
-  @Test
-  void selectsTheEmptyApplicationAndThoseThatMatch() {
-    List<Application> all =
-        Stream.of("empty", "Latchkey, 20 paths", "Spring Cloud Vault, 20 paths")
-            .map(name -> new Application(name, List.of(), Duration.ZERO, List.of()))
-            .toList();
-
-    assertThat(new StartUpRounds(1, Pattern.compile("Latchkey"), null).select(all))
-        .isEqualTo(all.subList(0, 2));
-  }
 
   /** The logarithms of the ratios are 0, 1 and 2 times that of 1.1; Student's t is 4.303. */
   @Test
