@@ -44,6 +44,23 @@ class DependenciesTests {
         .containsExactlyInAnyOrderElementsOf(modules);
   }
 
+  @Test
+  void contributingNamesEveryModuleWithItsArtifact() {
+    List<String> modules =
+        find(MODULE, read("pom.xml")).filter(module -> module.startsWith("module/")).toList();
+
+    assertThat(modules)
+        .isNotEmpty()
+        .allSatisfy(
+            module -> {
+              String pom = read(module + "/pom.xml");
+              String artifact =
+                  find(ARTIFACT, pom.substring(pom.indexOf("</parent>"))).findFirst().orElseThrow();
+              assertThat(read("CONTRIBUTING.md"))
+                  .contains("| `" + module + "` | `" + artifact + "` |");
+            });
+  }
+
   /**
    * So that a build with another version needs one change, as {@code .ci/newest-spring-boot} does.
    */

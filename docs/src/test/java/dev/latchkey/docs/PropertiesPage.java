@@ -19,7 +19,7 @@ final class PropertiesPage {
 
       This page is generated from the configuration metadata. Don't edit it. To regenerate it:
 
-          mvn -pl docs -am test -Dtest=PropertiesPageTests -Dsurefire.failIfNoSpecifiedTests=false -Ddocs.write=true
+          mvn -pl docs -am test -Dtest=PropertiesPageTests "-Dsurefire.failIfNoSpecifiedTests=false" "-Ddocs.write=true"
 
       `*` is the name of a keyset, of a secret, or of a data source bean. Durations are written as `90d`, `24h`,
       `10m` or `60s`.

@@ -21,14 +21,12 @@ class WhatNext {
         The order service is running. In another terminal:
 
           Place an order. The response is a signed receipt:
-            curl -s -H 'Content-Type: application/json' \\
-              -d '{"item":"Espresso machine","card":"4111 1111 1111 1111"}' localhost:%1$s/orders
+            curl -s -H 'Content-Type: application/json' -d '{"item":"Espresso machine","card":"4111 1111 1111 1111"}' localhost:%1$s/orders
           Read the order. Its card number is decrypted:
             curl -s localhost:%1$s/orders/1
           Show the keys, rotate them, and read the order again:
             curl -s localhost:%1$s/actuator/rotation/orders
-            curl -s -H 'Content-Type: application/json' \\
-              -d '{"action":"rotate"}' localhost:%1$s/actuator/rotation/orders
+            curl -s -H 'Content-Type: application/json' -d '{"action":"rotate"}' localhost:%1$s/actuator/rotation/orders
             curl -s localhost:%1$s/orders/1
 
         With Vault, a new key is published for a day before it is used, so that every instance knows

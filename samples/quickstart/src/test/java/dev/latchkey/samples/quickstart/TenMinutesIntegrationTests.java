@@ -61,12 +61,12 @@ class TenMinutesIntegrationTests {
 
   /** Starts what the build packaged. CI runs the command itself, see {@code .ci/quickstart}. */
   private QuickstartProcess start(String command, Path sample, VaultScript vault) {
-    String run = "mvn -q -pl samples/quickstart -am -Dmaven.test.skip=true spring-boot:run";
+    String run = "mvn -q -pl samples/quickstart -am \"-Dmaven.test.skip=true\" spring-boot:run";
     if (vault == null) {
       assertThat(command).isEqualTo(run);
       return QuickstartProcess.ofJar(sample, home, Map.of());
     }
-    assertThat(command).isEqualTo(run + " -Dspring-boot.run.profiles=vault");
+    assertThat(command).isEqualTo(run + " \"-Dspring-boot.run.profiles=vault\"");
     return QuickstartProcess.ofJar(
         sample, home, Map.of("LATCHKEY_VAULT_URI", vault.uri()), "-Dspring.profiles.active=vault");
   }
