@@ -21,6 +21,7 @@
     <module>bom</module>
     <module>core</module>
     <module>module/test</module>
+    <module>module/test-support</module>
     <module>autoconfigure</module>
     <module>module/file</module>
     <module>module/directory</module>
@@ -54,6 +55,7 @@
     <module>docs</module>
     <module>benchmarks</module>
     <module>benchmarks/entities</module>
+    <module>.mvn/report</module>
   </modules>
 
   <properties>
@@ -66,6 +68,9 @@
     <forkCount>2</forkCount>
     <!-- Tags of tests whose server needs micromamba, or that take long. The profiles of these names run them. -->
     <excludedGroups>mysql,thorough</excludedGroups>
+    <!-- Where tests record that the machine lacks their server. If it is empty, they fail instead. -->
+    <not-run.directory>${maven.multiModuleProjectDirectory}/target/not-run/${maven.build.timestamp}</not-run.directory>
+    <maven.build.timestamp.format>yyyyMMdd-HHmmss</maven.build.timestamp.format>
     <!-- Seconds for the tests of one module. A deadlock then fails the build, and its threads are dumped. -->
     <surefire.timeout>1200</surefire.timeout>
     <failsafe.timeout>${surefire.timeout}</failsafe.timeout>
@@ -189,10 +194,6 @@
         <exclusions>
           <exclusion>
             <groupId>io.zonky.test.postgres</groupId>
-            <artifactId>embedded-postgres-binaries-windows-amd64</artifactId>
-          </exclusion>
-          <exclusion>
-            <groupId>io.zonky.test.postgres</groupId>
             <artifactId>embedded-postgres-binaries-linux-amd64-alpine</artifactId>
           </exclusion>
         </exclusions>
@@ -201,6 +202,11 @@
         <groupId>com.github.codemonstur</groupId>
         <artifactId>embedded-redis</artifactId>
         <version>${embedded-redis.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.latchkey</groupId>
+        <artifactId>latchkey-test-support</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.latchkey</groupId>
@@ -227,6 +233,11 @@
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-antrun-plugin</artifactId>
+          <version>3.2.0</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.4.2</version>
         </plugin>
@@ -248,6 +259,10 @@
             </excludes>
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
+            <systemPropertyVariables>
+              <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
+              <latchkey.test.not-run>${not-run.directory}</latchkey.test.not-run>
+            </systemPropertyVariables>
           </configuration>
         </plugin>
         <plugin>
@@ -260,6 +275,10 @@
             </includes>
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
+            <systemPropertyVariables>
+              <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
+              <latchkey.test.not-run>${not-run.directory}</latchkey.test.not-run>
+            </systemPropertyVariables>
           </configuration>
           <executions>
             <execution>
@@ -375,6 +394,13 @@
 
   <profiles>
     <profile>
+      <!-- A test fails if its server is missing, instead of being reported as not run. -->
+      <id>require-servers</id>
+      <properties>
+        <not-run.directory/>
+      </properties>
+    </profile>
+    <profile>
       <!-- Error Prone's default checks, for the files that .mvn/lint-exempt.txt does not name. They get a
            compilation of their own: excluding paths from the regular one would turn off NullAway for them. -->
       <id>lint</id>
@@ -389,7 +415,6 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-antrun-plugin</artifactId>
-            <version>3.2.0</version>
             <dependencies>
               <dependency>
                 <groupId>com.google.errorprone</groupId>

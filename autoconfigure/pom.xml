@@ -60,7 +60,7 @@
 
     <dependency>
       <groupId>dev.latchkey</groupId>
-      <artifactId>latchkey-test</artifactId>
+      <artifactId>latchkey-test-support</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -41,7 +41,7 @@
     </dependency>
     <dependency>
       <groupId>dev.latchkey</groupId>
-      <artifactId>latchkey-test</artifactId>
+      <artifactId>latchkey-test-support</artifactId>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>

@@ -59,7 +59,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- latchkey-test depends on core, and Maven allows no circle: core's tests compile its sources themselves. -->
+        <!-- The test modules depend on core, and Maven allows no circle: core's tests compile their sources. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
         <executions>
@@ -70,6 +70,7 @@
             <configuration>
               <sources>
                 <source>../module/test/src/main/java</source>
+                <source>../module/test-support/src/main/java</source>
               </sources>
             </configuration>
           </execution>

@@ -57,7 +57,7 @@
     </dependency>
     <dependency>
       <groupId>dev.latchkey</groupId>
-      <artifactId>latchkey-test</artifactId>
+      <artifactId>latchkey-test-support</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -24,7 +24,8 @@ class DependenciesTests {
 
   /** Modules that no application uses. */
   private static final Pattern INTERNAL =
-      Pattern.compile("bom|docs|benchmarks.*|compatibility.*|samples/.*");
+      Pattern.compile(
+          "bom|docs|\\.mvn/.*|module/test-support|benchmarks.*|compatibility.*|samples/.*");
 
   static Stream<Page> pages() {
     return Page.all().filter(page -> page.snippets("xml").findAny().isPresent());

@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 record SourceFiles(List<SourceFile> files) {
 
   private static final Pattern PRODUCTION =
-      Pattern.compile("(?!module/test/|samples/|benchmarks/)(.*)/src/main/java/.*\\.java");
+      Pattern.compile(
+          "(?!module/test(?:-support)?/|samples/|benchmarks/)(.*)/src/main/java/.*\\.java");
 
   record SourceFile(String module, String name, int lines) {}
 

@@ -58,7 +58,7 @@ class Recorder {
   }
 
   private static Map<String, String> clockSetBack() throws IOException {
-    try (Stream<Path> files = Files.walk(Software.fromDebian("faketime", "libfaketime"))) {
+    try (Stream<Path> files = Files.walk(Software.fromApt("faketime", "libfaketime").prefix())) {
       return Map.of(
           "LD_PRELOAD",
           files

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.latchkey.actuate.internal.SecretMetrics;
 import dev.latchkey.docs.LeasedSecret;
 import dev.latchkey.key.rotation.internal.RotationService;
-import dev.latchkey.test.internal.software.Software;
+import dev.latchkey.test.internal.process.Python;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -90,14 +90,13 @@ class MonitoringIntegrationTests {
 
   @Test
   void dashboardIsOfGrafanasSchema() throws Exception {
-    Path types = Software.fromPyPi("grafana", "grafana-foundation-sdk==1769699379!11.6.0");
+    Path types = Python.install("grafana", "grafana-foundation-sdk==1769699379!11.6.0");
     ProcessBuilder check =
-        new ProcessBuilder(
-                "python3",
+        Python.with(
+                types,
                 Path.of(getClass().getResource("schema.py").toURI()).toString(),
                 DASHBOARD.toString())
             .redirectErrorStream(true);
-    check.environment().put("PYTHONPATH", types.toString());
     Process process = check.start();
     assertThat(new String(process.getInputStream().readAllBytes())).isEmpty();
     assertThat(process.waitFor()).isZero();

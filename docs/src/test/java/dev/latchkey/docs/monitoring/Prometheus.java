@@ -1,8 +1,8 @@
 package dev.latchkey.docs.monitoring;
 
-import static org.awaitility.Awaitility.await;
-
 import dev.latchkey.test.BaoServer;
+import dev.latchkey.test.internal.process.Programs;
+import dev.latchkey.test.internal.process.ServerProcess;
 import dev.latchkey.test.internal.software.Software;
 import java.io.IOException;
 import java.net.URI;
@@ -13,24 +13,19 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A Prometheus server from Debian's package, which answers queries about given samples. */
+/** A Prometheus server that answers queries about given samples. */
 final class Prometheus implements AutoCloseable {
 
-  private static final Path BINARIES =
-      Software.fromDebian("prometheus", "prometheus").resolve("usr/bin");
-
   private final HttpClient http = HttpClient.newHttpClient();
-  private final Process server;
+  private final ServerProcess server;
   private final String address;
 
-  private Prometheus(Process server, String address) {
+  private Prometheus(ServerProcess server, String address) {
     this.server = server;
     this.address = address;
   }
@@ -44,29 +39,19 @@ final class Prometheus implements AutoCloseable {
     promtool(directory, "tsdb", "create-blocks-from", "openmetrics", file.toString(), data);
     Path configuration = Files.writeString(directory.resolve("prometheus.yaml"), "");
     String address = "127.0.0.1:" + BaoServer.freePort();
-    Process server =
-        new ProcessBuilder(
-                BINARIES.resolve("prometheus").toString(),
+    ProcessBuilder command =
+        software()
+            .command(
+                "prometheus",
                 "--config.file=" + configuration,
                 "--storage.tsdb.path=" + data,
-                "--web.listen-address=" + address)
-            .redirectErrorStream(true)
-            .redirectOutput(directory.resolve("log").toFile())
-            .start();
-    Prometheus prometheus = new Prometheus(server, address);
-    await().atMost(Duration.ofMinutes(1)).until(prometheus::isReady);
-    return prometheus;
+                "--web.listen-address=" + address);
+    return new Prometheus(
+        ServerProcess.start(command, Pattern.compile("Server is ready")), address);
   }
 
-  private boolean isReady() throws InterruptedException {
-    if (!server.isAlive()) {
-      throw new IllegalStateException("Prometheus ended with " + server.exitValue());
-    }
-    try {
-      return !get("/-/ready").isEmpty();
-    } catch (IOException ex) {
-      return false;
-    }
+  private static Software software() {
+    return Software.onPathOrFromApt("prometheus", "prometheus");
   }
 
   /** Returns the series that an expression results in. */
@@ -89,18 +74,11 @@ final class Prometheus implements AutoCloseable {
 
   /** Runs the tool that checks and tests rules. */
   static void promtool(Path directory, String... arguments) throws Exception {
-    List<String> command = new ArrayList<>(List.of(BINARIES.resolve("promtool").toString()));
-    command.addAll(List.of(arguments));
-    Process tool =
-        new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true).start();
-    String output = new String(tool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    if (tool.waitFor() != 0) {
-      throw new IllegalStateException(output);
-    }
+    Programs.run(software().command("promtool", arguments).directory(directory.toFile()));
   }
 
   @Override
   public void close() {
-    server.destroy();
+    server.close();
   }
 }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import dev.latchkey.test.BaoServer;
+import dev.latchkey.test.internal.process.ServerProcess;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -43,12 +44,12 @@ final class KafkaServer implements AutoCloseable {
   /** The fewest that SCRAM allows. */
   private static final int ITERATIONS = 4096;
 
-  private final Process process;
+  private final ServerProcess process;
   private final String address;
   private final String openAddress;
   private final Admin admin;
 
-  private KafkaServer(Process process, int port, int openPort) {
+  private KafkaServer(ServerProcess process, int port, int openPort) {
     this.process = process;
     this.address = "127.0.0.1:" + port;
     this.openAddress = "127.0.0.1:" + openPort;
@@ -90,8 +91,8 @@ final class KafkaServer implements AutoCloseable {
                     reauthentication.toMillis(),
                     PLAIN_USER,
                     PLAIN_PASSWORD,
-                    directory.resolve("data")));
-    Process process =
+                    directory.resolve("data").toString().replace('\\', '/')));
+    ProcessBuilder command =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx256m",
@@ -100,17 +101,12 @@ final class KafkaServer implements AutoCloseable {
                 System.getProperty("java.class.path"),
                 KafkaServer.class.getName(),
                 configuration.toString())
-            .redirectErrorStream(true)
-            .redirectOutput(Path.of("target", "kafka-server.log").toFile())
-            .start();
-    return new KafkaServer(process, ports.get(0), ports.get(1));
+            .redirectOutput(Path.of("target", "kafka-server.log").toFile());
+    return new KafkaServer(ServerProcess.start(command), ports.get(0), ports.get(1));
   }
 
   /** The process of the server. */
   public static void main(String[] arguments) {
-    Thread watcher = new Thread(KafkaServer::endWithStandardInput);
-    watcher.setDaemon(true);
-    watcher.start();
     ((LoggerContext) LoggerFactory.getILoggerFactory())
         .getLogger(Logger.ROOT_LOGGER_NAME)
         .setLevel(Level.WARN);
@@ -120,15 +116,6 @@ final class KafkaServer implements AutoCloseable {
         },
         new PrintStream(OutputStream.nullOutputStream()));
     Kafka.main(arguments);
-  }
-
-  private static void endWithStandardInput() {
-    try {
-      System.in.transferTo(OutputStream.nullOutputStream());
-    } catch (IOException ex) {
-      // ended as well
-    }
-    Runtime.getRuntime().halt(0);
   }
 
   /** Where clients log in. */
@@ -194,7 +181,6 @@ final class KafkaServer implements AutoCloseable {
   @Override
   public void close() throws IOException {
     admin.close();
-    process.getOutputStream().close();
-    process.onExit().orTimeout(10, TimeUnit.SECONDS).join();
+    process.close();
   }
 }

@@ -1,19 +1,22 @@
 package dev.latchkey.rabbitmq;
 
+import dev.latchkey.test.internal.process.Programs;
 import dev.latchkey.test.internal.software.Software;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * RabbitMQ and the Erlang that it runs on, from Debian's packages.
+ * RabbitMQ and the Erlang that it runs on: those on the {@code PATH}, or else Debian's packages.
  *
- * @param root where the packages are unpacked
+ * @param server the script that starts the server
+ * @param erlang the directory of {@code erl}, which that script looks for on its path
  */
-record RabbitBinaries(Path root) {
+record RabbitBinaries(Path server, Path erlang, Path epmd) {
 
   /** What the package's own script does, but for the directory. */
   private static final String ERL =
@@ -23,11 +26,25 @@ record RabbitBinaries(Path root) {
       exec "$BINDIR/erlexec" "$@"
       """;
 
-  static RabbitBinaries unpacked() {
-    RabbitBinaries binaries =
-        new RabbitBinaries(
-            Software.fromDebian(
-                "rabbitmq",
+  static RabbitBinaries find() {
+    Optional<Path> server = Programs.onPath("rabbitmq-server");
+    Optional<Path> erl = Programs.onPath("erl");
+    Optional<Path> epmd = Programs.onPath("epmd");
+    if (server.isEmpty() || erl.isEmpty() || epmd.isEmpty()) {
+      return unpacked();
+    }
+    // Debian's script on the PATH switches to the system's user and directories
+    Path script =
+        Software.of(server.get())
+            .file(
+                "lib/rabbitmq/bin/rabbitmq-server", "sbin/rabbitmq-server", "bin/rabbitmq-server");
+    return new RabbitBinaries(script, erl.get().getParent(), epmd.get());
+  }
+
+  private static RabbitBinaries unpacked() {
+    Path prefix =
+        Software.fromApt(
+                "rabbitmq-server",
                 "rabbitmq-server",
                 "erlang-base",
                 "erlang-asn1",
@@ -42,41 +59,25 @@ record RabbitBinaries(Path root) {
                 "erlang-ssl",
                 "erlang-syntax-tools",
                 "erlang-tools",
-                "erlang-xmerl"));
+                "erlang-xmerl")
+            .prefix();
+    Path runtime = only(prefix.resolve("lib/erlang"), "erts-").resolve("bin");
+    Path erlang = prefix.resolve("latchkey");
     try {
-      binaries.writeErl();
-      return binaries;
+      Path erl = Files.createTempFile(Files.createDirectories(erlang), "erl", "");
+      Files.writeString(erl, ERL.formatted(prefix.resolve("lib/erlang"), runtime));
+      if (!erl.toFile().setExecutable(true)) {
+        throw new IllegalStateException(erl + " cannot be made executable");
+      }
+      Files.move(erl, erlang.resolve("erl"), StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException ex) {
       throw new UncheckedIOException(ex);
     }
-  }
-
-  /** The directory of {@code erl}, which the server's script looks for on its path. */
-  Path erlang() {
-    return root.resolve("latchkey");
-  }
-
-  Path epmd() {
-    return runtime().resolve("epmd");
-  }
-
-  /** The script that starts the server. */
-  Path server() {
-    return only(root.resolve("usr/lib/rabbitmq/lib"), "rabbitmq_server-")
-        .resolve("sbin/rabbitmq-server");
-  }
-
-  private Path runtime() {
-    return only(root.resolve("usr/lib/erlang"), "erts-").resolve("bin");
-  }
-
-  private void writeErl() throws IOException {
-    Path erl = Files.createTempFile(Files.createDirectories(erlang()), "erl", "");
-    Files.writeString(erl, ERL.formatted(root.resolve("usr/lib/erlang"), runtime()));
-    if (!erl.toFile().setExecutable(true)) {
-      throw new IllegalStateException(erl + " cannot be made executable");
-    }
-    Files.move(erl, erlang().resolve("erl"), StandardCopyOption.ATOMIC_MOVE);
+    return new RabbitBinaries(
+        only(prefix.resolve("lib/rabbitmq/lib"), "rabbitmq_server-")
+            .resolve("sbin/rabbitmq-server"),
+        erlang,
+        runtime.resolve("epmd"));
   }
 
   private static Path only(Path directory, String prefix) {

@@ -3,7 +3,7 @@ package dev.latchkey.rabbitmq;
 import static org.awaitility.Awaitility.await;
 
 import dev.latchkey.test.BaoServer;
-import java.io.BufferedReader;
+import dev.latchkey.test.internal.process.ServerProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -15,12 +15,11 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -34,30 +33,8 @@ final class RabbitServer implements AutoCloseable {
   static final String ADMIN = "admin";
   static final String ADMIN_PASSWORD = "password-of-the-admin";
 
-  private static final Duration LIMIT = Duration.ofMinutes(2);
-
   /** What the server prints when it can be used. */
-  private static final String STARTED = " completed with ";
-
-  /** Erlang's directory of nodes and the server, until standard input ends. */
-  private static final String WATCHED =
-      """
-      exec 3<&0
-      "$0" </dev/null 3<&- &
-      epmd=$!
-      until "$0" -names >/dev/null 2>&1; do kill -0 $epmd || exit 1; done
-      "$1" </dev/null 3<&- &
-      server=$!
-      echo "pids $epmd $server"
-      { cat <&3; kill -9 $server $epmd; } >/dev/null 2>&1 &
-      watcher=$!
-      exec 3<&-
-      wait $server
-      kill -9 $epmd $watcher
-      wait $epmd
-      """;
-
-  private static final String PIDS = "pids ";
+  private static final Pattern STARTED = Pattern.compile(" completed with ");
 
   private static final String CONFIGURATION =
       """
@@ -76,46 +53,40 @@ final class RabbitServer implements AutoCloseable {
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final int port = BaoServer.freePort();
   private final int managementPort = BaoServer.freePort();
+  private final int epmdPort = BaoServer.freePort();
   private final Path directory;
-  private final Process process;
-  private final CompletableFuture<@Nullable Void> started = new CompletableFuture<>();
-  private volatile List<ProcessHandle> processes = List.of();
+  private final List<ServerProcess> processes = new ArrayList<>();
 
-  private RabbitServer(RabbitBinaries binaries, Path directory) throws IOException {
+  private RabbitServer(Path directory) {
     this.directory = directory;
-    ProcessBuilder builder =
-        new ProcessBuilder(
-                "sh", "-c", WATCHED, binaries.epmd().toString(), binaries.server().toString())
-            .redirectErrorStream(true);
-    builder.environment().putAll(environment(binaries));
-    Files.writeString(
-        directory.resolve("rabbitmq.conf"),
-        CONFIGURATION.formatted(port, managementPort, ADMIN, ADMIN_PASSWORD));
-    Files.writeString(directory.resolve("enabled_plugins"), "[rabbitmq_management].");
-    this.process = builder.start();
-    Thread reader = new Thread(this::read, "rabbitmq output");
-    reader.setDaemon(true);
-    reader.start();
   }
 
   /** Starts a server and waits until it can be used. */
   static RabbitServer start() {
-    RabbitServer server;
+    RabbitBinaries binaries = RabbitBinaries.find();
     try {
-      server =
+      RabbitServer server =
           new RabbitServer(
-              RabbitBinaries.unpacked(),
               Files.createTempDirectory(Path.of("target").toAbsolutePath(), "rabbitmq-"));
+      server.run(binaries);
+      return server;
     } catch (IOException ex) {
       throw new UncheckedIOException(ex);
     }
-    try {
-      server.started.orTimeout(LIMIT.toSeconds(), TimeUnit.SECONDS).join();
-      return server;
-    } catch (RuntimeException ex) {
-      server.close();
-      throw ex;
-    }
+  }
+
+  /** Erlang's directory of nodes comes first, or the server would start one that outlives it. */
+  private void run(RabbitBinaries binaries) throws IOException {
+    Files.writeString(
+        directory.resolve("rabbitmq.conf"),
+        CONFIGURATION.formatted(port, managementPort, ADMIN, ADMIN_PASSWORD));
+    Files.writeString(directory.resolve("enabled_plugins"), "[rabbitmq_management].");
+    ProcessBuilder epmd = new ProcessBuilder(binaries.epmd().toString(), "-d", "-d");
+    ProcessBuilder server = new ProcessBuilder(binaries.server().toString());
+    epmd.environment().putAll(environment(binaries));
+    server.environment().putAll(environment(binaries));
+    processes.add(ServerProcess.start(epmd, Pattern.compile("entering the main select")));
+    processes.add(ServerProcess.start(server, STARTED));
   }
 
   private Map<String, String> environment(RabbitBinaries binaries) {
@@ -123,7 +94,7 @@ final class RabbitServer implements AutoCloseable {
         Map.entry("HOME", directory.toString()),
         Map.entry("PATH", binaries.erlang() + ":" + System.getenv("PATH")),
         Map.entry("ERL_EPMD_ADDRESS", "127.0.0.1"),
-        Map.entry("ERL_EPMD_PORT", String.valueOf(BaoServer.freePort())),
+        Map.entry("ERL_EPMD_PORT", String.valueOf(epmdPort)),
         Map.entry("RABBITMQ_DIST_PORT", String.valueOf(BaoServer.freePort())),
         Map.entry("RABBITMQ_NODENAME", "test%d@localhost".formatted(port)),
         Map.entry("RABBITMQ_CONF_ENV_FILE", directory.resolve("none").toString()),
@@ -134,28 +105,6 @@ final class RabbitServer implements AutoCloseable {
         Map.entry("RABBITMQ_LOG_BASE", directory.resolve("log").toString()),
         // the script becomes the server, instead of waiting for it
         Map.entry("RUNNING_UNDER_SYSTEMD", "true"));
-  }
-
-  /** Reads to the end, lest the server block on a full pipe. */
-  private void read() {
-    String last = "";
-    try (BufferedReader reader = process.inputReader()) {
-      for (String line = reader.readLine(); line != null; line = reader.readLine()) {
-        if (line.startsWith(PIDS)) {
-          processes =
-              List.of(line.substring(PIDS.length()).split(" ")).stream()
-                  .flatMap(pid -> ProcessHandle.of(Long.parseLong(pid)).stream())
-                  .toList();
-        } else if (line.contains(STARTED)) {
-          started.complete(null);
-        }
-        last = line.isBlank() ? last : line;
-      }
-    } catch (IOException ex) {
-      last = String.valueOf(ex.getMessage());
-    }
-    started.completeExceptionally(
-        new IllegalStateException("RabbitMQ ended while it started: " + last));
   }
 
   int port() {
@@ -169,7 +118,7 @@ final class RabbitServer implements AutoCloseable {
 
   /** The server's own processes: Erlang's directory of nodes, and the node. */
   List<ProcessHandle> processes() {
-    return processes;
+    return processes.stream().map(ServerProcess::handle).toList();
   }
 
   /** Makes a user who may do everything, or changes its password. */
@@ -240,13 +189,6 @@ final class RabbitServer implements AutoCloseable {
   /** Kills all its processes. */
   @Override
   public void close() {
-    try {
-      process.getOutputStream().close();
-      process.waitFor(10, TimeUnit.SECONDS);
-    } catch (IOException ex) {
-      throw new UncheckedIOException(ex);
-    } catch (InterruptedException ex) {
-      Thread.currentThread().interrupt();
-    }
+    processes.forEach(ServerProcess::close);
   }
 }

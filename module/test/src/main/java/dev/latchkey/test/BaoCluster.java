@@ -1,5 +1,6 @@
 package dev.latchkey.test;
 
+import dev.latchkey.test.internal.process.ServerProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -207,9 +209,9 @@ public final class BaoCluster implements AutoCloseable {
         .orElseThrow(() -> new IllegalArgumentException(server + " is of no such cluster"));
   }
 
-  private static void await(String what, BaoProcess.Condition condition) {
+  private static void await(String what, BooleanSupplier condition) {
     long deadline = System.nanoTime() + LIMIT.toNanos();
-    while (!condition.holds()) {
+    while (!condition.getAsBoolean()) {
       if (System.nanoTime() > deadline) {
         throw new IllegalStateException("Timed out waiting until %s".formatted(what));
       }
@@ -238,7 +240,7 @@ public final class BaoCluster implements AutoCloseable {
     private final URI uri;
     private final int clusterPort = BaoServer.freePort();
     private final TcpProxy replication = TcpProxy.before(clusterPort);
-    private @Nullable BaoProcess process;
+    private @Nullable ServerProcess process;
     private volatile @Nullable BaoServer server;
 
     Node(Path parent, int number, AtomicInteger names) {
@@ -250,14 +252,15 @@ public final class BaoCluster implements AutoCloseable {
 
     /** Starts a process unless one is running. */
     void start(String rootToken, String unsealKey) {
-      BaoProcess running = process;
-      if (running == null || !ProcessHandle.of(running.pid()).isPresent()) {
+      ServerProcess running = process;
+      if (running == null || !running.handle().isAlive()) {
         running =
-            BaoProcess.start(
-                STARTED,
-                Map.of("BAO_RAFT_AUTOPILOT_DISABLE", "1", "VAULT_RAFT_AUTOPILOT_DISABLE", "1"),
-                "server",
-                "-config=" + configuration());
+            ServerProcess.start(
+                BaoBinary.command(
+                    Map.of("BAO_RAFT_AUTOPILOT_DISABLE", "1", "VAULT_RAFT_AUTOPILOT_DISABLE", "1"),
+                    "server",
+                    "-config=" + configuration()),
+                STARTED);
         process = running;
       }
       server = new BaoServer(running, uri, rootToken, unsealKey, names);

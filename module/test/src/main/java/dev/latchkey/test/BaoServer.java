@@ -1,5 +1,6 @@
 package dev.latchkey.test;
 
+import dev.latchkey.test.internal.process.ServerProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;
@@ -41,7 +42,7 @@ public final class BaoServer implements AutoCloseable {
   private static final HttpClient HTTP =
       HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(5)).build();
 
-  private final BaoProcess process;
+  private final ServerProcess process;
   private final URI uri;
   private final String rootToken;
   private final String unsealKey;
@@ -50,7 +51,8 @@ public final class BaoServer implements AutoCloseable {
   /**
    * @param names counts the new names, on all nodes of a cluster together
    */
-  BaoServer(BaoProcess process, URI uri, String rootToken, String unsealKey, AtomicInteger names) {
+  BaoServer(
+      ServerProcess process, URI uri, String rootToken, String unsealKey, AtomicInteger names) {
     this.process = process;
     this.uri = uri;
     this.rootToken = rootToken;
@@ -73,8 +75,11 @@ public final class BaoServer implements AutoCloseable {
     for (int attempt = 0; attempt < 5; attempt++) {
       try {
         return startOnFreePort(moreArguments);
-      } catch (BaoProcess.PortTakenException ex) {
+      } catch (IllegalStateException ex) {
         failure = String.valueOf(ex.getMessage());
+        if (!failure.contains("address already in use")) {
+          throw ex;
+        }
       }
     }
     throw new IllegalStateException("No free port for a server: " + failure);
@@ -93,18 +98,19 @@ public final class BaoServer implements AutoCloseable {
   private static BaoServer startOnFreePort(String... moreArguments) {
     URI uri = URI.create("http://127.0.0.1:" + freePort());
     String rootToken = "root-" + HexFormat.of().formatHex(randomBytes(16));
-    BaoProcess process =
-        BaoProcess.start(
-            UNSEAL_KEY,
-            Map.of("BAO_DEV_ROOT_TOKEN_ID", rootToken, "VAULT_DEV_ROOT_TOKEN_ID", rootToken),
-            Stream.concat(
-                    Stream.of(
-                        "server",
-                        "-dev",
-                        "-dev-no-store-token",
-                        "-dev-listen-address=" + uri.getAuthority()),
-                    Stream.of(moreArguments))
-                .toArray(String[]::new));
+    ServerProcess process =
+        ServerProcess.start(
+            BaoBinary.command(
+                Map.of("BAO_DEV_ROOT_TOKEN_ID", rootToken, "VAULT_DEV_ROOT_TOKEN_ID", rootToken),
+                Stream.concat(
+                        Stream.of(
+                            "server",
+                            "-dev",
+                            "-dev-no-store-token",
+                            "-dev-listen-address=" + uri.getAuthority()),
+                        Stream.of(moreArguments))
+                    .toArray(String[]::new)),
+            UNSEAL_KEY);
     BaoServer server =
         new BaoServer(process, uri, rootToken, process.announced(), new AtomicInteger());
     server.awaitReady();
@@ -121,7 +127,7 @@ public final class BaoServer implements AutoCloseable {
 
   /** The process of the server. */
   public long pid() {
-    return process.pid();
+    return process.handle().pid();
   }
 
   /** Reads as root: {@code get("secret/data/orders")}. */

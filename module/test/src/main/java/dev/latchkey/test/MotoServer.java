@@ -1,14 +1,13 @@
 package dev.latchkey.test;
 
-import dev.latchkey.test.internal.software.Software;
-import java.io.BufferedReader;
+import dev.latchkey.test.internal.process.Python;
+import dev.latchkey.test.internal.process.ServerProcess;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -19,11 +18,8 @@ import java.util.regex.Pattern;
  */
 public final class MotoServer implements AutoCloseable {
 
-  /** Runs the server until standard input ends, which a killed JVM cannot prevent. */
   private static final String SERVER =
       """
-      import os, sys, threading
-      threading.Thread(target=lambda: (sys.stdin.read(), os._exit(0)), daemon=True).start()
       import moto.kms.urls  # or the first request would wait for it
       from moto.moto_api._internal.urls import url_paths
       from moto.server import main
@@ -39,12 +35,12 @@ public final class MotoServer implements AutoCloseable {
       main(["-p", "0"])
       """;
 
-  private static final Pattern RUNNING = Pattern.compile(".*Running on (http://\\S+).*");
+  private static final Pattern RUNNING = Pattern.compile("Running on (http://\\S+)");
 
-  private final Process process;
+  private final ServerProcess process;
   private final URI uri;
 
-  private MotoServer(Process process, URI uri) {
+  private MotoServer(ServerProcess process, URI uri) {
     this.process = process;
     this.uri = uri;
   }
@@ -60,30 +56,17 @@ public final class MotoServer implements AutoCloseable {
 
   /** Starts a server on a free port, and waits until it answers. */
   public static MotoServer start() {
-    Path home = Software.fromPyPi("moto", "moto[kms]==5.2.1", "flask", "flask-cors");
-    ProcessBuilder builder = new ProcessBuilder("python3", "-c", SERVER).redirectErrorStream(true);
-    builder.environment().put("PYTHONPATH", home.toString());
+    Path packages = Python.install("moto", "moto[kms]==5.2.1", "flask", "flask-cors");
     try {
-      Process process = builder.start();
-      return new MotoServer(process, address(process.inputReader()));
+      // not an argument of "-c", whose quotes Windows would lose
+      Path script = Files.writeString(Files.createTempFile(packages, "server", ".py"), SERVER);
+      ServerProcess process =
+          ServerProcess.start(Python.with(packages, script.toString()), RUNNING);
+      Files.delete(script);
+      return new MotoServer(process, URI.create(process.announced()));
     } catch (IOException ex) {
       throw new UncheckedIOException(ex);
     }
-  }
-
-  private static URI address(BufferedReader output) throws IOException {
-    String last = "";
-    for (String line = output.readLine(); line != null; line = output.readLine()) {
-      Matcher running = RUNNING.matcher(line);
-      if (running.matches()) {
-        Thread reader = new Thread(() -> output.lines().forEach(rest -> {}), "moto output");
-        reader.setDaemon(true);
-        reader.start();
-        return URI.create(running.group(1));
-      }
-      last = line;
-    }
-    throw new IllegalStateException("Moto stopped during startup: " + last);
   }
 
   /** The endpoint of every service. */
@@ -102,13 +85,6 @@ public final class MotoServer implements AutoCloseable {
 
   @Override
   public void close() {
-    try {
-      process.getOutputStream().close();
-      process.waitFor(10, TimeUnit.SECONDS);
-    } catch (IOException ex) {
-      throw new UncheckedIOException(ex);
-    } catch (InterruptedException ex) {
-      Thread.currentThread().interrupt();
-    }
+    process.close();
   }
 }

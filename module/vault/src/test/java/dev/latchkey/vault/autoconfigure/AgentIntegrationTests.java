@@ -10,6 +10,7 @@ import dev.latchkey.secret.rotating.internal.RotatingSecrets;
 import dev.latchkey.test.BaoServer;
 import dev.latchkey.test.internal.database.DatabaseSecrets;
 import dev.latchkey.test.internal.database.PostgresServer;
+import dev.latchkey.test.internal.process.ServerProcess;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -33,10 +34,6 @@ import org.springframework.context.annotation.Configuration;
 /** An application behind Vault Agent and Vault Proxy, which log in for it. */
 class AgentIntegrationTests {
 
-  /** Ends with standard input, which a killed JVM cannot prevent. */
-  private static final String WATCHED =
-      "\"$0\" \"$@\" </dev/null >/dev/null 2>&1 & agent=$!; cat; kill $agent";
-
   private final BaoServer server = BaoServer.shared();
   private final String mount = server.mountKv(2);
   private final String transit = server.mountTransit();
@@ -53,7 +50,7 @@ class AgentIntegrationTests {
                     + "path \"%s/*\" { capabilities = [\"create\", \"read\", \"update\"] }"
                         .formatted(transit)));
     int port = BaoServer.freePort();
-    Process agent = start(command, port, token, directory);
+    ServerProcess agent = start(command, port, token, directory);
     try {
       awaitLogin(port);
 
@@ -70,8 +67,7 @@ class AgentIntegrationTests {
           .as("the agent's token after the application has stopped")
           .isEqualTo(200);
     } finally {
-      agent.getOutputStream().close();
-      agent.waitFor();
+      agent.close();
     }
   }
 
@@ -88,7 +84,7 @@ class AgentIntegrationTests {
                 "path \"%s\" { capabilities = [\"read\"] }\n".formatted(role)
                     + "path \"sys/leases/*\" { capabilities = [\"update\"] }"));
     int port = BaoServer.freePort();
-    Process agent = start(command, port, token, directory);
+    ServerProcess agent = start(command, port, token, directory);
     try {
       awaitLogin(port);
 
@@ -107,12 +103,12 @@ class AgentIntegrationTests {
       }
       assertThat(engine.leases(role)).isEmpty();
     } finally {
-      agent.getOutputStream().close();
-      agent.waitFor();
+      agent.close();
     }
   }
 
-  private Process start(String command, int port, String token, Path directory) throws IOException {
+  private ServerProcess start(String command, int port, String token, Path directory)
+      throws IOException {
     Path tokenFile = Files.writeString(directory.resolve("token"), token);
     Path configuration =
         Files.writeString(
@@ -139,9 +135,8 @@ class AgentIntegrationTests {
             }
             """
                 .formatted(server.uri(), tokenFile, port));
-    return new ProcessBuilder(
-            "sh", "-c", WATCHED, BaoServer.binary().toString(), command, "-config=" + configuration)
-        .start();
+    return ServerProcess.start(
+        new ProcessBuilder(BaoServer.binary().toString(), command, "-config=" + configuration));
   }
 
   /** An agent listens before it has a token. */

@@ -1,6 +1,8 @@
 package dev.latchkey.test.internal.database;
 
 import dev.latchkey.test.BaoServer;
+import dev.latchkey.test.internal.process.Programs;
+import dev.latchkey.test.internal.process.Watchdog;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.File;
 import java.io.IOException;
@@ -14,7 +16,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -37,17 +38,14 @@ public final class PostgresServer implements AutoCloseable {
       """
           .formatted(SUPERUSER);
 
-  /** Stops the server when standard input ends, which a killed JVM cannot prevent. */
-  private static final String WATCH = "cat >/dev/null; kill -QUIT $(head -n 1 \"$0\")";
-
   private final Path data;
   private final EmbeddedPostgres postgres;
-  private final Process watcher;
+  private Watchdog watchdog;
 
-  private PostgresServer(Path data, EmbeddedPostgres postgres, Process watcher) {
+  private PostgresServer(Path data, EmbeddedPostgres postgres, Watchdog watchdog) {
     this.data = data;
     this.postgres = postgres;
-    this.watcher = watcher;
+    this.watchdog = watchdog;
   }
 
   /** Starts a server and waits until it responds. */
@@ -61,9 +59,7 @@ public final class PostgresServer implements AutoCloseable {
               .setPort(BaoServer.freePort())
               .setPGStartupWait(Duration.ofSeconds(60))
               .start();
-      String pid = data.resolve("postmaster.pid").toString();
-      PostgresServer server =
-          new PostgresServer(data, postgres, new ProcessBuilder("sh", "-c", WATCH, pid).start());
+      PostgresServer server = new PostgresServer(data, postgres, watch(data));
       server.execute("CREATE ROLE " + READERS);
       server.execute("CREATE TABLE orders (id int PRIMARY KEY, item text)");
       server.execute("INSERT INTO orders SELECT n, 'item ' || n FROM generate_series(1, 100) n");
@@ -72,6 +68,19 @@ public final class PostgresServer implements AutoCloseable {
     } catch (IOException ex) {
       throw new UncheckedIOException(ex);
     }
+  }
+
+  private static Watchdog watch(Path data) throws IOException {
+    long pid = Long.parseLong(Files.readAllLines(data.resolve("postmaster.pid")).get(0));
+    return Watchdog.of(ProcessHandle.of(pid).orElseThrow(), "QUIT");
+  }
+
+  /** PostgreSQL and PgBouncer refuse to run as root. */
+  static ProcessBuilder notAsRoot(ProcessBuilder command) {
+    if (System.getProperty("user.name").equals("root")) {
+      command.command().addAll(0, List.of("unshare", "-U"));
+    }
+    return command;
   }
 
   private static void lock(File data) {
@@ -86,25 +95,18 @@ public final class PostgresServer implements AutoCloseable {
   public void restart() {
     try {
       String command = Files.readString(data.resolve("postmaster.opts"));
-      String control = command.substring(0, command.indexOf(" ")).replaceAll("postgres$", "pg_ctl");
-      List<String> restart =
-          new ArrayList<>(List.of(control, "restart", "-w", "-m", "fast", "-D", data.toString()));
-      if (System.getProperty("user.name").equals("root")) {
-        restart.addAll(0, List.of("unshare", "-U")); // it refuses to run as root
-      }
-      int result =
-          new ProcessBuilder(restart)
-              .redirectErrorStream(true)
-              .redirectOutput(data.resolve("restart.log").toFile())
-              .start()
-              .waitFor();
-      if (result != 0) {
-        throw new IllegalStateException(Files.readString(data.resolve("restart.log")));
-      }
+      String control =
+          command.substring(0, command.indexOf(" \"")).replaceAll("postgres(\\.exe)?$", "pg_ctl");
+      Path log = data.resolve("restart.log");
+      watchdog.close();
+      // the server inherits the output, so a pipe would stay open
+      Programs.run(
+          notAsRoot(
+                  new ProcessBuilder(control, "restart", "-w", "-m", "fast", "-D", data.toString()))
+              .redirectOutput(log.toFile()));
+      watchdog = watch(data);
     } catch (IOException ex) {
-      throw new UncheckedIOException(ex);
-    } catch (InterruptedException ex) {
-      Thread.currentThread().interrupt();
+      throw new UncheckedIOException("See restart.log in " + data, ex);
     }
   }
 
@@ -174,7 +176,7 @@ public final class PostgresServer implements AutoCloseable {
 
   @Override
   public void close() {
-    watcher.destroyForcibly();
+    watchdog.close();
     try {
       postgres.close();
     } catch (IOException ex) {

@@ -1,23 +1,18 @@
 package dev.latchkey.test.internal.database;
 
 import dev.latchkey.test.BaoServer;
+import dev.latchkey.test.internal.process.ServerProcess;
 import dev.latchkey.test.internal.software.Software;
-import java.io.BufferedReader;
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.regex.Pattern;
 
 /**
- * PgBouncer from Debian's packages, in transaction mode, in front of {@link
- * PostgresServer#shared()}. It uses its server connections in turn, so that consecutive
- * transactions of a client run in different sessions. It stops with the JVM, even if the JVM is
- * killed.
+ * PgBouncer in transaction mode, in front of {@link PostgresServer#shared()}. It uses its server
+ * connections in turn, so that consecutive transactions of a client run in different sessions. It
+ * stops with the JVM, even if the JVM is killed.
  */
 public final class PgBouncerServer {
 
@@ -48,17 +43,10 @@ public final class PgBouncerServer {
       log_disconnections = 0
       """;
 
-  /** Stops the server when standard input ends, which a killed JVM cannot prevent. */
-  private static final String WATCHED =
-      "\"$@\" 2>&1 </dev/null & server=$!; exec >/dev/null 2>&1; cat; kill -9 $server";
-
   private final int port;
 
-  private final Process process;
-
-  private PgBouncerServer(int port, Process process) {
+  private PgBouncerServer(int port) {
     this.port = port;
-    this.process = process;
   }
 
   private static final class Shared {
@@ -80,7 +68,7 @@ public final class PgBouncerServer {
   }
 
   private static PgBouncerServer start(PostgresServer postgres) {
-    Path root = Software.fromDebian("pgbouncer", "pgbouncer", "libc-ares2", "libevent-2.1-7");
+    Software software = Software.onPathOrFromApt("pgbouncer", "pgbouncer");
     postgres.execute("CREATE ROLE %s LOGIN SUPERUSER PASSWORD '%s'".formatted(USER, PASSWORD));
     try {
       int port = BaoServer.freePort();
@@ -92,44 +80,12 @@ public final class PgBouncerServer {
           Files.writeString(
               directory.resolve("pgbouncer.ini"),
               CONFIGURATION.formatted(postgres.port(), port, users, POOL_SIZE));
-      PgBouncerServer server = new PgBouncerServer(port, command(root, configuration).start());
-      server.awaitStartup();
-      return server;
+      ServerProcess.start(
+          PostgresServer.notAsRoot(software.command("pgbouncer", configuration.toString())),
+          Pattern.compile("process up"));
+      return new PgBouncerServer(port);
     } catch (IOException ex) {
       throw new UncheckedIOException(ex);
     }
-  }
-
-  private static ProcessBuilder command(Path root, Path configuration) throws IOException {
-    List<String> command = new ArrayList<>(List.of("sh", "-c", WATCHED, "sh"));
-    if (System.getProperty("user.name").equals("root")) {
-      command.addAll(List.of("unshare", "-U")); // it refuses to run as root
-    }
-    command.addAll(
-        List.of(root.resolve("usr/sbin/pgbouncer").toString(), configuration.toString()));
-    ProcessBuilder builder = new ProcessBuilder(command);
-    try (Stream<Path> libraries = Files.list(root.resolve("usr/lib"))) {
-      builder
-          .environment()
-          .put(
-              "LD_LIBRARY_PATH",
-              libraries.map(Path::toString).collect(Collectors.joining(File.pathSeparator)));
-    }
-    return builder;
-  }
-
-  private void awaitStartup() throws IOException {
-    BufferedReader output = process.inputReader();
-    List<String> lines = new ArrayList<>();
-    for (String line = output.readLine(); line != null; line = output.readLine()) {
-      lines.add(line);
-      if (line.contains("process up")) {
-        Thread reader = new Thread(() -> output.lines().forEach(rest -> {}), "pgbouncer output");
-        reader.setDaemon(true);
-        reader.start();
-        return;
-      }
-    }
-    throw new IllegalStateException(String.join("\n", lines));
   }
 }

@@ -1,5 +1,7 @@
 package dev.latchkey.test.internal.software;
 
+import dev.latchkey.test.internal.process.MissingSoftwareException;
+import dev.latchkey.test.internal.process.Programs;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -8,7 +10,6 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.Security;
-import java.util.Map;
 
 /**
  * SoftHSM with one new token, behind a library that counts logins and fails on demand.
@@ -46,32 +47,39 @@ public final class SoftHsm {
   /** Creates another token. It is never deleted, only with the build directory. */
   public static SoftHsm create() {
     try {
-      Path root = Software.fromDebian("softhsm", "softhsm2", "libsofthsm2");
+      Software software = Software.onPathOrFromApt("softhsm2-util", "softhsm2", "libsofthsm2");
+      if (Programs.onPath("cc").isEmpty()) {
+        throw new MissingSoftwareException(
+            "a C compiler for SoftHSM: put cc on the PATH", "there is no cc");
+      }
       SoftHsm hsm =
           new SoftHsm(Files.createTempDirectory(Path.of("target").toAbsolutePath(), "softhsm-"));
       // the library keeps its state in static fields, so each token has a copy
-      Files.copy(root.resolve("usr/lib/softhsm").resolve(LIBRARY).toRealPath(), hsm.file(LIBRARY));
+      Files.copy(
+          software.file("lib/softhsm/" + LIBRARY, "lib64/pkcs11/" + LIBRARY).toRealPath(),
+          hsm.file(LIBRARY));
       Files.createDirectory(hsm.file("tokens"));
       Files.writeString(
           hsm.file("softhsm2.conf"), "directories.tokendir = %s%n".formatted(hsm.file("tokens")));
       String initialized =
           hsm.run(
-              root.resolve("usr/bin/softhsm2-util").toString(),
-              "--module",
-              hsm.file(LIBRARY).toString(),
-              "--init-token",
-              "--free",
-              "--label",
-              "latchkey",
-              "--pin",
-              PIN,
-              "--so-pin",
-              "5678");
+              software.command(
+                  "softhsm2-util",
+                  "--module",
+                  hsm.file(LIBRARY).toString(),
+                  "--init-token",
+                  "--free",
+                  "--label",
+                  "latchkey",
+                  "--pin",
+                  PIN,
+                  "--so-pin",
+                  "5678"));
       hsm.slot = Long.parseLong(initialized.strip().replaceAll("(?s).*slot ", ""));
       try (InputStream source = SoftHsm.class.getResourceAsStream("shim.c")) {
         Files.copy(source, hsm.file("shim.c"));
       }
-      hsm.run("cc", "-shared", "-fPIC", "-o", "shim.so", "shim.c", "-ldl");
+      hsm.run(new ProcessBuilder("cc", "-shared", "-fPIC", "-o", "shim.so", "shim.c", "-ldl"));
       hsm.writePin(PIN);
       return hsm;
     } catch (IOException ex) {
@@ -160,20 +168,8 @@ public final class SoftHsm {
     }
   }
 
-  private String run(String... command) throws IOException {
-    ProcessBuilder builder =
-        new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true);
-    builder.environment().putAll(Map.of("SOFTHSM2_CONF", file("softhsm2.conf").toString()));
-    Process process = builder.start();
-    String output = new String(process.getInputStream().readAllBytes());
-    try {
-      if (process.waitFor() != 0) {
-        throw new IllegalStateException("%s: %s".formatted(command[0], output));
-      }
-      return output;
-    } catch (InterruptedException ex) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException(ex);
-    }
+  private String run(ProcessBuilder command) throws IOException {
+    command.environment().put("SOFTHSM2_CONF", file("softhsm2.conf").toString());
+    return Programs.run(command.directory(directory.toFile()));
   }
 }

@@ -1,15 +1,15 @@
 package dev.latchkey.test.internal.database;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.latchkey.test.BaoServer;
+import dev.latchkey.test.internal.process.Programs;
+import dev.latchkey.test.internal.process.ServerProcess;
 import dev.latchkey.test.internal.software.Software;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * MySQL from conda-forge, on a free port of the loopback interface, in a time zone of its own. It
@@ -17,8 +17,7 @@ import java.util.List;
  */
 public final class MySqlServer {
 
-  private final Path binary =
-      Software.fromCondaForge("mysql", "mysql-server=9.6.0").resolve("bin/mysqld");
+  private final Software software = Software.fromCondaForge("mysql", "mysql-server=9.6.0");
   private final Path directory;
   private final int port = BaoServer.freePort();
 
@@ -44,7 +43,7 @@ public final class MySqlServer {
     try {
       MySqlServer server =
           new MySqlServer(Files.createTempDirectory(Path.of("target").toAbsolutePath(), "mysql-"));
-      server.initialize();
+      Programs.run(server.server("--initialize-insecure"));
       server.run();
       return server;
     } catch (IOException ex) {
@@ -52,17 +51,9 @@ public final class MySqlServer {
     }
   }
 
-  private void initialize() throws IOException {
-    Process process = server("--initialize-insecure").start();
-    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-    if (process.onExit().join().exitValue() != 0) {
-      throw new IllegalStateException(output);
-    }
-  }
-
   private void run() throws IOException {
     Path script = Files.writeString(directory.resolve("shop.sql"), "CREATE DATABASE shop;\n");
-    WatchedServer.start(
+    ServerProcess.start(
         server(
             "--port=" + port,
             "--bind-address=127.0.0.1",
@@ -70,21 +61,20 @@ public final class MySqlServer {
             "--socket=s",
             "--default-time-zone=+09:00",
             "--init-file=" + script),
-        "ready for connections");
+        Pattern.compile("ready for connections"));
   }
 
   private ProcessBuilder server(String... options) {
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                binary.toString(),
-                "--no-defaults",
-                "--datadir=" + directory.resolve("data"),
-                "--tmpdir=" + directory,
-                "--innodb-flush-log-at-trx-commit=0",
-                "--sync-binlog=0",
-                "--user=" + System.getProperty("user.name")));
-    command.addAll(List.of(options));
-    return new ProcessBuilder(command).redirectErrorStream(true);
+    ProcessBuilder server =
+        software.command(
+            "mysqld",
+            "--no-defaults",
+            "--datadir=" + directory.resolve("data"),
+            "--tmpdir=" + directory,
+            "--innodb-flush-log-at-trx-commit=0",
+            "--sync-binlog=0",
+            "--user=" + System.getProperty("user.name"));
+    server.command().addAll(List.of(options));
+    return server;
   }
 }

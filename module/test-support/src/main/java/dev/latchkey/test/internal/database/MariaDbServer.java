@@ -1,28 +1,29 @@
 package dev.latchkey.test.internal.database;
 
 import dev.latchkey.test.BaoServer;
+import dev.latchkey.test.internal.process.Programs;
+import dev.latchkey.test.internal.process.ServerProcess;
 import dev.latchkey.test.internal.software.Software;
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * MariaDB from Debian's packages, on a free port of the loopback interface, in a time zone of its
- * own. It stops with the JVM, even if the JVM is killed.
+ * MariaDB, on a free port of the loopback interface, in a time zone of its own. It stops with the
+ * JVM, even if the JVM is killed.
  */
 public final class MariaDbServer {
 
-  private final Path root;
+  private final Software software;
   private final Path data;
   private final int port;
 
-  private MariaDbServer(Path root, Path data, int port) {
-    this.root = root;
+  private MariaDbServer(Software software, Path data, int port) {
+    this.software = software;
     this.data = data;
     this.port = port;
   }
@@ -46,10 +47,10 @@ public final class MariaDbServer {
   }
 
   private static MariaDbServer start(String script, List<String> options) {
-    Path root = Software.fromDebian("mariadb", "mariadb-server-core", "libaio1", "liburing2");
+    Software software = Software.onPathOrFromApt("mariadbd", "mariadb-server-core");
     try {
       Path data = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "mariadb-");
-      MariaDbServer server = new MariaDbServer(root, data, BaoServer.freePort());
+      MariaDbServer server = new MariaDbServer(software, data, BaoServer.freePort());
       server.createTables(script);
       server.run(options);
       return server;
@@ -64,7 +65,6 @@ public final class MariaDbServer {
   }
 
   private void createTables(String script) throws IOException {
-    Path scripts = root.resolve("usr/share/mysql");
     Path sql =
         Files.writeString(
             data.resolve("system.sql"),
@@ -72,13 +72,12 @@ public final class MariaDbServer {
                 "\n",
                 "CREATE DATABASE mysql;",
                 "USE mysql;",
-                Files.readString(scripts.resolve("mysql_system_tables.sql")),
-                Files.readString(scripts.resolve("mysql_system_tables_data.sql")),
+                Files.readString(script("system_tables.sql")),
+                Files.readString(script("system_tables_data.sql")),
                 "CREATE DATABASE shop;",
                 "USE shop;",
                 script));
-    Process process = server("--bootstrap").redirectInput(sql.toFile()).start();
-    String output = new String(process.getInputStream().readAllBytes());
+    String output = Programs.run(server("--bootstrap").redirectInput(sql.toFile()));
     if (output.contains("ERROR")) {
       throw new IllegalStateException(output);
     }
@@ -95,37 +94,34 @@ public final class MariaDbServer {
             "--bind-address=127.0.0.1",
             "--skip-name-resolve",
             "--default-time-zone=+09:00",
-            "--socket=" + data.resolve("s"),
+            "--socket=s",
             "--init-file=" + grants);
     server.command().addAll(options);
-    WatchedServer.start(server, "ready for connections");
+    ServerProcess.start(server, Pattern.compile("ready for connections"));
   }
 
   private ProcessBuilder server(String... options) throws IOException {
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                root.resolve("usr/sbin/mariadbd").toString(),
-                "--no-defaults",
-                "--datadir=" + data,
-                // a server that starts deletes the temporary tables of all others in its directory
-                "--tmpdir=" + Files.createDirectories(data.resolve("tmp")),
-                "--lc-messages-dir=" + root.resolve("usr/share/mysql"),
-                "--innodb-log-file-size=8M",
-                "--innodb-flush-log-at-trx-commit=0",
-                "--user=" + System.getProperty("user.name")));
-    command.addAll(List.of(options));
-    ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-    builder.environment().put("LD_LIBRARY_PATH", libraries());
-    return builder;
+    ProcessBuilder server =
+        software.command(
+            "mariadbd",
+            "--no-defaults",
+            "--datadir=" + data,
+            // a server that starts deletes the temporary tables of all others in its directory
+            "--tmpdir=" + Files.createDirectories(data.resolve("tmp")),
+            "--lc-messages-dir=" + script("system_tables.sql").getParent(),
+            "--innodb-log-file-size=8M",
+            "--innodb-flush-log-at-trx-commit=0",
+            "--user=" + System.getProperty("user.name"));
+    server.command().addAll(List.of(options));
+    return server;
   }
 
-  /** The packages' own directories, which are named after the machine's architecture. */
-  private String libraries() {
-    File[] directories = root.resolve("usr/lib").toFile().listFiles(File::isDirectory);
-    return List.of(directories == null ? new File[0] : directories).stream()
-            .map(File::toString)
-            .collect(Collectors.joining(File.pathSeparator))
-        + File.pathSeparator;
+  /** Names and directories differ between versions and distributions. */
+  private Path script(String name) {
+    return software.file(
+        Stream.of("share/mariadb/", "share/mysql/", "share/")
+            .flatMap(
+                directory -> Stream.of(directory + "mariadb_" + name, directory + "mysql_" + name))
+            .toArray(String[]::new));
   }
 }

@@ -1,0 +1,76 @@
+package dev.latchkey.test.internal.machine;
+
+import dev.latchkey.test.internal.process.MissingSoftwareException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Tells whether a test has failed because of something that the machine lacks. */
+final class Needs {
+
+  private static final Pattern PROGRAM =
+      Pattern.compile("^Cannot run program \"(sh|kill|mkfifo|git|curl|[^\"]+\\.sh)\"");
+
+  private static final int MAX_CAUSES = 30;
+
+  private final Predicate<String> isTestCode;
+
+  /**
+   * @param isTestCode whether a class of this name belongs to the tests. If production code fails
+   *     for lack of something, that is a defect
+   */
+  Needs(Predicate<String> isTestCode) {
+    this.isTestCode = isTestCode;
+  }
+
+  /** What is missing, and how to get it. */
+  Optional<String> unmetIn(Throwable failure) {
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+        .limit(MAX_CAUSES)
+        .flatMap(
+            cause ->
+                MissingSoftwareException.needIn(String.valueOf(cause.getMessage()))
+                    .or(() -> isCausedByATest(cause) ? ofTheSystem(cause) : Optional.empty())
+                    .stream())
+        .findFirst();
+  }
+
+  private boolean isCausedByATest(Throwable cause) {
+    return Stream.of(cause.getStackTrace())
+        .filter(frame -> frame.getModuleName() == null)
+        .findFirst()
+        .filter(frame -> isTestCode.test(frame.getClassName()))
+        .isPresent();
+  }
+
+  private static Optional<String> ofTheSystem(Throwable cause) {
+    Matcher program = PROGRAM.matcher(String.valueOf(cause.getMessage()));
+    if (program.find()) {
+      String name = program.group(1);
+      return Optional.of(
+          name.endsWith(".sh")
+              ? "shell scripts: run them on Linux or macOS"
+              : name + ": put it on the PATH");
+    }
+    if (cause instanceof UnsupportedOperationException && isIn(cause, ".*Posix.*|.etAttribute")) {
+      return Optional.of("POSIX permissions of files: run them on Linux or macOS");
+    }
+    if (cause.getClass() == FileSystemException.class && isIn(cause, "createSymbolicLink")) {
+      return Optional.of("symbolic links: on Windows, turn on Developer Mode");
+    }
+    return Optional.empty();
+  }
+
+  private static boolean isIn(Throwable cause, String methodOfFiles) {
+    return Stream.of(cause.getStackTrace())
+        .anyMatch(
+            frame ->
+                frame.getClassName().equals(Files.class.getName())
+                    && frame.getMethodName().matches(methodOfFiles));
+  }
+}
