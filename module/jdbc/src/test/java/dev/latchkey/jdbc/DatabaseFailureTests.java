@@ -66,6 +66,7 @@ class DatabaseFailureTests {
     run(
         (aead, orders, sql) -> {
           orders.perform(KeyAction.ROTATE, null, true);
+          orders.refresh(); // so that no write of the first refresh is still under way
           sql.execute("TRUNCATE TABLE latchkey_keysets");
           orders.refresh();
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.lang.reflect.Type;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpEntity;
 import org.springframework.http.HttpHeaders;
@@ -19,7 +20,9 @@ import org.springframework.web.client.RestTemplate;
 final class SilentRestTemplate extends RestTemplate {
 
   SilentRestTemplate(RestTemplate template) {
-    super(template.getMessageConverters());
+    super(
+        Stream.concat(Stream.of(new LoggedBodyGuard()), template.getMessageConverters().stream())
+            .toList());
     setRequestFactory(template.getRequestFactory());
     setUriTemplateHandler(template.getUriTemplateHandler());
     setErrorHandler(template.getErrorHandler());
@@ -49,10 +52,18 @@ final class SilentRestTemplate extends RestTemplate {
     if (request instanceof HttpEntity<?> entity) {
       headers.putAll(entity.getHeaders());
     }
-    if (body instanceof String text) {
-      return new HttpEntity<>(text.getBytes(UTF_8), headers);
+    if (!(body instanceof String)) {
+      headers.setContentType(MediaType.APPLICATION_JSON);
     }
-    headers.setContentType(MediaType.APPLICATION_JSON);
-    return new HttpEntity<>(VaultAnswer.JSON.writeValueAsBytes(body), headers);
+    return new HttpEntity<>(bytesOf(body), headers);
+  }
+
+  static byte[] bytesOf(Object body) {
+    if (body instanceof byte[] bytes) {
+      return bytes;
+    }
+    return body instanceof String text
+        ? text.getBytes(UTF_8)
+        : VaultAnswer.JSON.writeValueAsBytes(body);
   }
 }

@@ -101,6 +101,24 @@ public record VaultAddress(URI uri, @Nullable String namespace) {
     return endpoint;
   }
 
+  /**
+   * The URI of a request. Spring Vault 4.1 would refuse the query, and some paths that Vault
+   * allows.
+   *
+   * @param path encoded path with an optional query, relative to {@code /v1}
+   */
+  URI resolve(String path) {
+    VaultEndpoint endpoint = endpoint();
+    return URI.create(
+        "%s://%s:%s/%s/%s"
+            .formatted(
+                endpoint.getScheme(),
+                endpoint.getHost(),
+                endpoint.getPort(),
+                endpoint.getPath(),
+                path));
+  }
+
   /** Whether the token may follow a redirect: same scheme, host and port. */
   static boolean isSameOrigin(URI one, URI other) {
     return one.getScheme().equalsIgnoreCase(other.getScheme())

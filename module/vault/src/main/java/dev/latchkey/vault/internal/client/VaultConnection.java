@@ -18,6 +18,7 @@ import org.springframework.vault.VaultException;
 import org.springframework.vault.authentication.ClientAuthentication;
 import org.springframework.vault.support.VaultToken;
 import org.springframework.web.client.ResourceAccessException;
+import org.springframework.web.client.RestClientException;
 import org.springframework.web.client.RestClientResponseException;
 import org.springframework.web.client.RestOperations;
 import tools.jackson.databind.JsonNode;
@@ -243,6 +244,8 @@ public final class VaultConnection implements AutoCloseable {
       throw loginFailure(ex);
     } catch (ResourceAccessException ex) {
       throw Unreachable.because(ex, address);
+    } catch (RestClientException ex) { // Spring Vault 4.1 does not wrap these
+      throw loginFailure(new VaultException(String.valueOf(ex.getMessage()), ex));
     }
   }
 

@@ -145,7 +145,7 @@ final class VaultHttp {
       @Nullable String index,
       @Nullable VaultToken token,
       ResponseLimit limit) {
-    URI target = endpoint.createUri(path);
+    URI target = address.resolve(path);
     for (int redirects = 0; ; redirects++) {
       URI uri = target;
       VaultAnswer answer =

@@ -2,6 +2,7 @@ package dev.latchkey.vault.internal.login;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.property.internal.AwsCredentialErrors;
+import dev.latchkey.vault.internal.client.SilentRestClient;
 import org.springframework.boot.context.properties.PropertyMapper;
 import org.springframework.vault.authentication.AwsIamAuthentication;
 import org.springframework.vault.authentication.AwsIamAuthenticationOptions;
@@ -34,7 +35,8 @@ final class AwsIamLogin {
     map.from(properties.role()).whenHasText().to(options::role);
     map.from(properties.serverName()).whenHasText().to(options::serverName);
 
-    AwsIamAuthentication login = new AwsIamAuthentication(options.build(), operations);
+    AwsIamAuthentication login =
+        new AwsIamAuthentication(options.build(), SilentRestClient.of(operations));
     return () -> {
       try {
         return login.login();

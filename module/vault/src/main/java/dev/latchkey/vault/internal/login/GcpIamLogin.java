@@ -5,6 +5,7 @@ import com.google.api.gax.rpc.TransportChannelProvider;
 import com.google.auth.oauth2.GoogleCredentials;
 import com.google.cloud.iam.credentials.v1.stub.IamCredentialsStubSettings;
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.vault.internal.client.SilentRestClient;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -48,7 +49,9 @@ final class GcpIamLogin {
         .to(options::serviceAccountId);
     return () -> {
       try {
-        return new GcpIamCredentialsAuthentication(options.build(), operations, google).login();
+        return new GcpIamCredentialsAuthentication(
+                options.build(), SilentRestClient.of(operations), google)
+            .login();
       } catch (ApiException ex) {
         throw new LatchkeyException(
             "Google Cloud does not sign the JWT for the login to Vault (%s)"

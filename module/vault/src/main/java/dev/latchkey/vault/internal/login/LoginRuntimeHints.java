@@ -1,11 +1,15 @@
 package dev.latchkey.vault.internal.login;
 
+import dev.latchkey.vault.internal.client.SilentRestClient;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 
-/** Keeps the types in native images whose presence {@link VaultPlatformLogin} checks. */
+/**
+ * Keeps the types in native images whose presence {@link VaultPlatformLogin} checks, and the
+ * proxies of logins.
+ */
 final class LoginRuntimeHints implements RuntimeHintsRegistrar {
 
   @Override
@@ -15,5 +19,6 @@ final class LoginRuntimeHints implements RuntimeHintsRegistrar {
             VaultPlatformLogin.GOOGLE_CLOUD,
             VaultPlatformLogin.BOUNCY_CASTLE)
         .forEach(type -> hints.reflection().registerTypeIfPresent(classLoader, type));
+    SilentRestClient.PROXIED.forEach(hints.proxies()::registerJdkProxy);
   }
 }

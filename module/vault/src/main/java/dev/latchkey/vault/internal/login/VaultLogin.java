@@ -5,6 +5,7 @@ import static dev.latchkey.vault.internal.login.VaultLoginProperties.PREFIX;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.property.internal.CredentialOrigins;
 import dev.latchkey.store.StoreContext;
+import dev.latchkey.vault.internal.client.SilentRestClient;
 import dev.latchkey.vault.internal.client.VaultConnection;
 import dev.latchkey.vault.internal.client.VaultSettings;
 import java.util.function.Function;
@@ -154,7 +155,7 @@ public final class VaultLogin implements Function<RestOperations, ClientAuthenti
 
   private static VaultToken logIn(
       AppRoleAuthenticationOptionsBuilder options, RestOperations operations) {
-    return new AppRoleAuthentication(options.build(), operations).login();
+    return new AppRoleAuthentication(options.build(), SilentRestClient.of(operations)).login();
   }
 
   private ClientAuthentication certificate(RestOperations operations) {
@@ -165,7 +166,7 @@ public final class VaultLogin implements Function<RestOperations, ClientAuthenti
     ClientCertificateAuthenticationOptionsBuilder options =
         ClientCertificateAuthenticationOptions.builder().path(methods.get().cert().certPath());
     PropertyMapper.get().from(methods.get().cert().role()).whenHasText().to(options::role);
-    return new ClientCertificateAuthentication(options.build(), operations);
+    return new ClientCertificateAuthentication(options.build(), SilentRestClient.of(operations));
   }
 
   private ClientAuthentication cubbyhole(RestOperations operations) {
@@ -179,7 +180,7 @@ public final class VaultLogin implements Function<RestOperations, ClientAuthenti
                     .wrapped()
                     .initialToken(VaultToken.of(wrapping.get()))
                     .build(),
-                operations)
+                SilentRestClient.of(operations))
             .login();
   }
 
@@ -192,7 +193,7 @@ public final class VaultLogin implements Function<RestOperations, ClientAuthenti
                 credentials.require(
                     "github.token", gitHub.token(), gitHub.tokenFile(), "GitHub token"))
             .build(),
-        operations);
+        SilentRestClient.of(operations));
   }
 
   private ClientAuthentication jwt(RestOperations operations) {
@@ -202,7 +203,7 @@ public final class VaultLogin implements Function<RestOperations, ClientAuthenti
             .path(jwt.jwtPath())
             .jwtSupplier(credentials.require("jwt.token", jwt.token(), jwt.tokenFile(), "JWT"));
     PropertyMapper.get().from(jwt.role()).whenHasText().to(options::role);
-    return new JwtAuthentication(options.build(), operations);
+    return new JwtAuthentication(options.build(), SilentRestClient.of(operations));
   }
 
   private ClientAuthentication kubernetes(RestOperations operations) {
@@ -218,7 +219,7 @@ public final class VaultLogin implements Function<RestOperations, ClientAuthenti
                         "service account token")
                     ::get)
             .build(),
-        operations);
+        SilentRestClient.of(operations));
   }
 
   private ClientAuthentication userpass(RestOperations operations) {
@@ -232,6 +233,6 @@ public final class VaultLogin implements Function<RestOperations, ClientAuthenti
             .username(required.value("userpass.username", userpass.username(), "the username"))
             .password(password)
             .build(),
-        operations);
+        SilentRestClient.of(operations));
   }
 }

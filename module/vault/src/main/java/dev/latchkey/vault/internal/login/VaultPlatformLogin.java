@@ -2,6 +2,7 @@ package dev.latchkey.vault.internal.login;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.vault.internal.client.IsolatedHttpClient;
+import dev.latchkey.vault.internal.client.SilentRestClient;
 import dev.latchkey.vault.internal.login.VaultLoginProperties.Authentication;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -25,6 +26,7 @@ import org.springframework.vault.authentication.PcfAuthentication;
 import org.springframework.vault.authentication.PcfAuthenticationOptions;
 import org.springframework.vault.authentication.ResourceCredentialSupplier;
 import org.springframework.web.client.ResourceAccessException;
+import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestClientResponseException;
 import org.springframework.web.client.RestOperations;
 import org.springframework.web.client.RestTemplate;
@@ -76,7 +78,8 @@ final class VaultPlatformLogin implements Function<RestOperations, ClientAuthent
         .whenHasText()
         .as(nonce -> Nonce.provided(nonce.toCharArray()))
         .to(options::nonce);
-    return new AwsEc2Authentication(options.build(), operations, metadataRequests());
+    return new AwsEc2Authentication(
+        options.build(), SilentRestClient.of(operations), metadataRequests());
   }
 
   private ClientAuthentication iam(RestOperations operations) {
@@ -93,7 +96,7 @@ final class VaultPlatformLogin implements Function<RestOperations, ClientAuthent
             .instanceMetadataUri(azure.metadataService())
             .identityTokenServiceUri(azure.identityTokenService())
             .build(),
-        operations,
+        SilentRestClient.of(operations),
         metadataRequests());
   }
 
@@ -105,7 +108,7 @@ final class VaultPlatformLogin implements Function<RestOperations, ClientAuthent
             .role(role("gcp-gce.role", gce.role()))
             .serviceAccount(gce.serviceAccount())
             .build(),
-        operations,
+        SilentRestClient.of(operations),
         metadataRequests());
   }
 
@@ -123,7 +126,7 @@ final class VaultPlatformLogin implements Function<RestOperations, ClientAuthent
     options.instanceCertificate(
         instanceFile("pcf.instance-certificate", pcf.instanceCertificate(), "CF_INSTANCE_CERT"));
     options.instanceKey(instanceFile("pcf.instance-key", pcf.instanceKey(), "CF_INSTANCE_KEY"));
-    return new PcfAuthentication(options.build(), operations);
+    return new PcfAuthentication(options.build(), SilentRestClient.of(operations));
   }
 
   private ResourceCredentialSupplier instanceFile(
@@ -152,7 +155,7 @@ final class VaultPlatformLogin implements Function<RestOperations, ClientAuthent
    * Sends requests to the platform's metadata service, without Vault's namespace, TLS settings and
    * timeouts.
    */
-  private static RestOperations metadataRequests() {
+  private static RestClient metadataRequests() {
     JdkClientHttpRequestFactory requests =
         new JdkClientHttpRequestFactory(
             new IsolatedHttpClient(
@@ -161,7 +164,7 @@ final class VaultPlatformLogin implements Function<RestOperations, ClientAuthent
                     .connectTimeout(METADATA_TIMEOUT)
                     .build()));
     requests.setReadTimeout(METADATA_TIMEOUT);
-    return new RestTemplate(requests);
+    return RestClient.create(new RestTemplate(requests));
   }
 
   /** Distinguishes an unavailable platform from an unavailable Vault server. */

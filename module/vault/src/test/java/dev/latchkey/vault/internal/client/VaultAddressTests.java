@@ -23,8 +23,7 @@ final class VaultAddressTests {
     "http://[::1]:8200, http://[::1]:8200/v1/a/b"
   })
   void addsTheApiPathToTheAddress(String uri, String expected) {
-    assertThat(VaultAddress.parse(uri, false, null).endpoint().createUri("a/b"))
-        .isEqualTo(URI.create(expected));
+    assertThat(VaultAddress.parse(uri, false, null).resolve("a/b")).isEqualTo(URI.create(expected));
   }
 
   @ParameterizedTest

@@ -37,6 +37,8 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 import org.springframework.http.client.JdkClientHttpRequestFactory;
+import org.springframework.util.ClassUtils;
+import org.springframework.vault.authentication.AppRoleAuthentication;
 import org.springframework.vault.authentication.ClientAuthentication;
 import org.springframework.vault.client.VaultClients;
 import org.springframework.vault.client.VaultEndpoint;
@@ -50,6 +52,7 @@ final class VaultLeakIntegrationTests {
   private static final KeysetId ORDERS = new KeysetId("shop", "orders");
   private static final String SECRET = "canary-secret-5f21";
   private static final String DOCUMENT = "canary-document-8c07";
+  private static final String REST_CLIENT = "org.springframework.web.client.DefaultRestClient";
   private static final String BRIDGED = "a line of java.util.logging";
   private static final byte[] PLAINTEXT = "canary-plaintext-aa93".getBytes(UTF_8);
   private static final byte[] BOUND = "canary-bound-77d0".getBytes(UTF_8);
@@ -80,6 +83,7 @@ final class VaultLeakIntegrationTests {
     root.detachAppender(recorder);
     appenders.forEach(root::addAppender);
     root.setLevel(level);
+    ((Logger) LoggerFactory.getLogger(REST_CLIENT)).setLevel(null);
     SLF4JBridgeHandler.uninstall();
     julRoot.setLevel(julLevel);
   }
@@ -150,7 +154,31 @@ final class VaultLeakIntegrationTests {
     connection.close();
 
     assertThat(token.get()).isNotEmpty();
-    assertThat(recorder.text()).contains("HTTP POST").doesNotContain(role.secretId(), token.get());
+    assertThat(recorder.text())
+        .contains("Writing [[B@")
+        .doesNotContain(role.secretId(), token.get());
+  }
+
+  /** With Spring Vault 4.1, such a login cannot be kept from logging its body. */
+  @Test
+  void logsNoCredentialOfAnApplicationsOwnLogin() {
+    BaoServer server = BaoServer.shared();
+    VaultTestConnection.AppRole role =
+        VaultTestConnection.appRole(server, "path \"secret/*\" { capabilities = [\"read\"] }");
+    VaultConnection connection =
+        VaultConnection.to(
+            VaultTestConnection.settings(server.uri()),
+            operations -> new AppRoleAuthentication(role.options(), operations));
+
+    if (ClassUtils.isPresent("org.springframework.vault.client.VaultClient", null)) {
+      assertThatThrownBy(() -> connection.get("auth/token/lookup-self"))
+          .hasMessageContaining("would log its credentials");
+      ((Logger) LoggerFactory.getLogger(REST_CLIENT)).setLevel(Level.INFO);
+    }
+    assertThat(connection.get("auth/token/lookup-self").isSuccess()).isTrue();
+    connection.close();
+
+    assertThat(recorder.text()).contains("returned status 200").doesNotContain(role.secretId());
   }
 
   @Test

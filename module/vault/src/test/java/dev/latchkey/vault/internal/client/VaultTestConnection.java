@@ -124,12 +124,14 @@ public final class VaultTestConnection {
 
     @Override
     public ClientAuthentication apply(RestOperations login) {
-      return new AppRoleAuthentication(
-          AppRoleAuthenticationOptions.builder()
-              .roleId(RoleId.provided(roleId))
-              .secretId(SecretId.provided(secretId))
-              .build(),
-          login);
+      return new AppRoleAuthentication(options(), SilentRestClient.of(login));
+    }
+
+    AppRoleAuthenticationOptions options() {
+      return AppRoleAuthenticationOptions.builder()
+          .roleId(RoleId.provided(roleId))
+          .secretId(SecretId.provided(secretId))
+          .build();
     }
   }
 }

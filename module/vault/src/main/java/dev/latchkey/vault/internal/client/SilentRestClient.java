@@ -1,0 +1,67 @@
+package dev.latchkey.vault.internal.client;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.MediaType;
+import org.springframework.web.client.RestClient;
+import org.springframework.web.client.RestOperations;
+import org.springframework.web.client.RestTemplate;
+
+/**
+ * A {@code RestClient} for logins that logs no bodies. Spring's logs every request body at DEBUG,
+ * and has no hook before it does. This one converts the body to bytes first, also in the copies
+ * that Spring Vault 4.1 makes with {@code mutate()}.
+ */
+public final class SilentRestClient implements InvocationHandler {
+
+  /** The types between a client and the body of its request. */
+  public static final List<Class<?>> PROXIED =
+      List.of(RestClient.class, RestClient.Builder.class, RestClient.RequestBodyUriSpec.class);
+
+  private final Object target;
+
+  private SilentRestClient(Object target) {
+    this.target = target;
+  }
+
+  /** A client with the settings of the template that a connection provides for logins. */
+  public static RestClient of(RestOperations template) {
+    return (RestClient) proxy(RestClient.class, RestClient.create((RestTemplate) template));
+  }
+
+  private static Object proxy(Class<?> type, Object target) {
+    return Proxy.newProxyInstance(
+        type.getClassLoader(), new Class<?>[] {type}, new SilentRestClient(target));
+  }
+
+  @Override
+  public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments)
+      throws Throwable {
+    Object result;
+    if (target instanceof RestClient.RequestBodySpec request
+        && method.getName().equals("body")
+        && method.getParameterTypes()[0] == Object.class
+        && arguments != null) {
+      result =
+          request
+              .contentType(MediaType.APPLICATION_JSON)
+              .body(SilentRestTemplate.bytesOf(arguments[0]));
+    } else {
+      try {
+        result = method.invoke(target, arguments);
+      } catch (InvocationTargetException ex) {
+        throw ex.getTargetException();
+      }
+    }
+    for (Class<?> type : PROXIED) {
+      if (type.isInstance(result)) {
+        return proxy(type, result);
+      }
+    }
+    return result;
+  }
+}
