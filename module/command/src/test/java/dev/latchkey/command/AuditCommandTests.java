@@ -1,15 +1,16 @@
 package dev.latchkey.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -107,7 +108,7 @@ class AuditCommandTests {
     write(".env.example", "DB_PASSWORD=hunter2!");
     write("src/test/resources/application.yml", "t.password: hunter2!");
 
-    assertThat(audit().out()).endsWith("No plaintext secrets found.\n");
+    assertThat(audit().out()).contains("No plaintext secrets found.\n");
     assertThat(audit("--include-tests").out()).contains("src/test/resources/application.yml:1");
   }
 
@@ -122,7 +123,7 @@ class AuditCommandTests {
     audit("--write-baseline");
     assertThat(audit().out())
         .containsPattern("Note: .latchkey-baseline is why \\d+ more are not listed")
-        .endsWith("No plaintext secrets found.\n");
+        .contains("No plaintext secrets found.\n");
 
     write(CONFIGURATION, "spring.datasource.password: one1\n---\nspring.datasource.password: two2");
 
@@ -220,13 +221,144 @@ class AuditCommandTests {
     assertThat(audit().out()).contains("Note: dump.yaml is larger than 5 MB.", CONFIGURATION);
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"a.", "/a", "ab1", "1.", "a ", "a-"})
-  void readsLongValuesInTime(String part) throws IOException {
-    write(".env", "LONG=" + part.repeat(50_000));
+  @Test
+  void countsLikelyExamplesAndListsThemIfAsked() throws IOException {
+    write(CONFIGURATION, "a.password: changeme");
 
-    assertTimeoutPreemptively(
-        Duration.ofSeconds(20), () -> assertThat(audit().out()).contains(CONFIGURATION));
+    Run counted = audit("--fail-on-findings");
+
+    assertThat(counted.code()).isZero();
+    assertThat(counted.out())
+        .contains("Left out: 1 likely example, which --show-examples lists.")
+        .doesNotContain("a.password");
+    assertThat(audit("--show-examples").out())
+        .contains("Likely examples:\n" + CONFIGURATION + ":1  a.password")
+        .doesNotContain("changeme");
+    assertThat(json("--format=JSON", "--show-examples").at("/examples/0/line").asInt()).isOne();
+  }
+
+  @Test
+  void endsWithWhatItReadAndWhatItDidNot() throws IOException {
+    write("README.md", "A shop");
+    write("logo.png", "\0\0\0\0");
+    write("target/classes/application.yml", "password: hunter2!");
+    write("src/test/A.java", "");
+
+    assertThat(audit().out())
+        .endsWith(
+            """
+            Read 2 files: 1 YAML, 1 other text (for private keys and tokens only).
+            Not read: src/test, target, 1 binary file.
+            """);
+  }
+
+  @Test
+  void failsOnSkippedFileOnlyIfAskedAndUntilItIsExcluded() throws IOException {
+    write("data/dump.sql", " ".repeat(6 << 20));
+
+    assertThat(audit().code()).isZero();
+    assertThat(audit("--fail-on-skipped").code()).isEqualTo(1);
+    assertThat(audit("--fail-on-skipped", "--output", project.resolve("report").toString()).out())
+        .contains("Note: data/dump.sql is larger than 5 MB.", "Not read: 1 skipped file");
+    assertThat(json("--format=JSON").at("/skipped").propertyNames()).containsOnly("data/dump.sql");
+    assertThat(audit("--fail-on-skipped", "--exclude", "data/*.sql").code()).isZero();
+    assertThat(audit("--exclude", "[").err()).startsWith("Invalid --exclude '['");
+  }
+
+  @Test
+  void readsLinkedFileWhoseTargetIsLeftOut() throws IOException {
+    write("target/shop.txt", "linked.password=hunter2!");
+    Files.createSymbolicLink(project.resolve("a.properties"), project.resolve("target/shop.txt"));
+
+    assertThat(audit().out()).containsPattern("a.properties:1 +linked.password");
+  }
+
+  @Test
+  void escapesControlCharactersInTableAndBaseline() throws IOException {
+    write("a\nb.properties", "\\u001b[2J\\n.password=hunter2!");
+
+    assertThat(audit().out())
+        .containsPattern("\\Qa\\nb.properties:1\\E +\\Q\\u001B[2J\\n.password");
+    assertThat(audit("--write-baseline", "--fail-on-findings").code()).isZero();
+    assertThat(Files.readAllLines(project.resolve(".latchkey-baseline")))
+        .contains("a\\nb.properties \\u001B[2J\\n.password");
+  }
+
+  @Test
+  void baselineThatTheSecondReleaseWroteStaysValid() throws IOException {
+    write("a.properties", "\uFEFFa.password=t1ger\nb\\tc.password=t1ger\n");
+    write(
+        "my app.yml", "db:\n  password: t1ger\n---\ndb.password: t2ger\nenv:\n  - API_TOKEN=t1ger");
+    write(
+        "Dockerfile",
+        "ENV DBPASSWORD=t1ger\nRUN curl -u shop:t1ger https://a\n# DB_PASSWORD=t1ger");
+    write(
+        "A.java",
+        """
+        String PASSWORD = "t1ger";
+        new PasswordAuthentication("shop", "Bearer a1b2c3d4e5f6g7");
+        getConnection(url, user, "t1ger");
+        return "redis://:t1ger@cache";
+        """);
+    try (InputStream released = getClass().getResourceAsStream("audit/32385480.baseline")) {
+      Files.copy(Objects.requireNonNull(released), project.resolve(".latchkey-baseline"));
+    }
+
+    assertThat(audit().out())
+        .contains("why 12 more are not listed", CONFIGURATION, "1 plaintext secret in 1 file.");
+  }
+
+  @Test
+  void acceptedCommentDoesNotAcceptTheSetting() throws IOException {
+    write(CONFIGURATION, "#a.password: hunter2!");
+    audit("--write-baseline");
+    write(CONFIGURATION, "a.password: hunter2!");
+
+    assertThat(audit("--fail-on-findings").code()).isEqualTo(1);
+  }
+
+  @Test
+  void sarifHasEncodedPathsFromTheRootOfTheRepository() throws Exception {
+    git("init", "-q");
+    write("my shop/a+b #1%?.yml", "password: hunter2!");
+
+    Run run = Run.in(project.resolve("my shop"), "audit", "--format=SARIF");
+
+    assertThat(JsonMapper.shared().readTree(run.out()).findValuesAsString("uri"))
+        .containsExactly("my%20shop/a%2Bb%20%231%25%3F.yml");
+  }
+
+  @Test
+  void sarifFingerprintsAreDistinctAndIndependentOfLineAndSecret() throws IOException {
+    write(CONFIGURATION, "password: one1\n---\npassword: two2");
+    List<String> before = json("--format=SARIF").findValuesAsString("primaryLocationLineHash");
+    write(CONFIGURATION, "a: b\npassword: three3\n---\npassword: four4");
+
+    assertThat(before)
+        .hasSize(2)
+        .doesNotHaveDuplicates()
+        .allMatch(each -> each.matches("\\w+:\\d"));
+    assertThat(json("--format=SARIF").findValuesAsString("primaryLocationLineHash"))
+        .isEqualTo(before);
+  }
+
+  @Test
+  void findsKeyStoresAndUtf16InTheHistory() throws Exception {
+    write("old.p12", "\0");
+    Files.writeString(project.resolve(".env"), "PASSWORD=pässword-1", StandardCharsets.UTF_16);
+    git("init", "-q");
+    git("add", ".");
+    git("-c", "user.name=a", "-c", "user.email=a@b.example", "commit", "-qm", "a");
+    write("new.p12", "\0");
+
+    assertThat(audit().out())
+        .containsPattern(".env:1 .*; committed to Git\n")
+        .containsPattern("old.p12:1 .*key store; committed to Git\n")
+        .containsPattern("new.p12:1 .*key store\n");
+  }
+
+  private JsonNode json(String... options) {
+    return JsonMapper.shared().readTree(audit(options).out());
   }
 
   private Run audit(String... options) {

@@ -19,6 +19,18 @@ final class AuditMojo extends CommandMojo {
   @Parameter(property = "failOnFindings")
   private boolean failOnFindings;
 
+  /** Whether the build fails if a file is too large or cannot be read. */
+  @Parameter(property = "failOnSkipped")
+  private boolean failOnSkipped;
+
+  /** Whether to list the values that are left out as likely examples. */
+  @Parameter(property = "showExamples")
+  private boolean showExamples;
+
+  /** Glob patterns of the files and directories that are not read. */
+  @Parameter(property = "latchkey.excludes")
+  private List<String> excludes = List.of();
+
   @Parameter(defaultValue = "${reactorProjects}", readonly = true)
   private List<MavenProject> modules = List.of();
 
@@ -32,6 +44,13 @@ final class AuditMojo extends CommandMojo {
     if (failOnFindings) {
       options.add("--fail-on-findings");
     }
+    if (failOnSkipped) {
+      options.add("--fail-on-skipped");
+    }
+    if (showExamples) {
+      options.add("--show-examples");
+    }
+    excludes.forEach(each -> options.add("--exclude=" + each));
     return options;
   }
 }

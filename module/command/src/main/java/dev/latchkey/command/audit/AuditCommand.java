@@ -1,11 +1,14 @@
 package dev.latchkey.command.audit;
 
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.command.audit.internal.Audit;
 import dev.latchkey.command.audit.internal.Baseline;
 import dev.latchkey.command.audit.internal.Finding;
 import dev.latchkey.command.audit.internal.GitHistory;
 import dev.latchkey.command.audit.internal.Hit;
 import dev.latchkey.command.audit.internal.Report;
 import dev.latchkey.command.audit.internal.Scan;
+import dev.latchkey.command.audit.internal.Table;
 import dev.latchkey.command.audit.internal.rule.PropertyMetadata;
 import dev.latchkey.command.audit.internal.rule.SecretRules;
 import dev.latchkey.command.internal.Console;
@@ -13,12 +16,16 @@ import dev.latchkey.command.internal.Project;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.PathMatcher;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
+import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -65,6 +72,22 @@ public final class AuditCommand implements Callable<Integer> {
   private boolean includeTests;
 
   @Option(
+      names = "--exclude",
+      paramLabel = "GLOB",
+      description = "Leaves out the files or directories whose path in the project matches.")
+  private List<String> excluded = new ArrayList<>();
+
+  @Option(
+      names = "--show-examples",
+      description = "Lists the values that are left out as likely examples.")
+  private boolean showExamples;
+
+  @Option(
+      names = "--fail-on-skipped",
+      description = "Ends with exit code 1 if a file is too large or cannot be read.")
+  private boolean failOnSkipped;
+
+  @Option(
       names = "--fail-on-findings",
       description =
           "Ends with exit code 1 if there is a finding that the baseline does not accept.")
@@ -78,32 +101,58 @@ public final class AuditCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     Path directory = project.directory();
-    Scan scan =
-        Scan.of(
-            directory, includeTests, new SecretRules(PropertyMetadata.on(directory, classPath)));
-    Optional<Set<Hit>> committed = GitHistory.committed(directory, scan.hits());
-    List<Finding> findings =
-        scan.hits().stream()
-            .map(hit -> hit.finding(committed.map(hits -> hits.contains(hit)).orElse(null)))
-            .toList();
+    SecretRules rules = new SecretRules(PropertyMetadata.on(directory, classPath));
+    Scan scan = Scan.of(directory, includeTests, exclusions(directory), rules);
     if (writeBaseline) {
-      Baseline.write(directory.resolve(BASELINE), findings);
+      Baseline.write(directory.resolve(BASELINE), scan.hits());
     }
-    List<Finding> remaining = Baseline.remaining(directory.resolve(BASELINE), findings);
+    Audit audit = audit(directory, scan);
+    if (output == null) {
+      console.print(format.render(audit));
+    } else {
+      Files.writeString(output, format.render(audit));
+    }
+    boolean fails =
+        (failOnFindings && !audit.findings().isEmpty())
+            || (failOnSkipped && !scan.coverage().skipped().isEmpty());
+    if (fails && output != null) {
+      console.print(Table.closing(audit));
+    }
+    return fails ? 1 : 0;
+  }
+
+  private Audit audit(Path directory, Scan scan) throws IOException {
+    List<Hit> remaining = Baseline.remaining(directory.resolve(BASELINE), scan.hits());
+    Optional<Set<Hit>> committed = GitHistory.committed(directory, remaining);
     Map<String, String> notes = new LinkedHashMap<>(scan.notes());
     if (committed.isEmpty()) {
       notes.put("Git's history", "not available, so it was not searched");
     }
-    if (remaining.size() < findings.size()) {
+    if (remaining.size() < scan.hits().size()) {
       notes.put(
-          BASELINE, "why %s more are not listed".formatted(findings.size() - remaining.size()));
+          BASELINE, "why %s more are not listed".formatted(scan.hits().size() - remaining.size()));
     }
-    String report = format.render(remaining, notes);
-    if (output == null) {
-      console.print(report);
-    } else {
-      Files.writeString(output, report);
+    List<Finding> findings =
+        remaining.stream()
+            .map(hit -> hit.finding(committed.map(hits -> hits.contains(hit)).orElse(null)))
+            .toList();
+    List<Finding> examples = scan.examples().stream().map(hit -> hit.finding(null)).toList();
+    return new Audit(
+        directory.toRealPath(), findings, examples, showExamples, notes, scan.coverage());
+  }
+
+  private Predicate<Path> exclusions(Path directory) {
+    List<PathMatcher> matchers = new ArrayList<>();
+    for (String glob : excluded) {
+      try {
+        String pattern = glob.replaceAll("^\\./|/$", "");
+        matchers.add(directory.getFileSystem().getPathMatcher("glob:" + pattern));
+      } catch (PatternSyntaxException ex) {
+        throw new LatchkeyException(
+            "Invalid --exclude '%s': %s".formatted(glob, ex.getDescription()),
+            "Use a path in the project, or a pattern such as data/*.csv or **.log.");
+      }
     }
-    return failOnFindings && !remaining.isEmpty() ? 1 : 0;
+    return path -> matchers.stream().anyMatch(each -> each.matches(path));
   }
 }

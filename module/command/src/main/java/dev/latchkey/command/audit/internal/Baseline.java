@@ -1,11 +1,21 @@
 package dev.latchkey.command.audit.internal;
 
+import dev.latchkey.command.audit.internal.file.FileKind;
+import dev.latchkey.command.audit.internal.file.Setting.Form;
+import dev.latchkey.command.audit.internal.file.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A file of accepted findings, one per line. It names file and property, but holds no hash of the
@@ -17,24 +27,73 @@ public final class Baseline {
   private static final String HEADER =
       "# Plaintext secrets that are accepted, as: file property. Each line accepts one finding.\n";
 
+  /** What names a literal in older baselines: a variable, the previous literal, or a call. */
+  private static final Pattern BEFORE_LITERAL =
+      Pattern.compile(
+          "(?:\\b(\\w+)(?:\\s*:\\s*\\w+\\??)?\\s*(?<![=!<>])=\\s*|\"([^\"\\s]*)\"\\s*,\\s*"
+              + "|\\b(\\w+)\\s*\\(\\s*)\"(?:\"\")?\\z");
+
+  private static final int BEFORE = 121;
+
   private Baseline() {}
 
-  /** The findings that the file does not accept; all of them if it does not exist. */
-  public static List<Finding> remaining(Path file, List<Finding> findings) throws IOException {
-    List<String> accepted =
-        Files.exists(file) ? new ArrayList<>(Files.readAllLines(file)) : new ArrayList<>();
-    return findings.stream().filter(each -> !accepted.remove(line(each))).toList();
+  /** The hits that the file does not accept; all of them if it does not exist. */
+  public static List<Hit> remaining(Path file, List<Hit> hits) throws IOException {
+    if (!Files.exists(file)) {
+      return hits;
+    }
+    Map<String, Integer> accepted = new HashMap<>();
+    TextFile.read(file, "")
+        .text()
+        .lines()
+        .forEach(line -> accepted.merge(comparable(line), 1, Integer::sum));
+    List<Function<Hit, String>> spellings =
+        List.of(Baseline::property, hit -> hit.setting().name(), Baseline::formerProperty);
+    List<Hit> remaining = hits;
+    for (Function<Hit, String> property : spellings) {
+      List<Hit> unaccepted = new ArrayList<>();
+      for (Hit hit : remaining) {
+        String line = comparable(hit.file().name() + " " + property.apply(hit));
+        if (accepted.merge(line, -1, Integer::sum) < 0) {
+          unaccepted.add(hit);
+        }
+      }
+      remaining = unaccepted;
+    }
+    return remaining;
   }
 
-  public static void write(Path file, List<Finding> findings) throws IOException {
+  public static void write(Path file, List<Hit> hits) throws IOException {
     Files.writeString(
         file,
-        findings.stream()
-            .map(each -> line(each) + "\n")
+        hits.stream()
+            .map(each -> Printable.of(each.file().name() + " " + property(each)) + "\n")
             .collect(Collectors.joining("", HEADER, "")));
   }
 
-  private static String line(Finding finding) {
-    return finding.file() + " " + finding.property();
+  /** Accepting a secret in a comment does not accept it as a setting. */
+  private static String property(Hit hit) {
+    return (hit.setting().form() == Form.COMMENT ? "#" : "") + hit.setting().name();
+  }
+
+  /** The property that older baselines have for a literal, and for a line of a Dockerfile. */
+  private static String formerProperty(Hit hit) {
+    if (FileKind.of(hit.file().name()) != FileKind.SOURCE) {
+      return "";
+    }
+    int start = hit.setting().start();
+    Matcher name =
+        BEFORE_LITERAL.matcher(hit.file().text().substring(Math.max(0, start - BEFORE), start));
+    return name.find()
+        ? Stream.of(name.group(1), name.group(2), name.group(3))
+            .filter(Objects::nonNull)
+            .collect(Collectors.joining())
+        : "";
+  }
+
+  /** Older baselines have control characters and byte order marks, and slashes for backslashes. */
+  private static String comparable(String line) {
+    return Printable.of(line.replace("\uFEFF", "").replace("\u00EF\u00BB\u00BF", "").strip())
+        .replace('\\', '/');
   }
 }

@@ -3,14 +3,16 @@ package dev.latchkey.command.audit.internal;
 import dev.latchkey.command.audit.internal.file.Setting;
 import dev.latchkey.command.audit.internal.file.TextFile;
 import dev.latchkey.command.audit.internal.rule.PlaintextSecret;
-import java.util.Comparator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A plaintext secret in a file. Its text representation does not contain it. */
 public record Hit(TextFile file, Setting setting, PlaintextSecret found) {
 
-  private static final int MIN_UNIQUE = 8;
+  /** The property of a file that is a secret as a whole. */
+  static final String FILE = "(file)";
+
+  /** The property of a secret that has no name. */
+  static final String TEXT = "(text)";
 
   public String secret() {
     return setting.value().substring(found.start(), found.end());
@@ -23,25 +25,12 @@ public record Hit(TextFile file, Setting setting, PlaintextSecret found) {
     return new Finding(file.name(), setting.line(), setting.name(), found.why(), committed);
   }
 
-  /** A text without line breaks that shows whether a version of a file has the secret. */
-  String trace() {
-    String text = file.text();
-    String secret = longestLine(secret());
-    if (secret.length() >= MIN_UNIQUE && text.contains(secret)) {
-      return secret;
-    }
-    return longestLine(text.lines().skip(setting.line() - 1L).findFirst().orElse(secret));
-  }
-
-  private static String longestLine(String text) {
-    return Stream.of(text.split("\\R"))
-        .map(String::strip)
-        .max(Comparator.comparing(String::length))
-        .orElse("");
+  boolean isWholeFile() {
+    return file.text().isEmpty();
   }
 
   @Override
   public String toString() {
-    return "%s:%s %s".formatted(file, setting.line(), setting.name());
+    return Printable.of("%s:%s %s".formatted(file, setting.line(), setting.name()));
   }
 }

@@ -1,10 +1,9 @@
 package dev.latchkey.command.audit.internal;
 
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
+import tools.jackson.core.json.JsonWriteFeature;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -12,121 +11,45 @@ import tools.jackson.databind.json.JsonMapper;
 public enum Report {
 
   /** For people. */
-  TABLE {
-    @Override
-    public String render(List<Finding> findings, Map<String, String> notes) {
-      int location = width(findings.stream().map(Report::location).toList());
-      int property = width(findings.stream().map(Finding::property).toList());
-      String format = "%%-%ss  %%-%ss  %%s%%n".formatted(location, property);
-      StringBuilder table = new StringBuilder();
-      for (Finding each : findings) {
-        String why = each.why() + (isCommitted(each) ? "; committed to Git" : "");
-        table.append(format.formatted(location(each), each.property(), why));
-      }
-      notes.forEach((file, note) -> table.append("Note: %s is %s.%n".formatted(file, note)));
-      return table.append(summary(findings)).toString();
-    }
-  },
+  TABLE,
 
   /** For scripts. */
-  JSON {
-    @Override
-    public String render(List<Finding> findings, Map<String, String> notes) {
-      return json(Map.of("findings", findings, "notes", notes));
-    }
-  },
+  JSON,
 
-  /** For code scanning, in version 2.1.0 of the format. */
-  SARIF {
-    @Override
-    public String render(List<Finding> findings, Map<String, String> notes) {
-      Map<String, Object> driver =
-          Map.of(
-              "name",
-              "Latchkey",
-              "rules",
-              List.of(Map.of("id", RULE, "shortDescription", Map.of("text", "Plaintext secret"))));
-      Map<String, Object> run =
-          Map.of(
-              "tool",
-              Map.of("driver", driver),
-              "results",
-              findings.stream().map(Report::sarif).toList());
-      Map<String, Object> log = new LinkedHashMap<>();
-      log.put("$schema", "https://json.schemastore.org/sarif-2.1.0.json");
-      log.put("version", "2.1.0");
-      log.put("runs", List.of(run));
-      return json(log);
-    }
-  };
-
-  private static final String RULE = "plaintext-secret";
-
-  private static final int MAX_WIDTH = 70;
+  /** For code scanning. */
+  SARIF;
 
   /** A text that ends with a line break and contains no secret. */
-  public abstract String render(List<Finding> findings, Map<String, String> notes);
-
-  private static Map<String, Object> sarif(Finding finding) {
-    return Map.of(
-        "ruleId",
-        RULE,
-        "level",
-        "error",
-        "message",
-        Map.of(
-            "text",
-            "%s is a plaintext secret: %s%s"
-                .formatted(
-                    finding.property(),
-                    finding.why(),
-                    isCommitted(finding) ? ". It was committed to Git: rotate it." : "")),
-        "partialFingerprints",
-        Map.of("property/v1", finding.file() + ":" + finding.property()),
-        "locations",
-        List.of(
-            Map.of(
-                "physicalLocation",
-                Map.of(
-                    "artifactLocation",
-                    Map.of("uri", finding.file().replace(" ", "%20")),
-                    "region",
-                    Map.of("startLine", finding.line())))));
+  public String render(Audit audit) {
+    return switch (this) {
+      case TABLE -> Table.of(audit);
+      case JSON -> json(members(audit));
+      case SARIF -> json(Sarif.of(audit));
+    };
   }
 
-  private static String summary(List<Finding> findings) {
-    if (findings.isEmpty()) {
-      return "No plaintext secrets found.\n";
+  private static Map<String, Object> members(Audit audit) {
+    Map<String, Integer> read = new LinkedHashMap<>();
+    audit.coverage().read().forEach((kind, count) -> read.put(kind.label(), count));
+    Map<String, Object> members = new LinkedHashMap<>();
+    members.put("findings", audit.findings());
+    members.put("notes", audit.notes());
+    members.put("exampleCount", audit.examples().size());
+    if (audit.listsExamples()) {
+      members.put("examples", audit.examples());
     }
-    long committed = findings.stream().filter(Report::isCommitted).count();
-    long files = findings.stream().map(Finding::file).distinct().count();
-    return "%n%s plaintext secret%s in %s file%s.%n"
-            .formatted(findings.size(), plural(findings.size()), files, plural(files))
-        + (committed == 0
-            ? ""
-            : "%s in Git's history: rotate what was committed, since moving it is not enough.%n"
-                .formatted(committed));
+    members.put("read", read);
+    members.put("leftOut", audit.coverage().leftOut());
+    members.put("binaryCount", audit.coverage().binaries());
+    members.put("skipped", audit.coverage().skipped());
+    return members;
   }
 
-  private static String plural(long count) {
-    return count == 1 ? "" : "s";
-  }
-
-  private static boolean isCommitted(Finding finding) {
-    return Objects.equals(finding.committed(), true);
-  }
-
-  private static String location(Finding finding) {
-    return finding.file() + ":" + finding.line();
-  }
-
-  private static int width(List<String> texts) {
-    return Math.min(MAX_WIDTH, texts.stream().mapToInt(String::length).max().orElse(1));
-  }
-
+  /** In ASCII, names survive whatever encoding standard output has. */
   private static String json(Object value) {
     return JsonMapper.builder()
             .enable(SerializationFeature.INDENT_OUTPUT)
+            .enable(JsonWriteFeature.ESCAPE_NON_ASCII)
             .build()
             .writeValueAsString(value)
         + "\n";

@@ -1,64 +1,138 @@
 package dev.latchkey.command.audit.internal;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import dev.latchkey.command.audit.internal.file.FileKind;
 import dev.latchkey.command.audit.internal.file.ProjectFiles;
 import dev.latchkey.command.audit.internal.file.Setting;
 import dev.latchkey.command.audit.internal.file.Setting.Form;
 import dev.latchkey.command.audit.internal.file.TextFile;
+import dev.latchkey.command.audit.internal.rule.PlaintextSecret;
 import dev.latchkey.command.audit.internal.rule.SecretRules;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
+import tools.jackson.core.JacksonException;
 
 /**
  * The plaintext secrets of a project.
  *
- * @param files the files that were read as expected
+ * @param files the files with settings that were read as expected
+ * @param examples what is not among the hits, since it is likely an example
  * @param notes what was not read as expected, by the name of the file
+ * @param rules the rules, with what the configuration of the project adds to them
  */
-public record Scan(List<TextFile> files, List<Hit> hits, Map<String, String> notes) {
+public record Scan(
+    List<TextFile> files,
+    List<Hit> hits,
+    List<Hit> examples,
+    Map<String, String> notes,
+    Coverage coverage,
+    SecretRules rules) {
+
+  /** The kinds of files that can configure the application. */
+  private static final Set<FileKind> CONFIGURATION =
+      Set.of(FileKind.PROPERTIES, FileKind.YAML, FileKind.VARIABLES);
+
+  private static final Pattern JASYPT = Pattern.compile("jasypt|JASYPT");
+
+  private static final Pattern TRUST_STORE = Pattern.compile("(?i)(?:trust|cacerts)[^/]*+\\z");
 
   public static Scan of(Path directory, boolean includeTests, SecretRules rules) {
-    ProjectFiles project = ProjectFiles.below(directory, includeTests);
-    List<Hit> hits = new ArrayList<>();
-    Map<String, String> notes = new LinkedHashMap<>(project.skipped());
-    for (TextFile file : project.files()) {
-      Set<Integer> lines = new HashSet<>();
-      for (Setting setting : settings(file, notes)) {
-        boolean isKnown = setting.form() == Form.TEXT && lines.contains(setting.line());
-        if (!isKnown) {
-          rules
-              .find(setting)
-              .ifPresent(
-                  found -> {
-                    hits.add(new Hit(file, setting, found));
-                    lines.add(setting.line());
-                  });
-        }
-      }
-    }
-    return new Scan(
-        project.files().stream().filter(file -> !notes.containsKey(file.name())).toList(),
-        hits,
-        notes);
+    return of(directory, includeTests, path -> false, rules);
   }
 
-  /** The message of a YAML error quotes the file, so only its position is used. */
+  /**
+   * @param isExcluded whether to leave out a path, which is relative to the directory
+   */
+  public static Scan of(
+      Path directory, boolean includeTests, Predicate<Path> isExcluded, SecretRules general) {
+    ProjectFiles project =
+        ProjectFiles.below(
+            directory, isExcluded.or(path -> !includeTests && path.endsWith("src/test")));
+    SecretRules rules = general.in(jasyptSettings(project));
+    List<TextFile> files = new ArrayList<>();
+    List<Hit> found = new ArrayList<>();
+    Map<String, String> notes = new TreeMap<>();
+    Map<FileKind, Integer> read = new EnumMap<>(FileKind.class);
+    project.read(
+        name -> true,
+        file -> {
+          found.addAll(FileScan.of(file, settings(file, notes), rules));
+          read.merge(file.kind(), 1, Integer::sum);
+          if (file.kind() != FileKind.OTHER
+              && !FileKind.isExample(file.name())
+              && !notes.containsKey(file.name())) {
+            files.add(file);
+          }
+        });
+    project
+        .keyStores()
+        .forEach(
+            (name, path) -> {
+              found.add(keyStore(path, name));
+              read.merge(FileKind.KEY_STORE, 1, Integer::sum);
+            });
+    found.sort(Comparator.comparing(each -> each.file().name()));
+    notes.putAll(project.skipped());
+    return new Scan(
+        files,
+        found.stream().filter(each -> !each.found().isExample()).toList(),
+        found.stream().filter(each -> each.found().isExample()).toList(),
+        notes,
+        new Coverage(read, project.leftOut(), project.binaries().size(), project.skipped()),
+        rules);
+  }
+
+  private static List<Setting> jasyptSettings(ProjectFiles project) {
+    List<Setting> settings = new ArrayList<>();
+    project.read(
+        name -> CONFIGURATION.contains(FileKind.of(name)),
+        file -> {
+          if (JASYPT.matcher(file.text()).find()) {
+            settings.addAll(settings(file, new HashMap<>()));
+          }
+        });
+    return settings;
+  }
+
+  /** The message of a parser quotes the file, so only its position is used. */
   private static List<Setting> settings(TextFile file, Map<String, String> notes) {
+    file.wrongEncoding().ifPresent(note -> notes.put(file.name(), note));
     try {
       return file.settings();
-    } catch (YAMLException ex) {
-      String position =
-          ex instanceof MarkedYAMLException marked && marked.getProblemMark() != null
-              ? " at line %s".formatted(marked.getProblemMark().getLine() + 1)
-              : "";
-      notes.put(file.name(), "not valid YAML" + position);
+    } catch (YAMLException | JacksonException ex) {
+      if (!FileKind.isExample(file.name())) {
+        notes.putIfAbsent(file.name(), "not valid " + file.kind().label() + position(ex));
+      }
       return file.lines();
     }
+  }
+
+  private static String position(RuntimeException ex) {
+    if (ex instanceof MarkedYAMLException marked && marked.getProblemMark() != null) {
+      return " at line " + (marked.getProblemMark().getLine() + 1);
+    }
+    return ex instanceof JacksonException json && json.getLocation() != null
+        ? " at line " + json.getLocation().getLineNr()
+        : "";
+  }
+
+  /** A trust store usually holds only certificates. */
+  private static Hit keyStore(Path path, String name) {
+    return new Hit(
+        new TextFile(path, name, "", ISO_8859_1),
+        new Setting(Form.TEXT, 0, Hit.FILE, "", 1, 0, 0),
+        new PlaintextSecret(0, 0, "key store", TRUST_STORE.matcher(name).find()));
   }
 }

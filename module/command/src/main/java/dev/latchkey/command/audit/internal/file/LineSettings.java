@@ -9,63 +9,133 @@ import java.util.regex.Pattern;
 /** Reads files that have one setting per line, more or less. */
 final class LineSettings {
 
-  private static final String VALUE = "(\"[^\"\\n]*\"|'[^'\\n]*'|%s)";
+  private static final String QUOTED = "\"[^\"]*+\"|'[^']*+'";
 
-  private static final Pattern VARIABLE =
+  /** The rest of a line, without a comment. */
+  private static final String REST =
+      "(" + QUOTED + "|(?<![ \\t])#\\S++|[^#\\s]\\S*+(?:[ \\t]++[^#\\s]\\S*+)*+)";
+
+  private static final Pattern SETTING =
       Pattern.compile(
-          "^[ \\t]*(?:export[ \\t]+)?([\\w.-]+)[ \\t]*=[ \\t]*"
-              + VALUE.formatted("[^#\\r\\n]\\S*(?:[ \\t]+[^#\\s]\\S*)*+"),
-          Pattern.MULTILINE);
+          "^[ \\t]*+(?:(?:-|export|set)[ \\t]++)?\"?(?://\\S{1,200}:(?=_))?([\\w./\\[\\]-]++)\"?"
+              + "[ \\t]*+[:=](?!//)[ \\t]*+"
+              + REST);
 
+  /** A variable, an option or a system property; PowerShell puts spaces around the sign. */
   private static final Pattern ASSIGNMENT =
-      Pattern.compile("(?<![\\w./-])([A-Za-z_][\\w.-]*)=" + VALUE.formatted("[^\\s\"']+"));
+      Pattern.compile(
+          "(?<![\\w./{?&-])(?:-[DP]|--?)?+([A-Za-z_][\\w.-]*+)(?:=(?!=)|[ \\t]++=[ \\t]++(?=[\"']))"
+              + "("
+              + QUOTED
+              + "|[^\\s\"']++)");
 
   private static final Pattern INSTRUCTION =
-      Pattern.compile("^(?i:ENV|LABEL)[ \\t]+([\\w.-]+)[ \\t]+([^\\r\\n=]+)$", Pattern.MULTILINE);
+      Pattern.compile("^[ \\t]*+(?i:ENV|LABEL|setx|setenv)[ \\t]++([\\w.-]++)[ \\t]++([^=]++)$");
 
-  private static final Pattern UNKNOWN =
-      Pattern.compile(
-          "^[ \\t]*(?:-[ \\t]+)?\"?([\\w./-]+)\"?[ \\t]*[:=][ \\t]*"
-              + VALUE.formatted("\\S[^\\r\\n]*"),
-          Pattern.MULTILINE);
+  /** In a batch file, the text after the equals sign is then a question. */
+  private static final Pattern PROMPT = Pattern.compile("(?i)\\bset /p ");
 
-  private static final Pattern LINE = Pattern.compile("^.*\\S.*$", Pattern.MULTILINE);
+  private static final Pattern EXPANSION =
+      Pattern.compile("\\$(?:env:)?(?:\\w++|[@*])|%~?\\d|%\\w++%|!\\w++!|(?:\\$\\(|`).*+");
 
-  private LineSettings() {}
+  private static final Pattern SHELL = Pattern.compile("#![^\\n]{0,40}sh\\b");
 
-  static List<Setting> ofVariables(String text) {
-    return find(text, VARIABLE);
+  /** Google's passwords for applications are the only common ones with spaces. */
+  private static final Pattern NOT_PROSE = Pattern.compile("\\S++|(?:[a-z]{4} ){3}[a-z]{4}");
+
+  private static final Pattern FILE_WITH_VALUE = Pattern.compile("([\\w.-]+?)(?:\\.txt)?");
+
+  private final String text;
+  private final Lines lines;
+  private final List<Setting> settings = new ArrayList<>();
+
+  private LineSettings(String text) {
+    this.text = text;
+    this.lines = new Lines(text);
   }
 
-  static List<Setting> ofDockerfile(String text) {
-    return find(text, INSTRUCTION, ASSIGNMENT, LINE);
+  static boolean isShellScript(String text) {
+    return SHELL.matcher(text).lookingAt();
+  }
+
+  static List<Setting> ofVariables(String text) {
+    return new LineSettings(text).find(SETTING).settings;
+  }
+
+  /** Reads shell scripts, batch files and Dockerfiles. Variables become placeholders. */
+  static List<Setting> ofScript(String text) {
+    LineSettings script = new LineSettings(text).find(INSTRUCTION).find(ASSIGNMENT);
+    script.settings.replaceAll(
+        each ->
+            text.charAt(each.start()) == '\''
+                ? each
+                : each.withValue(EXPANSION.matcher(each.value()).replaceAll("\\${}")));
+    return script.wholeLines().settings;
   }
 
   static List<Setting> ofUnknown(String text) {
-    return find(text, UNKNOWN, LINE);
+    return new LineSettings(text).find(SETTING).wholeLines().settings;
   }
 
-  private static List<Setting> find(String text, Pattern... patterns) {
-    List<Setting> settings = new ArrayList<>();
-    for (Pattern pattern : patterns) {
-      Lines lines = new Lines(text);
-      Matcher matcher = pattern.matcher(text);
+  static List<Setting> ofText(String text) {
+    return new LineSettings(text).wholeLines().settings;
+  }
+
+  /** Reads the settings among sentences, which can also begin with a word and a colon. */
+  static List<Setting> ofProse(String text) {
+    LineSettings prose = new LineSettings(text).find(SETTING);
+    prose.settings.removeIf(
+        each ->
+            !NOT_PROSE.matcher(each.value()).matches()
+                && each.value().length() == each.end() - each.start() // not quoted
+                && text.charAt(each.start() - 1) != '=');
+    return prose.wholeLines().settings;
+  }
+
+  /** Reads a file whose whole text is one value, such as a secret of Docker Compose. */
+  static List<Setting> ofValue(String file, String text) {
+    String value = text.strip();
+    Matcher name = FILE_WITH_VALUE.matcher(file);
+    return name.matches() && value.chars().noneMatch(Character::isWhitespace)
+        ? List.of(new Setting(Form.DATA, 0, name.group(1), value, 1, 0, text.length()))
+        : List.of();
+  }
+
+  private LineSettings find(Pattern pattern) {
+    for (int line = 1; line <= lines.count(); line++) {
+      Matcher matcher = pattern.matcher(code(line));
+      int offset = lines.start(line);
       while (matcher.find()) {
-        int group = matcher.groupCount();
-        int start = matcher.start(group);
-        String value = matcher.group(group);
-        boolean isQuoted = value.matches("(?s)([\"']).*\\1") && value.length() > 1;
-        settings.add(
-            new Setting(
-                group == 0 ? Form.TEXT : Form.VARIABLE,
-                0,
-                group == 0 ? "" : matcher.group(1),
-                isQuoted ? value.substring(1, value.length() - 1) : value,
-                lines.at(start),
-                start,
-                matcher.end(group)));
+        String value = unquoted(matcher.group(2).strip());
+        int start = offset + matcher.start(2);
+        int end = offset + matcher.end(2);
+        settings.add(new Setting(Form.VARIABLE, 0, matcher.group(1), value, line, start, end));
       }
     }
-    return settings;
+    return this;
+  }
+
+  private LineSettings wholeLines() {
+    for (int line = 1; line <= lines.count(); line++) {
+      String code = code(line);
+      if (!code.isBlank()) {
+        settings.add(new Setting(Form.TEXT, 0, "", code, line, lines.start(line), lines.end(line)));
+      }
+    }
+    return this;
+  }
+
+  /** The text of a line; empty if it is a comment or a prompt. */
+  private String code(int line) {
+    String code = text.substring(lines.start(line), lines.end(line));
+    return Comments.MARK.matcher(code).lookingAt() || PROMPT.matcher(code).find() ? "" : code;
+  }
+
+  private static String unquoted(String value) {
+    boolean isQuoted =
+        value.length() > 1
+            && "\"'".indexOf(value.charAt(0)) >= 0
+            && value.charAt(0) == value.charAt(value.length() - 1);
+    return isQuoted ? value.substring(1, value.length() - 1) : value;
   }
 }

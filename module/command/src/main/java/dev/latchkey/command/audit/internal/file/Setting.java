@@ -23,9 +23,35 @@ public record Setting(
     /** A value of a Kubernetes Secret. */
     KUBERNETES_SECRET,
     VARIABLE,
-    /** A command or another line of text. */
+    /** A command, a translation, or another text whose name says little about it. */
     TEXT,
-    SOURCE
+    SOURCE,
+    /** An argument in the position where a known call expects a password or a key. */
+    CREDENTIAL,
+    /** A value in XML or JSON, which also hold data with random identifiers. */
+    DATA,
+    /** A setting that is commented out. */
+    COMMENT
+  }
+
+  private static final int MAX_NAME = 512;
+
+  /** Only the end of an overlong name is kept, since each name below it would repeat it. */
+  static String nested(String parent, String key) {
+    String name = parent.isEmpty() || key.startsWith("[") ? parent : parent + ".";
+    return shortened(name + shortened(key));
+  }
+
+  static String shortened(String name) {
+    return name.substring(Math.max(0, name.length() - MAX_NAME));
+  }
+
+  public Setting withForm(Form form) {
+    return new Setting(form, document, name, value, line, start, end);
+  }
+
+  public Setting withName(String name) {
+    return new Setting(form, document, name, value, line, start, end);
   }
 
   public Setting withValue(String value) {

@@ -4,73 +4,152 @@ import static java.lang.Integer.parseInt;
 import static java.util.regex.Matcher.quoteReplacement;
 
 import dev.latchkey.command.audit.internal.file.Setting.Form;
+import dev.latchkey.command.audit.internal.file.SourceTokens.Token;
+import dev.latchkey.command.audit.internal.file.SourceTokens.Type;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Deque;
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads the string literals of Java and Kotlin sources, named by the code before them. */
+/** Reads the string literals of sources and build scripts, named by the code before them. */
 final class SourceSettings {
 
-  /** Comments and characters come first, since they can contain quotes. */
-  private static final Pattern LITERAL =
+  /** Calls that expect a password or a key, as {@code name/index of the argument}. */
+  private static final Pattern CREDENTIALS =
       Pattern.compile(
-          "//[^\\n]*+|/\\*(?s:.*?)\\*/|'(?:\\\\.|[^'\\\\\\n])[^'\\n]*'"
-              + "|\"\"\"(?<block>(?s:.*?))\"\"\""
-              + "|\"(?<string>[^\"\\\\\\n]*+(?:\\\\.[^\"\\\\\\n]*+)*+)\"");
+          "(?:(?:set|with)?(?:[pP]assword|(?:[cC]lientS|S|s)ecret|[sS]igningKey)|hmacShaKeyFor"
+              + "|HMAC\\d+|SecretKeySpec|PBEKeySpec|(?i:\\w*encoder)\\.encode|hashpw)/0"
+              + "|(?:signWith|PasswordAuthentication|UsernamePasswordCredentials(?:Provider)?"
+              + "|BasicAWSCredentials|BasicCOSCredentials|AwsBasicCredentials\\.create|setBasicAuth"
+              + "|basicAuthentication|BasicAuth\\w+Interceptor|Credentials\\.basic|Twilio\\.init"
+              + "|RazorpayClient)/1"
+              + "|(?:getConnection|DriverManagerDataSource|OSSClient)/2");
 
-  /** An assignment, an argument after a name, or the call that a literal is the argument of. */
-  private static final Pattern NAME =
+  /** Calls whose arguments are a name and its value, not the elements of a list. */
+  private static final Pattern PAIRS =
       Pattern.compile(
-          "(?:\\b(\\w+)(?:\\s*:\\s*\\w+\\??)?\\s*(?<![=!<>])=\\s*|\"([^\"\\s]*)\"\\s*,\\s*|\\b(\\w+)\\s*\\(\\s*)$");
+          "put|set\\w*|getProperty|getOrDefault|entry|asMap|systemProperty|environment");
 
-  /** The third argument, after those for the URL and the username. */
-  private static final Pattern CONNECTION =
-      Pattern.compile("\\bgetConnection\\s*\\([^;,]*,[^;,]*,\\s*$");
+  private static final Pattern KEYWORD = Pattern.compile("return|case|else|in|throw|yield|assert");
 
-  private static final Pattern UNICODE = Pattern.compile("\\\\u+([0-9a-fA-F]{4})");
+  private static final Pattern UNICODE = Pattern.compile("\\\\u++([0-9a-fA-F]{4})");
 
-  private static final int BEFORE = 120;
+  private static final Pattern VARIABLE = Pattern.compile("(?<!\\\\)\\$([A-Za-z_]\\w*+)");
 
-  private SourceSettings() {}
+  private static final int MAX_NAME = 120;
 
-  static List<Setting> of(String text) {
-    List<Setting> settings = new ArrayList<>();
-    Lines lines = new Lines(text);
-    Matcher literal = LITERAL.matcher(text);
-    while (literal.find()) {
-      String group = literal.group("string") != null ? "string" : "block";
-      String value = literal.group(group);
-      if (value != null && !value.isBlank()) {
-        int start = literal.start(group);
-        settings.add(
-            new Setting(
-                Form.SOURCE,
-                0,
-                name(text.substring(Math.max(0, literal.start() - BEFORE), literal.start())),
-                unescaped(value),
-                lines.at(start),
-                start,
-                literal.end(group)));
-      }
-    }
-    return settings;
+  private final Lines lines;
+  private final boolean isJava;
+  private final List<Setting> settings = new ArrayList<>();
+  private final Deque<Call> calls = new ArrayDeque<>();
+
+  /** The tokens before the current one, the nearest first. */
+  private final Token[] before = new Token[5];
+
+  /** The variable that was last assigned to. */
+  private String assigned = "";
+
+  private SourceSettings(String text, boolean isJava) {
+    this.lines = new Lines(text);
+    this.isJava = isJava;
+    Arrays.fill(before, Token.NONE);
   }
 
-  private static String name(String before) {
-    if (CONNECTION.matcher(before).find()) {
-      return "password";
-    }
-    Matcher name = NAME.matcher(before);
-    if (!name.find()) {
-      return "";
-    }
-    for (int group = 1; group < name.groupCount(); group++) {
-      if (name.group(group) != null) {
-        return name.group(group);
+  /**
+   * @param isJava false for languages that replace {@code $name} in strings
+   */
+  static List<Setting> of(String text, boolean isJava) {
+    SourceSettings reader = new SourceSettings(text, isJava);
+    SourceTokens tokens = new SourceTokens(text);
+    while (tokens.hasNext()) {
+      Token token = tokens.next();
+      if (token.type() != Type.COMMENT) {
+        reader.read(token);
       }
     }
-    return name.group(name.groupCount());
+    return reader.settings;
+  }
+
+  private void read(Token token) {
+    if (token.isLiteral() && !token.text().isBlank()) {
+      settings.add(setting(token));
+    } else if (token.is("=")) {
+      assigned = target();
+    } else if (token.is("(")) {
+      Token receiver = before[2].is(")") ? before[4] : before[2];
+      calls.push(new Call(before[1].is(".") ? name(receiver) : "", name(before[0]), 0));
+    } else if (token.is(")")) {
+      calls.poll();
+    } else if (token.is(",") && !calls.isEmpty()) {
+      Call call = calls.pop();
+      calls.push(new Call(call.receiver(), call.name(), call.argument() + 1));
+    }
+    System.arraycopy(before, 0, before, 1, before.length - 1);
+    before[0] = token;
+  }
+
+  /** The target of an assignment: {@code a}, {@code a: Type?} or {@code map["a"]}. */
+  private String target() {
+    int type = before[0].is("?") ? 1 : 0;
+    if (!isJava && before[type + 1].is(":")) {
+      return name(before[type + 2]);
+    }
+    return name(before[0].is("]") ? before[1] : before[0]);
+  }
+
+  private Setting setting(Token literal) {
+    Token previous = before[0];
+    if (previous.is("=") || previous.is("?:")) {
+      return setting(Form.SOURCE, assigned, literal);
+    }
+    if ((previous.is("(") || previous.is(",")) && !calls.isEmpty()) {
+      return argument(calls.element(), literal);
+    }
+    if (!isJava && (previous.is(":") || previous.is("to"))) {
+      return setting(Form.SOURCE, name(before[1]), literal);
+    }
+    if (previous.is(",") && before[1].isLiteral()) {
+      return setting(Form.TEXT, name(before[1]), literal);
+    }
+    // Groovy calls methods without parentheses
+    boolean isCall = !isJava && previous.isWord() && !KEYWORD.matcher(previous.text()).matches();
+    return setting(Form.SOURCE, isCall ? name(previous) : "", literal);
+  }
+
+  private Setting argument(Call call, Token literal) {
+    String position = call.name() + "/" + call.argument();
+    if (CREDENTIALS.matcher(position).matches()
+        || CREDENTIALS.matcher(call.receiver() + "." + position).matches()) {
+      String name = call.name().equals("getConnection") ? "password" : call.name();
+      return setting(Form.CREDENTIAL, name, literal);
+    }
+    if (before[0].is("(")) {
+      return setting(Form.SOURCE, call.name(), literal);
+    }
+    boolean isValue =
+        call.argument() % 2 == 1
+            && (PAIRS.matcher(call.name()).matches() || call.receiver().endsWith("Map"));
+    return setting(
+        isValue ? Form.SOURCE : Form.TEXT, before[1].isLiteral() ? name(before[1]) : "", literal);
+  }
+
+  private Setting setting(Form form, String name, Token literal) {
+    String value =
+        isJava || literal.type() == Type.CHARACTERS
+            ? literal.text()
+            : VARIABLE.matcher(literal.text()).replaceAll("\\${$1}");
+    int start = literal.start();
+    return new Setting(form, 0, name, unescaped(value), lines.at(start), start, literal.end());
+  }
+
+  private static String name(Token token) {
+    boolean isName =
+        (token.isWord() || token.isLiteral())
+            && token.text().length() <= MAX_NAME
+            && token.text().chars().noneMatch(Character::isWhitespace);
+    return isName ? token.text() : "";
   }
 
   private static String unescaped(String literal) {
@@ -83,4 +162,7 @@ final class SourceSettings {
       return literal;
     }
   }
+
+  /** A call whose parenthesis is open, and the index of its current argument. */
+  private record Call(String receiver, String name, int argument) {}
 }

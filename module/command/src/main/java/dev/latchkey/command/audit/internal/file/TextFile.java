@@ -5,14 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.latchkey.command.audit.internal.file.Setting.Form;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.Optional;
 import org.yaml.snakeyaml.error.YAMLException;
+import tools.jackson.core.JacksonException;
 
 /**
  * A file of a project. Its text has every byte of the file, so that unchanged parts are written
@@ -22,66 +21,80 @@ import org.yaml.snakeyaml.error.YAMLException;
  */
 public record TextFile(Path path, String name, String text, Charset charset) {
 
-  private static final Pattern PROPERTIES = Pattern.compile(".*\\.properties");
-
-  /** Texts for people, which have labels and hints about passwords. */
-  private static final Pattern MESSAGES =
-      Pattern.compile(
-          "(?i)(?:.*/)?(?:.*messages?|.*labels?|i18n/.*|.*/i18n/.*)(?:_\\w+)?\\.properties");
-
-  private static final Pattern YAML = Pattern.compile(".*\\.ya?ml");
-  private static final Pattern VARIABLES =
-      Pattern.compile("(?:.*/)?(?:\\.env(?:\\.\\w+)?|[^/]+\\.env)");
-  private static final Pattern DOCKERFILE =
-      Pattern.compile("(?:.*/)?(?:(?:Docker|Container)file(?:\\.\\w+)?|[^/]+\\.[Dd]ockerfile)");
-  private static final Pattern SOURCE = Pattern.compile(".*\\.(?:java|kt)");
-  private static final Pattern EXAMPLE =
-      Pattern.compile(".*\\.(?:example|sample|template|dist|tmpl)(?:\\.\\w+)?");
-
-  /** Whether a file of this name can hold settings. */
-  static boolean isSupported(String name) {
-    return !EXAMPLE.matcher(name).matches()
-        && List.of(PROPERTIES, YAML, VARIABLES, DOCKERFILE, SOURCE).stream()
-            .anyMatch(each -> each.matcher(name).matches());
-  }
-
   public static TextFile read(Path path, String name) throws IOException {
     byte[] bytes = Files.readAllBytes(path);
-    if (!PROPERTIES.matcher(name).matches()) {
-      try {
-        String text = UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-        return new TextFile(path, name, text, UTF_8);
-      } catch (CharacterCodingException ex) {
-        // any byte is a character in ISO 8859-1
-      }
+    Charset charset =
+        Encoding.wide(bytes)
+            .orElseGet(
+                () ->
+                    FileKind.of(name) == FileKind.PROPERTIES ? ISO_8859_1 : Encoding.narrow(bytes));
+    return new TextFile(path, name, new String(bytes, charset), charset);
+  }
+
+  public FileKind kind() {
+    FileKind kind = FileKind.of(name);
+    return kind == FileKind.OTHER && LineSettings.isShellScript(text) ? FileKind.SCRIPT : kind;
+  }
+
+  /** Why Spring Boot cannot decode this file, if it is one of the kinds that it reads. */
+  public Optional<String> wrongEncoding() {
+    boolean isUtf16 = text.startsWith("\uFEFF") && !text.contains("\uFFFD");
+    if (kind() == FileKind.YAML && !charset.equals(UTF_8) && !isUtf16) {
+      return Optional.of("not UTF-8");
     }
-    return new TextFile(path, name, new String(bytes, ISO_8859_1), ISO_8859_1);
+    return kind() == FileKind.PROPERTIES && !charset.equals(ISO_8859_1)
+        ? Optional.of("in %s, which Spring Boot does not read".formatted(charset))
+        : Optional.empty();
   }
 
   /**
    * The settings in the file.
    *
    * @throws YAMLException if the file is not valid YAML: see {@link #lines()}
+   * @throws JacksonException if it is not valid JSON
    */
   public List<Setting> settings() {
-    if (PROPERTIES.matcher(name).matches()) {
-      return PropertiesSettings.of(
-          text, MESSAGES.matcher(name).matches() ? Form.TEXT : Form.PROPERTIES);
-    }
-    if (YAML.matcher(name).matches()) {
-      return YamlSettings.of(text);
-    }
-    if (SOURCE.matcher(name).matches()) {
-      return SourceSettings.of(text);
-    }
-    return DOCKERFILE.matcher(name).matches()
-        ? LineSettings.ofDockerfile(text)
-        : LineSettings.ofVariables(text);
+    String content = Encoding.withoutMark(text);
+    return switch (kind()) {
+      case PROPERTIES -> inContext(PropertiesSettings.of(content, Form.PROPERTIES));
+      case YAML -> inContext(YamlSettings.of(text));
+      case JSON -> inContext(JsonSettings.of(content));
+      case XML -> inContext(XmlSettings.of(content));
+      case SOURCE -> SourceSettings.of(content, isJava());
+      case SCRIPT -> LineSettings.ofScript(content);
+      case VARIABLES -> LineSettings.ofVariables(content);
+      case CONFIGURATION -> lines();
+      case SQL -> LineSettings.ofText(content);
+      case KEY_STORE, OTHER -> LineSettings.ofValue(FileKind.lastPart(name), content);
+    };
   }
 
   /** What looks like a setting on a line of its own, for example in the template of a file. */
   public List<Setting> lines() {
-    return LineSettings.ofUnknown(text);
+    return inContext(LineSettings.ofUnknown(Encoding.withoutMark(text)));
+  }
+
+  /** The settings that are commented out, in the form that they would have otherwise. */
+  public List<Setting> comments() {
+    String content = Encoding.withoutMark(text);
+    return switch (kind()) {
+      case XML -> inContext(XmlSettings.of(Comments.inXml(content)));
+      case SOURCE -> SourceSettings.of(Comments.inSource(content), isJava());
+      case SCRIPT -> LineSettings.ofScript(Comments.inLines(content));
+      case PROPERTIES, YAML, JSON, VARIABLES, CONFIGURATION ->
+          inContext(LineSettings.ofProse(Comments.inLines(content)));
+      case SQL, KEY_STORE, OTHER -> List.of();
+    };
+  }
+
+  private boolean isJava() {
+    return name.endsWith(".java");
+  }
+
+  private List<Setting> inContext(List<Setting> settings) {
+    return FileKind.isTranslation(name)
+        ? settings.stream().map(each -> each.withForm(Form.TEXT)).toList()
+        : settings;
   }
 
   @Override

@@ -3,21 +3,20 @@ package dev.latchkey.command.audit.internal.file;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.latchkey.command.audit.internal.file.Setting.Form;
-import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.IdentityHashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.DumperOptions.FlowStyle;
 import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.composer.Composer;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
@@ -25,12 +24,14 @@ import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
+import org.yaml.snakeyaml.parser.ParserImpl;
+import org.yaml.snakeyaml.resolver.Resolver;
 
 /** Reads YAML with the conventions of Compose files and Kubernetes manifests. */
 final class YamlSettings {
 
   /** Maven replaces it; unquoted, it is not valid YAML. */
-  private static final Pattern FILTERED = Pattern.compile("(?<=[:-] )@(?=[\\w.-]+@)");
+  private static final Pattern FILTERED = Pattern.compile("(?<=[:-] )@(?=[\\w.-]++@)");
 
   private static final char AT = '\uE000';
 
@@ -38,35 +39,43 @@ final class YamlSettings {
       Pattern.compile("([A-Za-z_][\\w.-]*)=(.*)", Pattern.DOTALL);
 
   /** An anchor or a tag before a value. */
-  private static final Pattern PROPERTIES = Pattern.compile("(?:[&!]\\S*\\s+)+");
+  private static final Pattern PROPERTIES = Pattern.compile("(?:[&!]\\S*+\\s++)++");
+
+  private static final Pattern FILE = Pattern.compile(".*\\.(?:properties|ya?ml)");
 
   private static final Set<Tag> TYPED = Set.of(Tag.INT, Tag.FLOAT, Tag.BOOL);
 
+  /** SnakeYAML takes no longer text for a number. */
+  private static final int MAX_TYPED = 1024;
+
   private final String text;
   private final Lines lines;
-  private final boolean hasPairs;
+  private final boolean isEmbedded;
+  private final Yaml typed = new Yaml(new SafeConstructor(new LoaderOptions()));
   private final Set<Node> seen = Collections.newSetFromMap(new IdentityHashMap<>());
   private final List<Setting> settings = new ArrayList<>();
   private int document;
 
-  private YamlSettings(String text) {
+  private YamlSettings(String text, boolean isEmbedded) {
     this.text = text;
     this.lines = new Lines(text);
-    this.hasPairs = text.chars().anyMatch(each -> Character.isSurrogate((char) each));
+    this.isEmbedded = isEmbedded;
   }
 
   static List<Setting> of(String text) {
-    return new YamlSettings(text).read();
+    return new YamlSettings(text, false).read();
   }
 
   private List<Setting> read() {
     LoaderOptions options = new LoaderOptions();
     options.setCodePointLimit(Integer.MAX_VALUE);
     options.setMaxAliasesForCollections(Integer.MAX_VALUE);
-    StringReader reader = new StringReader(FILTERED.matcher(text).replaceAll(String.valueOf(AT)));
-    for (Node root : new Yaml(options).composeAll(reader)) {
+    YamlText reader = new YamlText(FILTERED.matcher(text).replaceAll(String.valueOf(AT)));
+    Composer composer = new Composer(new ParserImpl(reader, options), new Resolver(), options);
+    while (composer.checkNode()) {
+      Node root = composer.getNode();
       boolean isSecret =
-          root instanceof MappingNode mapping && "Secret".equals(scalars(mapping).get("kind"));
+          root instanceof MappingNode mapping && "Secret".equals(scalar(mapping, "kind"));
       visit("", root, isSecret ? Form.KUBERNETES_SECRET : Form.YAML);
       document++;
     }
@@ -87,7 +96,7 @@ final class YamlSettings {
       Form inner = form == Form.YAML && isFlow(sequence.getFlowStyle()) ? Form.YAML_FLOW : form;
       int index = 0;
       for (Node each : sequence.getValue()) {
-        visit("%s[%s]".formatted(name, index++), each, inner);
+        visit(Setting.nested(name, "[" + index++ + "]"), each, inner);
       }
     } else if (node instanceof ScalarNode scalar) {
       visit(name, scalar, form);
@@ -99,27 +108,27 @@ final class YamlSettings {
   }
 
   private void visit(String name, MappingNode mapping, Form form) {
-    String variable = scalars(mapping).get("name");
+    String variable = scalar(mapping, "name");
     for (NodeTuple tuple : mapping.getValue()) {
-      String key = tuple.getKeyNode() instanceof ScalarNode scalar ? value(scalar) : "?";
+      String key = tuple.getKeyNode() instanceof ScalarNode scalar ? key(scalar) : "?";
       if (variable != null && key.equals("value")) {
         visit(variable, tuple.getValueNode(), form);
       } else {
-        String separator = name.isEmpty() || key.startsWith("[") ? "" : ".";
-        visit(name + separator + key, tuple.getValueNode(), form);
+        visit(Setting.nested(name, key), tuple.getValueNode(), form);
       }
     }
   }
 
   private void visit(String name, ScalarNode scalar, Form form) {
-    int start = offset(scalar.getStartMark().getIndex());
-    int end = offset(scalar.getEndMark().getIndex());
+    int start = scalar.getStartMark().getIndex();
+    int end = scalar.getEndMark().getIndex();
     Matcher properties = PROPERTIES.matcher(text).region(start, end);
     start = properties.lookingAt() ? properties.end() : start;
     int line = lines.at(start);
     String value = value(scalar);
     Matcher assignment = ASSIGNMENT.matcher(value);
-    if (name.matches(".*\\.(?:properties|ya?ml)")
+    if (!isEmbedded
+        && FILE.matcher(name).matches()
         && scalar.getScalarStyle() == ScalarStyle.LITERAL) {
       embedded(name, value, line);
     } else if (name.endsWith("]") && assignment.matches()) {
@@ -137,8 +146,11 @@ final class YamlSettings {
   }
 
   private void embedded(String name, String value, int line) {
-    for (Setting each :
-        name.endsWith("s") ? PropertiesSettings.of(value, Form.EMBEDDED) : of(value)) {
+    List<Setting> inner =
+        name.endsWith("s")
+            ? PropertiesSettings.of(value, Form.EMBEDDED)
+            : new YamlSettings(value, true).read();
+    for (Setting each : inner) {
       add(Form.EMBEDDED, each.name(), each.value(), line + each.line(), 0, 0);
     }
   }
@@ -151,30 +163,39 @@ final class YamlSettings {
     }
   }
 
-  /** SnakeYAML counts code points. */
-  private int offset(int codePoints) {
-    return hasPairs ? text.offsetByCodePoints(0, codePoints) : codePoints;
-  }
-
-  private static Map<String, String> scalars(MappingNode mapping) {
-    Map<String, String> scalars = new LinkedHashMap<>();
+  private @Nullable String scalar(MappingNode mapping, String name) {
     for (NodeTuple tuple : mapping.getValue()) {
       if (tuple.getKeyNode() instanceof ScalarNode key
+          && key.getValue().equals(name)
           && tuple.getValueNode() instanceof ScalarNode value) {
-        scalars.put(key.getValue(), value(value));
+        return key(value);
       }
     }
-    return scalars;
+    return null;
+  }
+
+  private String key(ScalarNode scalar) {
+    return value(scalar.getTag(), Setting.shortened(scalar.getValue()));
+  }
+
+  /** A tag of a tool, such as {@code !Ref} or {@code !vault}, marks a reference or a ciphertext. */
+  private String value(ScalarNode scalar) {
+    return scalar.getTag().startsWith("!") ? "" : value(scalar.getTag(), scalar.getValue());
   }
 
   /** The text of a value as the application sees it: {@code 010} is 8. */
-  private static String value(ScalarNode scalar) {
-    String value = scalar.getValue();
-    if (scalar.getTag().equals(Tag.NULL)) {
+  private String value(Tag tag, String value) {
+    if (tag.equals(Tag.NULL)) {
       return "";
     }
-    return TYPED.contains(scalar.getTag())
-        ? String.valueOf((Object) new Yaml(new SafeConstructor(new LoaderOptions())).load(value))
-        : value.replace(AT, '@');
+    if (!TYPED.contains(tag) || value.length() > MAX_TYPED) {
+      return value.replace(AT, '@');
+    }
+    try {
+      Object loaded = typed.load(value);
+      return String.valueOf(loaded);
+    } catch (NumberFormatException ex) {
+      return value;
+    }
   }
 }

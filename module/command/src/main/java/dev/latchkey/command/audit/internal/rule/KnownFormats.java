@@ -3,103 +3,169 @@ package dev.latchkey.command.audit.internal.rule;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.util.Base64;
-import java.util.Collections;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Secrets that are recognized by their text alone, whatever their name. */
+/** Secrets that are recognized by the text around them, whatever the name of their setting. */
 final class KnownFormats {
 
-  private static final Map<String, Pattern> FORMATS = formats();
+  private static final String ARGUMENT = "[\"']?+([^\\s\"']++)";
 
-  private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/]{8,}={0,2}");
+  private static final String ON_COMMAND_LINE = "password on a command line";
 
-  private static final Pattern CREDENTIALS = Pattern.compile("[\\w.@-]+:[\\x21-\\x7e]+");
+  private static final List<Format> FORMATS =
+      List.of(
+          format(
+              "password in a URL",
+              "://",
+              "://[^\\s:/?#@]{0,256}+:(?!\\d++[?;,])"
+                  + "([^\\s/@]{1,512}+(?:@[^\\s/@,?:\"']{1,64}+(?=@)){0,4}+)@"),
+          format("password in a URL", "jdbc:oracle", "jdbc:oracle:\\w++:\\w++/([^\\s@]{1,128}+)@"),
+          format(
+              "JSON Web Token", "eyj", "(?<![\\w-])(eyJ[\\w-]{8,}+\\.eyJ[\\w-]{8,}+\\.[\\w-]*+)"),
+          format("signature of a shared access URL", "sig=", "[?&]sig=([\\w%+/=-]{20,}+)"),
+          format(
+              "authorization header",
+              " ",
+              "(?i)\\b(?:basic|bearer|api-token|apikey|token|x-api-key:) ++"
+                  + "(?=[\\w.~+/-]{0,64}(?:\\d[a-z]|=(?![\\w$\"'])))([\\w.~+/=-]{12,}+)"),
+          format(
+              ON_COMMAND_LINE,
+              "pass",
+              "(?:(?<![\\w-])(?:--(?:[a-z]{1,20}-){0,3}password|-(?:src|dest)?(?:store|key)pass"
+                  + "|(?:--)?requirepass|sshpass -p) ++|-pass(?:in|out|word)? pass:)(?!-)"
+                  + ARGUMENT),
+          format(ON_COMMAND_LINE, " -p", "\\b(?:mysql|mariadb)[^|;\\n]{0,200}? -p" + ARGUMENT),
+          format(
+              ON_COMMAND_LINE,
+              " -p ",
+              "\\b(?:(?:docker|podman) login|mongo(?:sh|dump|restore)? -)[^|;\\n]{0,200}? -p ++"
+                  + ARGUMENT),
+          format(ON_COMMAND_LINE, " -a ", "\\bredis-cli[^|;\\n]{0,200}? -a ++" + ARGUMENT),
+          format(
+              ON_COMMAND_LINE,
+              "-u",
+              "(?:^|\\s)(?:-u|--user)[ =][\"']?+(?!\\d++:|([\\w-]++):\\1(?!\\S))[\\w.@-]++:([^\\s\"']++)"),
+          format(
+              ON_COMMAND_LINE,
+              "chpasswd",
+              "\\becho [\"']?\\w++:([^\\s\"']++)[\"']? ?\\| ?chpasswd"),
+          format(
+              "password in SQL",
+              "'",
+              "(?i)\\b(?:identified (?:with \\w++ )?by|(?:user|role) [^;\\n]{1,100}? password)"
+                  + " ++'([^']{1,256}+)'"));
+
+  /** A name before its value: in a URL, a command, a connection string or JSON. */
+  private static final Pattern NAME =
+      Pattern.compile(
+          "(?<![\\w.-])([\\w.-]++)(?:=(?!=)| ?= ?(?=[\"'])|\\\\?[\"'] ?: ?(?=\\\\?[\"']))");
+
+  private static final Pattern VALUE =
+      Pattern.compile("\\\\?\"([^\"\\\\\\n]*+)\\\\?\"|'([^'\\n]*+)'|([^\\s\"'&;,]++)");
+
+  /** Where a program fills in the value: a variable, a parameter of SQL, or a format. */
+  private static final Pattern GAP =
+      Pattern.compile(
+          "(?s)\\\\?\\$[\\w(@{].*|[`\\\\({^+].*|\\.[*+].*|%(?:\\d\\$)?[sd]\\W*+|%~?\\w++%.*|%\\d|[:@][A-Za-z_]++\\W*+"
+              + "|\\?\\d*+\\W*+|\\W++|(?:\\w++\\.)?\\w++\\(.*|\\s.*");
+
+  private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/]{8,}+={0,2}");
+
+  private static final Pattern CREDENTIALS = Pattern.compile("[\\w.@-]{2,}+:[\\x21-\\x7e]{3,}+");
 
   private KnownFormats() {}
 
-  /** If a format has a group, the group is the secret. */
-  private static Map<String, Pattern> formats() {
-    Map<String, Pattern> formats = new LinkedHashMap<>();
-    add(
-        formats,
-        "private key in PEM format",
-        "-----BEGIN [A-Z ]*PRIVATE KEY-----(?s:.*?)(?:-----END [A-Z ]*PRIVATE KEY-----|$)");
-    add(
-        formats,
-        "password in a URL",
-        "\\b[a-z][a-z0-9+.:-]{0,40}://(?>\\$\\{[^{}]*}|[^\\s:/?#@$])*"
-            + ":((?>\\$\\{[^{}]*}|[^\\s/@$]|\\$(?!\\{))+)@");
-    add(formats, "JSON Web Token", "\\beyJ[\\w-]{8,}\\.eyJ[\\w-]{8,}\\.[\\w-]*");
-    add(formats, "token of GitHub", "\\b(?:gh[oprsu]_\\w{30,}|github_pat_\\w{40,})");
-    add(formats, "token of GitLab", "\\bgl(?:pat|dt|rt|cbt|ptt|ft|soat)-[\\w-]{20,}");
-    add(formats, "access key of AWS", "\\b(?:AKIA|ASIA)[A-Z2-7]{16}\\b");
-    add(formats, "token of Slack", "\\bxox[abeoprs]-[\\w-]*\\d[\\w-]{9,}|\\bxapp-\\d-[\\w-]{10,}");
-    add(
-        formats,
-        "webhook of Slack",
-        "https://hooks\\.slack\\.com/(?:services|workflows)/[\\w/]{20,}");
-    add(formats, "key of Stripe", "\\b(?:[rs]k_(?:live|test)|whsec)_\\w{16,}");
-    add(formats, "key of SendGrid", "\\bSG\\.[\\w-]{16,}\\.[\\w-]{16,}");
-    add(formats, "key of Google", "\\bAIza[\\w-]{35}|\\bGOCSPX-[\\w-]{20,}|\\bya29\\.[\\w-]{20,}");
-    add(formats, "token of npm", "\\bnpm_[A-Za-z0-9]{30,}");
-    add(formats, "token of PyPI", "\\bpypi-[\\w-]{50,}");
-    add(formats, "token of Vault", "\\b(?:hv[sbr]|s)\\.[A-Za-z0-9_-]{24,}");
-    add(formats, "key of an AI service", "\\bsk-(?:ant-|proj-|svcacct-|or-)?[\\w-]{20,}");
-    add(formats, "token of Telegram", "\\b\\d{8,10}:AA[\\w-]{33}");
-    add(formats, "token of Shopify", "\\bshp(?:at|ca|pa|ss)_[a-fA-F0-9]{32}");
-    add(formats, "token of DigitalOcean", "\\bdo[opr]_v1_[a-f0-9]{64}");
-    add(formats, "token of Docker Hub", "\\bdckr_(?:pat|oat)_[\\w-]{20,}");
-    add(formats, "token of Grafana", "\\bgl(?:sa|c)_[\\w+/=]{32,}");
-    add(formats, "token of Dynatrace", "\\bdt0[a-z]\\d{2}\\.[A-Z0-9]{24}\\.[A-Z0-9]{64}");
-    add(formats, "key of New Relic", "\\bNRAK-[A-Z0-9]{27}");
-    add(formats, "token of Square", "\\b(?:EAAA|sq0[a-z]{3}-)[\\w-]{22,}");
-    add(formats, "token of Databricks", "\\bdapi[a-f0-9]{32}");
-    add(formats, "key of Mailgun", "\\bkey-[a-f0-9]{32}\\b");
-    add(formats, "token of Atlassian", "\\bATATT3[\\w=-]{50,}");
-    add(formats, "signature of a shared access URL", "[?&]sig=([\\w%+/=-]{20,})");
-    add(
-        formats,
-        "authorization header",
-        "(?i)\\b(?:basic|bearer|api-token|apikey|token)\\s+((?=\\S*[\\d=])[\\w.~+/=-]{12,})");
-    add(
-        formats,
-        "password or key within a value",
-        "(?i)(?:password|passwd|pwd|secret|accountkey|sharedaccesskey|access[_-]?token|requirepass)"
-            + "(?:\\s*=\\s*|\\s+(?<=requirepass\\s|--\\w{0,20}password\\s))[\"']?([^\\s\"'&;,]+)");
-    add(
-        formats,
-        "password on a command line",
-        "(?:^|\\s)(?:-u|--user)[ =][\"']?[\\w.@-]+:([^\\s\"']+)");
-    return Collections.unmodifiableMap(formats);
+  private static Format format(String name, String hint, String pattern) {
+    return new Format(name, hint, Pattern.compile(pattern));
   }
 
-  private static void add(Map<String, Pattern> formats, String name, String pattern) {
-    formats.put(name, Pattern.compile(pattern));
-  }
-
+  /**
+   * @param value a value whose placeholders are masked
+   */
   static Optional<PlaintextSecret> find(String value) {
-    for (Map.Entry<String, Pattern> format : FORMATS.entrySet()) {
-      Matcher matcher = format.getValue().matcher(value);
-      while (matcher.find()) {
-        int group = matcher.groupCount();
-        if (!Values.isNone(matcher.group(group))) {
-          return Optional.of(
-              new PlaintextSecret(matcher.start(group), matcher.end(group), format.getKey()));
+    Optional<PlaintextSecret> found = Optional.empty();
+    for (PlaintextSecret token : Tokens.in(value)) {
+      found = PlaintextSecret.either(found, () -> Optional.of(token));
+    }
+    String lowercase = value.toLowerCase(Locale.ROOT);
+    for (Format format : FORMATS) {
+      if (lowercase.contains(format.hint())) {
+        found = PlaintextSecret.either(found, () -> format.find(value));
+      }
+    }
+    found = PlaintextSecret.either(found, () -> named(value));
+    return PlaintextSecret.either(found, () -> encodedCredentials(value));
+  }
+
+  private static Optional<PlaintextSecret> named(String text) {
+    Optional<PlaintextSecret> found = Optional.empty();
+    Matcher name = NAME.matcher(text);
+    Matcher value = VALUE.matcher(text);
+    int position = 0;
+    while (!PlaintextSecret.isCertain(found) && name.find(position)) {
+      position = name.end();
+      Name named = Name.of(name.group(1));
+      if (named.isOfSecret() && value.region(position, text.length()).lookingAt()) {
+        position = value.end();
+        int group = value.start(1) >= 0 ? 1 : value.start(2) >= 0 ? 2 : 3;
+        if (!isOrdinary(named, value.group(group))) {
+          found =
+              PlaintextSecret.either(
+                  found, () -> secret(value, group, "password or key within a value"));
         }
       }
     }
-    return isEncodedCredentials(value)
-        ? Optional.of(new PlaintextSecret(0, value.length(), "encoded username and password"))
+    return found;
+  }
+
+  /** Whether a parameter such as {@code token=next} is something else than its name says. */
+  private static boolean isOrdinary(Name name, String value) {
+    boolean isVariable = name.text().contains("_") || name.text().contains(".");
+    return Values.isLocation(value)
+        || (Values.isQuantity(value) && (name.isOfQuantity() || name.isOfToken()))
+        || (Values.isMessage(value) && name.isOfText())
+        || (Values.isWords(value) && (name.isOfToken() || !(name.isOfPassword() || isVariable)));
+  }
+
+  private static Optional<PlaintextSecret> secret(Matcher match, int group, String why) {
+    String text = match.group(group);
+    return Values.isNone(text) || Placeholders.areIn(text) || GAP.matcher(text).matches()
+        ? Optional.empty()
+        : Optional.of(
+            new PlaintextSecret(
+                match.start(group), match.end(group), why, Examples.isLikely(text)));
+  }
+
+  private static Optional<PlaintextSecret> encodedCredentials(String value) {
+    boolean isEncoded =
+        value.length() % 4 == 0
+            && BASE64.matcher(value).matches()
+            && CREDENTIALS
+                .matcher(new String(Base64.getDecoder().decode(value), ISO_8859_1))
+                .matches();
+    return isEncoded
+        ? Optional.of(
+            new PlaintextSecret(0, value.length(), "encoded username and password", false))
         : Optional.empty();
   }
 
-  private static boolean isEncodedCredentials(String value) {
-    return value.length() % 4 == 0
-        && BASE64.matcher(value).matches()
-        && CREDENTIALS.matcher(new String(Base64.getDecoder().decode(value), ISO_8859_1)).matches();
+  /**
+   * @param hint a lowercase text without which the pattern cannot match
+   * @param pattern its last group is the secret
+   */
+  private record Format(String name, String hint, Pattern pattern) {
+
+    Optional<PlaintextSecret> find(String value) {
+      Optional<PlaintextSecret> found = Optional.empty();
+      Matcher match = pattern.matcher(value);
+      while (!PlaintextSecret.isCertain(found) && match.find()) {
+        found = PlaintextSecret.either(found, () -> secret(match, match.groupCount(), name));
+      }
+      return found;
+    }
   }
 }
