@@ -1,6 +1,7 @@
 package dev.latchkey.fields;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.autoconfigure.key.internal.EveryBean;
 import dev.latchkey.fields.value.internal.ColumnUses;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.rotation.KeyReferences;
@@ -45,9 +46,15 @@ final class UncountedColumns implements KeyReferences {
 
   /** Such a bean may count any column, so the application is trusted. */
   private boolean hasCounterOfItsOwn(KeysetId keyset) {
-    return beans.getBeansOfType(KeyReferences.class).values().stream()
-        .filter(each -> !(each instanceof Reencryption) || each.covers(keyset))
+    return EveryBean.of(KeyReferences.class, beans).values().stream()
+        .filter(each -> each.covers(keyset) || mayCountAnyKeyset(each))
         .anyMatch(each -> !uses.explains(each.what()));
+  }
+
+  private boolean mayCountAnyKeyset(KeyReferences counter) {
+    return !(counter instanceof Reencryption)
+        && beans.getBean(RotationService.class).keysets().values().stream()
+            .noneMatch(each -> counter.covers(each.id()));
   }
 
   @Override

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import dev.latchkey.autoconfigure.RotatingKeyAutoConfiguration;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import dev.latchkey.key.KeyState;
+import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeyReferences;
 import dev.latchkey.key.rotation.RotationRefusedException;
@@ -79,6 +80,31 @@ class UncountedColumnsTests {
   void endsAKeyWhenEveryColumnIsCounted() {
     application.run(
         context -> assertThat(endKeyOf("iban", context)).isEqualTo(KeyState.DESTROY_SCHEDULED));
+  }
+
+  @Test
+  void keepsAKeyWhenTheApplicationCountsOnlyAnotherKeyset() {
+    KeyReferences ofOrders =
+        new KeyReferences() {
+          @Override
+          public long count(KeysetId keyset, long keyId) {
+            return 0;
+          }
+
+          @Override
+          public boolean covers(KeysetId keyset) {
+            return keyset.name().equals("orders");
+          }
+        };
+
+    application
+        .withPropertyValues("latchkey.keysets.orders.template=AES256_GCM")
+        .withBean(KeyReferences.class, () -> ofOrders)
+        .run(
+            context ->
+                assertThatExceptionOfType(RotationRefusedException.class)
+                    .isThrownBy(() -> endKeyOf("email", context))
+                    .withMessageContaining("Nothing counts the rows of customer.email"));
   }
 
   @Test

@@ -12,6 +12,7 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.annotation.BlindIndex;
 import dev.latchkey.fields.annotation.Encrypted;
 import dev.latchkey.jpa.Database.Schema;
+import dev.latchkey.reencryption.Tenants;
 import jakarta.persistence.Column;
 import jakarta.persistence.Embeddable;
 import jakarta.persistence.Entity;
@@ -19,6 +20,8 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Lob;
 import jakarta.validation.constraints.Size;
 import java.nio.file.Path;
+import java.sql.Statement;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hibernate.annotations.ColumnDefault;
@@ -308,6 +311,30 @@ class ColumnsIntegrationTests {
         });
     assertThat(schema.text("select count(*) from pg_largeobject where loid = " + number))
         .isEqualTo("0");
+  }
+
+  @Test
+  void asksTheTenantWhetherANumberIsALargeObject() {
+    Schema tenant =
+        memos(Database.POSTGRESQL, "text")
+            .execute("insert into memo values (1, null, '42'), (2, null, lo_from_bytea(0, 'a'))");
+    String number = tenant.text("select body from memo where id = 2");
+    Tenants tenants =
+        Tenants.perTransaction(
+            () -> List.of(tenant.text("select current_schema")),
+            (name, connection) -> {
+              try (Statement select = connection.createStatement()) {
+                select.execute("set local search_path to " + name);
+              }
+            });
+
+    run(
+        version(Database.POSTGRESQL.create(), keys, LargeMemo.class)
+            .withBean(Tenants.class, () -> tenants),
+        application -> assertThat(application.reencrypt("customers").failed()).isOne());
+
+    assertThat(tenant.text("select body from memo where id = 1")).startsWith("lk:");
+    assertThat(tenant.text("select body from memo where id = 2")).isEqualTo(number);
   }
 
   @Embeddable

@@ -2,6 +2,7 @@ package dev.latchkey.reencryption;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.live.Reencryptor;
+import dev.latchkey.reencryption.internal.RoutedReencryptor;
 import dev.latchkey.reencryption.internal.sql.StoredRow;
 import dev.latchkey.reencryption.internal.sql.StoredRow.Change;
 import java.security.GeneralSecurityException;
@@ -42,7 +43,10 @@ final class Run<I> {
   private @Nullable Long total;
 
   Run(Reencryptor reencryptor, Rows<I> rows, @Nullable I position, Consumer<String> failures) {
-    this.reencryptor = reencryptor;
+    this.reencryptor =
+        reencryptor instanceof RoutedReencryptor routed && rows instanceof Rows.OfColumn<I> table
+            ? routed.on(table.column().route())
+            : reencryptor;
     this.rows = rows;
     this.hidden = rows.hidden("read").orElse(null);
     this.failed = new FailedRows<>(rows, reencryptor.keyset(), failures);

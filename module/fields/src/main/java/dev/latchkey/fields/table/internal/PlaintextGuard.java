@@ -3,12 +3,11 @@ package dev.latchkey.fields.table.internal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.latchkey.fields.value.internal.StoredForm;
-import java.sql.Connection;
+import dev.latchkey.fields.value.internal.StoredValues;
+import dev.latchkey.reencryption.internal.Route;
 import java.sql.SQLException;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import javax.sql.DataSource;
 
 /**
  * Keeps a job from replacing text that is not the plaintext itself. Startup reports such columns,
@@ -17,8 +16,8 @@ import javax.sql.DataSource;
  * @param wasLargeObject whether PostgreSQL stored the plaintext as a large object
  */
 record PlaintextGuard(
-    String table, String column, StoredForm form, boolean wasLargeObject, DataSource database)
-    implements Consumer<byte[]> {
+    String table, String column, StoredForm form, boolean wasLargeObject, Route route)
+    implements StoredValues.Guard {
 
   private static final Pattern NUMBER = Pattern.compile("\\d{1,10}");
 
@@ -26,7 +25,12 @@ record PlaintextGuard(
   private static final char REPLACEMENT = 0xFFFD;
 
   @Override
-  public void accept(byte[] stored) {
+  public PlaintextGuard on(Route tenant) {
+    return new PlaintextGuard(table, column, form, wasLargeObject, tenant);
+  }
+
+  @Override
+  public void check(byte[] stored) {
     if (form == StoredForm.BYTES) {
       return;
     }
@@ -36,14 +40,18 @@ record PlaintextGuard(
     if (!isNumber && !isReplaced) {
       return;
     }
-    try (Connection connection = database.getConnection()) {
-      Optional<LiveColumn> live = LiveColumn.find(connection, table, column);
-      if (isReplaced && live.map(LiveColumn::isBinary).orElse(true)) {
-        throw refused("is bytes that are not text");
-      }
-      if (isNumber && (live.isEmpty() || live.get().isLargeObject(Long.parseLong(text)))) {
-        throw refused("is the number of a large object");
-      }
+    try {
+      route.read(
+          connection -> {
+            Optional<LiveColumn> live = LiveColumn.find(connection, table, column);
+            if (isReplaced && live.map(LiveColumn::isBinary).orElse(true)) {
+              throw refused("is bytes that are not text");
+            }
+            if (isNumber && (live.isEmpty() || live.get().isLargeObject(Long.parseLong(text)))) {
+              throw refused("is the number of a large object");
+            }
+            return true;
+          });
     } catch (SQLException ex) {
       throw refused("cannot be checked (SQL state %s)".formatted(ex.getSQLState()));
     }

@@ -10,6 +10,7 @@ import dev.latchkey.fields.value.internal.StoredValues;
 import dev.latchkey.fields.value.internal.ValueCipher;
 import dev.latchkey.reencryption.JdbcColumn;
 import dev.latchkey.reencryption.Reencryption;
+import dev.latchkey.reencryption.internal.Route;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -95,7 +96,7 @@ public record TableColumn(
   private Stream<Reencryption<?>> reencryptions(
       JdbcColumn<?> stored, @Nullable JdbcColumn<?> indexed, DataSource database) {
     PlaintextGuard guard =
-        new PlaintextGuard(table, name, form(), mapping.wasLargeObject, database);
+        new PlaintextGuard(table, name, form(), mapping.wasLargeObject, Route.to(database));
     Stream<Reencryption<?>> values =
         declared.keysets().stream()
             .map(keys -> StoredValues.of(declared.cipher(), keys, form(), guard).in(stored));

@@ -4,12 +4,13 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.live.Reencryptor;
 import dev.latchkey.reencryption.JdbcColumn;
 import dev.latchkey.reencryption.Reencryption;
+import dev.latchkey.reencryption.internal.Route;
+import dev.latchkey.reencryption.internal.RoutedReencryptor;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -18,14 +19,25 @@ import java.util.function.Function;
  *
  * @param keys the keyset whose ciphertexts are counted
  * @param inRow the cipher of a row, from the associated data that the column read for it
- * @param beforeReplacing sees each plaintext first, and throws if it must remain
  */
 public record StoredValues(
     Reencryptor keys,
     StoredForm form,
     Function<byte[], ValueCipher<?>> inRow,
-    Consumer<byte[]> beforeReplacing)
-    implements Reencryptor {
+    Guard beforeReplacing)
+    implements RoutedReencryptor {
+
+  /** Sees each plaintext before it is replaced, and throws if it must remain. */
+  @FunctionalInterface
+  public interface Guard {
+
+    void check(byte[] plaintext);
+
+    /** The guard for the rows of one tenant. */
+    default Guard on(Route route) {
+      return this;
+    }
+  }
 
   /** The values of a column that provides the associated data of each row, or none. */
   public static StoredValues of(ValueCipher<?> cipher, StoredForm form) {
@@ -40,7 +52,7 @@ public record StoredValues(
 
   /** The values of a column that provides the {@link #contextsOf contexts} of each row, or none. */
   public static StoredValues of(
-      ValueCipher<?> cipher, ColumnKeys keys, StoredForm form, Consumer<byte[]> beforeReplacing) {
+      ValueCipher<?> cipher, ColumnKeys keys, StoredForm form, Guard beforeReplacing) {
     ValueCipher<?> job = cipher.uncounted();
     return new StoredValues(
         keys.ids(), form, data -> data.length == 0 ? job : in(job, data), beforeReplacing);
@@ -78,6 +90,11 @@ public record StoredValues(
   }
 
   @Override
+  public Reencryptor on(Route route) {
+    return new StoredValues(keys, form, inRow, beforeReplacing.on(route));
+  }
+
+  @Override
   public String keyset() {
     return keys.keyset();
   }
@@ -112,7 +129,7 @@ public record StoredValues(
     try {
       ValueCipher<?> cipher = inRow.apply(associatedData);
       if (cipher.acceptsPlaintext() && cipher.isPlaintext(stored, form)) {
-        beforeReplacing.accept(stored);
+        beforeReplacing.check(stored);
       }
       return cipher.reencrypt(stored, form);
     } catch (IllegalStateException | IllegalArgumentException ex) {

@@ -1,0 +1,10 @@
+package dev.latchkey.reencryption.internal;
+
+import dev.latchkey.key.live.Reencryptor;
+
+/** A re-encryptor that asks the database about a value, and has to ask the one of its tenant. */
+public interface RoutedReencryptor extends Reencryptor {
+
+  /** The re-encryptor for the rows that a route leads to. */
+  Reencryptor on(Route route);
+}
