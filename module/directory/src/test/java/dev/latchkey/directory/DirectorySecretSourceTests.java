@@ -180,14 +180,16 @@ class DirectorySecretSourceTests {
   void noticesAChangeAfterTheClockWasSetBack() throws IOException {
     Path file = Files.createDirectory(root.resolve("db")).resolve("password");
     Files.writeString(file, "old");
-    SecretValue held = read("db");
-    Files.writeString(file, "newer"); // the file system's clock may not have ticked
+    // by the time that the file has settled, the file system's clock has ticked
+    SecretValue held =
+        source(Duration.ofMillis(50), Clock.systemUTC()).read("db", null).orElseThrow();
+    Files.writeString(file, "new");
 
     SecretSource source =
         source(Duration.ofMillis(50), Clock.offset(Clock.systemUTC(), Duration.ofHours(-1)));
 
     assertThat(source.check("db", held)).isEqualTo(News.CHANGED);
-    assertThat(source.read("db", null).orElseThrow().get("password")).isEqualTo("newer");
+    assertThat(source.read("db", null).orElseThrow().get("password")).isEqualTo("new");
   }
 
   @ParameterizedTest

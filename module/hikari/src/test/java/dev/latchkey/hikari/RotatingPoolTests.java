@@ -141,6 +141,7 @@ class RotatingPoolTests {
   @Test
   void replacesConnectionsImmediatelyWhenAStatementFailsAsIfTheUserWereDropped()
       throws SQLException {
+    pool.setMaximumPoolSize(1); // or the pool opens a second one while the first is borrowed
     Connection old = physical();
     fail("42501");
     assertThat(tasks.delays).as("nothing is to be done").isEmpty();
@@ -152,7 +153,7 @@ class RotatingPoolTests {
 
     assertThat(tasks.delays).hasSize(2).last().isEqualTo(0L);
     tasks.run();
-    await().untilAsserted(() -> assertThat(database.closed).contains(old));
+    await().untilAsserted(() -> assertThat(database.closed).containsExactly(old));
   }
 
   private void fail(String state) {

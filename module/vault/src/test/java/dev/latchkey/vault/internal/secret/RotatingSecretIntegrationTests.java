@@ -441,7 +441,7 @@ final class RotatingSecretIntegrationTests {
   @Test
   void letsLeasesExpireWhenRevocationIsDenied() throws SQLException {
     DatabaseSecrets engine = DatabaseSecrets.mount(server, database);
-    String path = engine.role(Duration.ofHours(1), Duration.ofHours(10));
+    String path = engine.role(Duration.ofSeconds(6), Duration.ofHours(10));
     String token =
         server.token(
             "default", server.policy("path \"%s\" { capabilities = [\"read\"] }".formatted(path)));
@@ -453,6 +453,10 @@ final class RotatingSecretIntegrationTests {
       secrets.close();
     }
     connect(last).close();
+    assertThat(engine.leases(path)).hasSize(1);
+
+    await().atMost(Duration.ofSeconds(30)).until(() -> engine.leases(path).isEmpty());
+    assertThat(database.hasUser(last.get("username"))).isFalse();
   }
 
   @Test
