@@ -63,9 +63,11 @@
     <!-- Test processes live for seconds: the optimizing compiler would cost them more than it saves. -->
     <!-- With a parallelism of 1, Java 17 would avoid the common pool, unlike on most servers. -->
     <!-- Without nodelay, the JDK's HTTP server delays each response on a reused connection by 40 ms. -->
-    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djava.util.concurrent.ForkJoinPool.common.parallelism=2 -Dsun.net.httpserver.nodelay=true</argLine>
-    <!-- Processes for the tests of one module, which mostly wait for servers. -->
-    <forkCount>2</forkCount>
+    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m -XX:+UseSerialGC -Djava.util.concurrent.ForkJoinPool.common.parallelism=2 -Dsun.net.httpserver.nodelay=true</argLine>
+    <!-- Each process loads Spring and starts servers again. Only modules that others wait for have a second one. -->
+    <forkCount>1</forkCount>
+    <!-- What 'mvn test' leaves to 'mvn verify'. -->
+    <integration-tests>**/*IntegrationTests.java</integration-tests>
     <!-- Tags of tests whose server needs micromamba, or that take long. The profiles of these names run them. -->
     <excludedGroups>mysql,thorough</excludedGroups>
     <!-- Where tests record that the machine lacks their server. If it is empty, they fail instead. -->
@@ -255,7 +257,7 @@
               <include>**/*Tests.java</include>
             </includes>
             <excludes>
-              <exclude>**/*IntegrationTests.java</exclude>
+              <exclude>${integration-tests}</exclude>
             </excludes>
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
@@ -271,7 +273,7 @@
           <version>3.5.4</version>
           <configuration>
             <includes>
-              <include>**/*IntegrationTests.java</include>
+              <include>${integration-tests}</include>
             </includes>
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
@@ -303,7 +305,7 @@
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
               <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-              <arg>-Xplugin:ErrorProne -XepDisableAllChecks -XepExcludedPaths:.*/(src/test|generated-sources)/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=dev.latchkey.annotation.RotatingKey</arg>
+              <arg>-Xplugin:ErrorProne -XepDisableAllChecks -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=dev.latchkey.annotation.RotatingKey</arg>
             </compilerArgs>
             <annotationProcessorPaths>
               <path>
@@ -328,6 +330,20 @@
               </path>
             </annotationProcessorPaths>
           </configuration>
+          <executions>
+            <execution>
+              <!-- NullAway and the processors are for main sources, and take seconds to load. -->
+              <id>default-testCompile</id>
+              <configuration>
+                <proc>none</proc>
+                <annotationProcessorPaths combine.self="override"/>
+                <compilerArgs combine.self="override">
+                  <arg>-Xlint:all,-processing,-serial,-classfile</arg>
+                  <arg>-XDstringConcat=inline</arg>
+                </compilerArgs>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -456,6 +472,7 @@
               <systemPropertyVariables>
                 <latchkey.texts.thousands>120</latchkey.texts.thousands>
                 <latchkey.simulation.fleet>10000</latchkey.simulation.fleet>
+                <latchkey.simulation.seeds>20</latchkey.simulation.seeds>
               </systemPropertyVariables>
             </configuration>
           </plugin>
@@ -474,6 +491,8 @@
                 <latchkey.race.rotations>100</latchkey.race.rotations>
                 <latchkey.policies.namespace>true</latchkey.policies.namespace>
                 <latchkey.test.values>200</latchkey.test.values>
+                <latchkey.test.every-zone>true</latchkey.test.every-zone>
+                <latchkey.test.rows>20000</latchkey.test.rows>
                 <latchkey.hsm.writes>100000</latchkey.hsm.writes>
               </systemPropertyVariables>
             </configuration>

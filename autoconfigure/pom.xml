@@ -13,6 +13,10 @@
   <name>Latchkey Spring Boot Auto-configuration</name>
   <description>Lookups, keysets as beans, the rotation endpoint: everything Spring</description>
 
+  <properties>
+    <forkCount>2</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.latchkey</groupId>

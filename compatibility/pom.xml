@@ -13,6 +13,10 @@
   <name>Latchkey Compatibility</name>
   <description>Tests with libraries that must not be on the class path of other tests</description>
 
+  <properties>
+    <integration-tests>**/*Tests.java</integration-tests> <!-- All of them start whole applications. -->
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.latchkey</groupId>

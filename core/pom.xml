@@ -14,6 +14,7 @@
   <description>Keysets, their rotation and their stores, without any framework</description>
 
   <properties>
+    <forkCount>2</forkCount>
     <argLine/> <!-- The simulation runs long enough for the optimizing compiler. -->
   </properties>
 

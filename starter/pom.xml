@@ -13,6 +13,10 @@
   <name>Latchkey Spring Boot Starter</name>
   <description>Starter for cryptographic keys and secrets in Vault that rotate automatically</description>
 
+  <properties>
+    <forkCount>2</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.springframework.boot</groupId>

@@ -15,6 +15,10 @@
   <name>Latchkey Benchmarks: Entities</name>
   <description>Cost of reading entities with encrypted attributes</description>
 
+  <properties>
+    <integration-tests>**/*Tests.java</integration-tests> <!-- All of them start whole applications. -->
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.latchkey</groupId>

@@ -14,6 +14,10 @@
   <name>Latchkey Compatibility with WebFlux</name>
   <description>Tests of every module on a class path without servlets</description>
 
+  <properties>
+    <integration-tests>**/*Tests.java</integration-tests> <!-- All of them start whole applications. -->
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.latchkey</groupId>

@@ -14,6 +14,10 @@
   <name>Latchkey Compatibility with Releases</name>
   <description>Tests that open what each release stored, and the program that records it</description>
 
+  <properties>
+    <integration-tests>**/*Tests.java</integration-tests> <!-- All of them start whole applications. -->
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.latchkey</groupId>

@@ -14,10 +14,6 @@
   <name>Latchkey AWS Secrets Manager</name>
   <description>Secrets from AWS Secrets Manager</description>
 
-  <properties>
-    <forkCount>1</forkCount> <!-- A second process would take longer to start than it saves. -->
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.latchkey</groupId>

@@ -14,10 +14,6 @@
   <name>Latchkey Directory</name>
   <description>Secrets from mounted files</description>
 
-  <properties>
-    <forkCount>1</forkCount> <!-- A second process would take longer to start than it saves. -->
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.latchkey</groupId>

@@ -14,6 +14,10 @@
   <name>Latchkey Vault</name>
   <description>Keysets and secrets in HashiCorp Vault or OpenBao</description>
 
+  <properties>
+    <forkCount>2</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.latchkey</groupId>

@@ -15,6 +15,7 @@
   <description>Entities with encrypted attributes that can be searched</description>
 
   <properties>
+    <integration-tests>**/*Tests.java</integration-tests> <!-- All of them start whole applications. -->
     <spring-boot.run.skip>false</spring-boot.run.skip>
   </properties>
 

@@ -38,6 +38,8 @@ class ExistingValuesIntegrationTests {
   private static final long SEED = Long.getLong("latchkey.test.seed", 1);
   private static final int ROWS = Integer.getInteger("latchkey.test.values", 5);
 
+  private static final boolean EVERY_ZONE = Boolean.getBoolean("latchkey.test.every-zone");
+
   private final TimeZone machine = TimeZone.getDefault();
 
   @AfterEach
@@ -50,18 +52,23 @@ class ExistingValuesIntegrationTests {
     DateTimeUtils.resetCalendar();
   }
 
-  /** In the last time zone, Hibernate writes timestamps in another one than the JVM's. */
+  /**
+   * In the last time zone, Hibernate writes timestamps in another one than the JVM's. UTC, where
+   * the fewest things go wrong, is left to the thorough run, as is all but one zone of lenient
+   * MariaDB.
+   */
   static Stream<Arguments> setups() {
     return Stream.of(Database.values())
         .flatMap(
             database ->
                 Stream.of(
-                    arguments(database, "UTC", List.of()),
-                    arguments(database, "Europe/Berlin", List.of()),
-                    arguments(
-                        database,
-                        "America/St_Johns",
-                        List.of("spring.jpa.properties.hibernate.jdbc.time_zone=UTC"))));
+                        arguments(database, "UTC", List.of()),
+                        arguments(database, "Europe/Berlin", List.of()),
+                        arguments(
+                            database,
+                            "America/St_Johns",
+                            List.of("spring.jpa.properties.hibernate.jdbc.time_zone=UTC")))
+                    .skip(EVERY_ZONE ? 0 : database == Database.LENIENT_MARIADB ? 2 : 1));
   }
 
   @ParameterizedTest

@@ -216,7 +216,8 @@ final class SharingIntegrationTests {
   }
 
   private static void await(BooleanSupplier condition) {
-    while (!condition.getAsBoolean()) { // the test has a timeout
+    while (!condition.getAsBoolean()) {
+      assertThat(Thread.currentThread().isInterrupted()).as("timed out").isFalse();
       LockSupport.parkNanos(20_000_000);
     }
   }

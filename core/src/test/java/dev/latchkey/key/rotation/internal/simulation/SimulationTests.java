@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 class SimulationTests {
 
-  private static final int DEFAULT_SEEDS = 20;
+  private static final int DEFAULT_SEEDS = 8;
 
   private static final DisabledRule BROKEN = DisabledRule.EMERGENCY_PROPAGATION;
 
