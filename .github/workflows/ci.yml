@@ -17,20 +17,47 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        java: [17, 25]
-        script: [run]
-        include:
-          - java: 17
-            script: newest-spring-boot
-          - java: 17
-            script: older-spring-boot
-          - java: 17
-            script: hashicorp-vault
-          - java: 17
-            script: mysql
-          - java: 17
-            script: quickstart
-    name: Java ${{ matrix.java }}, .ci/${{ matrix.script }}
+        script:
+          - run
+          - java-25
+          - newest-spring-boot
+          - older-spring-boot
+          - hashicorp-vault
+          - mysql
+          - rolling-upgrade
+          - quickstart
+    name: .ci/${{ matrix.script }}
+    steps:
+      - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
+        with:
+          persist-credentials: false
+          fetch-depth: 0 # rolling-upgrade builds the last release
+      - uses: actions/setup-java@dded0888837ed1f317902acf8a20df0ad188d165 # v5.0.0
+        with:
+          distribution: temurin
+          java-version: ${{ matrix.script == 'java-25' && 25 || 17 }}
+          cache: maven
+      - uses: mamba-org/setup-micromamba@v2.0.2
+        with:
+          init-shell: none
+      - run: .ci/${{ matrix.script }}
+      - if: failure()
+        uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
+        with:
+          name: test-reports-${{ matrix.script }}
+          path: |
+            **/target/surefire-reports/
+            **/target/failsafe-reports/
+          retention-days: 7
+
+  other-systems:
+    runs-on: ${{ matrix.system }}
+    timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        system: [macos-latest, windows-latest]
+    name: Quickstart and tests, ${{ matrix.system }}
     steps:
       - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
         with:
@@ -38,21 +65,11 @@ jobs:
       - uses: actions/setup-java@dded0888837ed1f317902acf8a20df0ad188d165 # v5.0.0
         with:
           distribution: temurin
-          java-version: ${{ matrix.java }}
+          java-version: 17
           cache: maven
-      - if: contains(fromJSON('["run", "hashicorp-vault", "mysql"]'), matrix.script)
-        uses: mamba-org/setup-micromamba@v2.0.2
-        with:
-          init-shell: none
-      - run: .ci/${{ matrix.script }}
-      - if: failure()
-        uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
-        with:
-          name: test-reports-java-${{ matrix.java }}-${{ matrix.script }}
-          path: |
-            **/target/surefire-reports/
-            **/target/failsafe-reports/
-          retention-days: 7
+      - run: .ci/quickstart
+        shell: bash
+      - run: mvn --batch-mode --no-transfer-progress verify # in PowerShell, on Windows
 
   site:
     runs-on: ubuntu-latest
