@@ -1,6 +1,7 @@
 package dev.latchkey.reencryption.internal;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.reencryption.internal.catalog.Dialect;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -50,7 +51,7 @@ public record Route(
     return connected(
         connection -> {
           if (connection.getTransactionIsolation() != Connection.TRANSACTION_READ_UNCOMMITTED
-              || connection.getMetaData().getDatabaseProductName().equals("PostgreSQL")) {
+              || Dialect.of(connection) == Dialect.POSTGRESQL) {
             return inTransaction(connection, work); // PostgreSQL has no dirty reads
           }
           connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);

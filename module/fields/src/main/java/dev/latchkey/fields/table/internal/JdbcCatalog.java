@@ -2,6 +2,7 @@ package dev.latchkey.fields.table.internal;
 
 import dev.latchkey.fields.table.internal.ColumnShape.Kind;
 import dev.latchkey.fields.value.internal.StoredForm;
+import dev.latchkey.reencryption.internal.catalog.Dialect;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -16,10 +17,8 @@ import org.springframework.util.StringUtils;
 
 /**
  * A column of any other database, as its driver describes it. Check constraints are known for H2.
- *
- * @param product the name of the database
  */
-record JdbcCatalog(Connection connection, String product, String table, String column)
+record JdbcCatalog(Connection connection, Dialect dialect, String table, String column)
     implements Catalog {
 
   /** What all of them allow. */
@@ -108,7 +107,7 @@ record JdbcCatalog(Connection connection, String product, String table, String c
 
   @Override
   public List<Check> checks() throws SQLException {
-    Optional<Described> described = product.equals("H2") ? describe() : Optional.empty();
+    Optional<Described> described = dialect == Dialect.H2 ? describe() : Optional.empty();
     List<Check> checks = new ArrayList<>();
     if (described.isEmpty()) {
       return checks;
@@ -135,16 +134,16 @@ record JdbcCatalog(Connection connection, String product, String table, String c
     boolean isLarge = size > LONGEST_VARCHAR;
     String type = isText ? "varchar" : "varbinary";
     String sized = isLarge ? (isText ? "clob" : "blob") : "%s(%s)".formatted(type, size);
-    return switch (product) {
-      case "Microsoft SQL Server" ->
+    return switch (dialect) {
+      case SQL_SERVER ->
           "alter table %s alter column %s %s(%s)%s"
               .formatted(
                   table, column, isText ? "nvarchar" : type, isLarge ? "max" : size, shape.rest());
-      case "Oracle" ->
+      case ORACLE ->
           "alter table %s modify %s %s"
               .formatted(
                   table, column, sized.replace("varchar", "varchar2").replace("varbinary", "raw"));
-      case "H2" ->
+      case H2 ->
           "alter table %s alter column %s set data type %s%s"
               .formatted(table, column, isLarge ? type : sized, using(shape));
       default -> "alter table %s alter column %s set data type %s".formatted(table, column, sized);

@@ -2,6 +2,7 @@ package dev.latchkey.fields.table.internal;
 
 import dev.latchkey.fields.table.internal.Catalog.Check;
 import dev.latchkey.fields.value.internal.StoredForm;
+import dev.latchkey.reencryption.internal.catalog.Dialect;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -39,12 +40,12 @@ public final class LiveColumn {
    */
   public static Optional<LiveColumn> find(Connection connection, String table, String name)
       throws SQLException {
-    String product = connection.getMetaData().getDatabaseProductName();
+    Dialect dialect = Dialect.of(connection);
     Catalog catalog =
-        switch (product) {
-          case "PostgreSQL" -> new PostgresCatalog(connection, table, name);
-          case "MySQL", "MariaDB" -> new MySqlCatalog(connection, table, name);
-          default -> new JdbcCatalog(connection, product, table, name);
+        switch (dialect) {
+          case POSTGRESQL -> new PostgresCatalog(connection, table, name);
+          case MYSQL -> new MySqlCatalog(connection, table, name);
+          default -> new JdbcCatalog(connection, dialect, table, name);
         };
     return catalog.shape().map(shape -> new LiveColumn(connection, catalog, table, name, shape));
   }

@@ -125,12 +125,8 @@ public record JdbcColumnSql<I>(
    * Selects a page of values in the order of their IDs.
    *
    * @param conditions further ones, which all must hold
+   * @param order the IDs, or other expressions for them
    */
-  String page(List<String> conditions, int size, Dialect dialect) {
-    return page(conditions, id, size, dialect);
-  }
-
-  /** The same in the order of other expressions for the IDs. */
   String page(List<String> conditions, IdColumns<I> order, int size, Dialect dialect) {
     List<String> all = new ArrayList<>(List.of(hasValue()));
     all.addAll(conditions);

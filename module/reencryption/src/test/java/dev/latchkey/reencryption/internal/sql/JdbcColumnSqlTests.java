@@ -16,16 +16,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class JdbcColumnSqlTests {
 
-  private final JdbcColumnSql<Long> sql =
-      JdbcColumnSql.of("shop.customer", IdColumns.of("id", Long.class), "iban");
+  private static final IdColumns<Long> ID = IdColumns.of("id", Long.class);
+
+  private final JdbcColumnSql<Long> sql = JdbcColumnSql.of("shop.customer", ID, "iban");
 
   @Test
   void usesStandardSqlWhenTheDatabaseSupportsIt() throws SQLException {
-    assertThat(sql.page(List.of(), 500, dialectOf("PostgreSQL")))
+    assertThat(sql.page(List.of(), ID, 500, dialectOf("PostgreSQL")))
         .isEqualTo(
             "select id, iban from shop.customer where iban is not null order by id"
                 + " offset 0 rows fetch next 500 rows only");
-    assertThat(sql.with("tenant", "name").page(List.of("id > ?"), 500, dialectOf("Oracle")))
+    assertThat(sql.with("tenant", "name").page(List.of("id > ?"), ID, 500, dialectOf("Oracle")))
         .isEqualTo(
             "select id, iban, tenant, name from shop.customer where iban is not null and id > ?"
                 + " order by id offset 0 rows fetch next 500 rows only");
@@ -34,7 +35,7 @@ class JdbcColumnSqlTests {
   @ParameterizedTest
   @ValueSource(strings = {"MySQL", "MariaDB"})
   void usesItsDialectWhenTheDatabaseIsMySql(String product) throws SQLException {
-    assertThat(sql.page(List.of("id > ?"), 500, dialectOf(product)))
+    assertThat(sql.page(List.of("id > ?"), ID, 500, dialectOf(product)))
         .endsWith("order by id limit 500");
   }
 
