@@ -2,6 +2,7 @@ package dev.latchkey.actuate;
 
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus;
+import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.key.rotation.internal.Rotator;
 import dev.latchkey.secret.LookupStatus;
@@ -169,8 +170,8 @@ public class RotationEndpoint {
         KeyAction.find(action).orElseThrow(() -> invalid("Unknown action: expected " + ACTIONS));
     Long keyId = keyId(known, key);
     Optional<String> risk =
-        data != null
-            ? forget(rotator, data, by)
+        data != null && rotator instanceof KeysetOwner owner
+            ? forget(owner, data, by)
             : rotator.perform(known, keyId, Boolean.TRUE.equals(force), by);
     KeysetStatus status = rotator.status();
     if (known == KeyAction.COMPROMISE && status.closingCommands().isEmpty()) {
@@ -180,7 +181,7 @@ public class RotationEndpoint {
         known.text(), RotationDescriptor.Keyset.of(status), risk.orElse(null));
   }
 
-  private static Optional<String> forget(Rotator rotator, String data, String by) {
+  private static Optional<String> forget(KeysetOwner rotator, String data, String by) {
     rotator.forget(data, by);
     return Optional.of(
         "Keyset %s: keys now end without a count of %s. If that data still needs one, it is lost with the key"

@@ -12,12 +12,13 @@ import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.RotationPolicy;
 import dev.latchkey.key.rotation.internal.KeysetDefinition;
+import dev.latchkey.key.rotation.internal.KeysetReader;
 import dev.latchkey.key.rotation.internal.PropagationRule;
 import dev.latchkey.key.rotation.internal.RotationService;
-import dev.latchkey.key.rotation.internal.Rotator;
 import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
 import dev.latchkey.memory.internal.MemoryKeysetStore;
 import dev.latchkey.secret.rotating.internal.RotatingSecrets;
+import dev.latchkey.test.internal.TestKeysets;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -74,32 +75,30 @@ class ForeignKeysetEndpointTests {
   private RotationEndpoint endpoint(KeysetAccess access) {
     RotationPolicy policy =
         RotationPolicy.of("rotation.", null, Duration.ZERO, Duration.ZERO, true);
-    open(
-        new KeysetDefinition(INVOICES, ED25519, policy, true, null),
-        new KeysetRepository(documents, keys).publishingIn(halves));
-    return new RotationEndpoint(
-        open(
+    new TestKeysets(documents, keys)
+        .publishingIn(halves)
+        .owner(
+            TestKeysets.own(INVOICES, ED25519, policy, true, null),
+            registry(KeysetAccess.OWN),
+            CLOCK,
+            event -> {})
+        .open();
+    KeysetRegistry registry = registry(access);
+    KeysetReader reader =
+        new KeysetReader(
             KeysetDefinition.foreign(
                 INVOICES, ED25519, access, null, PropagationRule.SINGLE_PROCESS),
-            access == KeysetAccess.PUBLIC
-                ? KeysetRepository.of(halves)
-                : new KeysetRepository(documents, keys)),
-        mock(RotatingSecrets.class),
-        List::of,
-        Optional::empty,
-        event -> {});
+            access == KeysetAccess.PUBLIC ? halves : new KeysetRepository(documents, keys),
+            registry,
+            CLOCK,
+            event -> {});
+    RotationService service = new RotationService(registry, List.of(reader), () -> null);
+    service.open(Runnable::run);
+    return new RotationEndpoint(
+        service, mock(RotatingSecrets.class), List::of, Optional::empty, event -> {});
   }
 
-  private static RotationService open(KeysetDefinition definition, KeysetRepository repository) {
-    KeysetRegistry registry =
-        new KeysetRegistry(
-            Map.of("invoices", ED25519.family()), Map.of("invoices", definition.access()));
-    RotationService service =
-        new RotationService(
-            registry,
-            List.of(new Rotator(definition, repository, registry, CLOCK, event -> {})),
-            () -> null);
-    service.open(Runnable::run);
-    return service;
+  private static KeysetRegistry registry(KeysetAccess access) {
+    return new KeysetRegistry(Map.of("invoices", ED25519.family()), Map.of("invoices", access));
   }
 }

@@ -17,6 +17,7 @@ import dev.latchkey.memory.internal.MemoryKeysetStore;
 import dev.latchkey.memory.internal.MemorySecretSource;
 import dev.latchkey.store.Backend;
 import dev.latchkey.test.MutableClock;
+import dev.latchkey.test.internal.TestKeysets;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletRequest;
@@ -94,7 +95,9 @@ class RotationEndpointEndOfLifeTests {
 
   @Test
   void refusesDestructionWhenKeyIsStillReferenced() throws Exception {
-    application.getBean(RotationService.class).addReferences("orders", (keyset, key) -> 3);
+    application
+        .getBean(RotationService.class)
+        .addReferences("orders", TestKeysets.counted((keyset, key) -> 3));
     String key = firstKey();
     act("rotate", null, 200);
     assertThat(act("schedule-destroy", key, 409).at("/error").asString())

@@ -36,7 +36,7 @@ final class Keyset implements AutoCloseable {
         .getBean(RotationService.class)
         .find("orders")
         .orElseThrow()
-        .perform(KeyAction.ROTATE, null, true);
+        .perform(KeyAction.ROTATE, null, true, "benchmark");
   }
 
   /** Returns a Tink primitive of a keyset with two keys, like ours: active key and spare. */

@@ -118,7 +118,7 @@ class EncryptorsTests {
   }
 
   private static void rotate(RotationService rotation) {
-    rotation.find("data").orElseThrow().perform(KeyAction.ROTATE, null, true);
+    rotation.find("data").orElseThrow().perform(KeyAction.ROTATE, null, true, "unknown");
   }
 
   private static List<String> stored(String query, DataSource database) {

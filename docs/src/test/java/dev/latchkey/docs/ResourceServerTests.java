@@ -58,13 +58,13 @@ class ResourceServerTests {
       for (int rotation = 1; rotation <= rotations; rotation++) {
         kept.clear(); // expires the cached set, so that it is fetched again
         assertAccepted(resources, all.subList(rotation - 1, rotation));
-        tokens.perform(KeyAction.ROTATE, null, false);
+        tokens.perform(KeyAction.ROTATE, null, false, "unknown");
         all.add(token(issuer));
         assertAccepted(resources, all);
         assertThat(fetches).as("the spare was in the set").hasValue(rotation);
       }
 
-      tokens.perform(KeyAction.COMPROMISE, null, true);
+      tokens.perform(KeyAction.COMPROMISE, null, true, "unknown");
       kept.clear();
       for (String token : all) {
         assertThat(get(resources, token).statusCode()).isEqualTo(401);

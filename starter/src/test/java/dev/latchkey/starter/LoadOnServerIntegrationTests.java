@@ -175,7 +175,7 @@ class LoadOnServerIntegrationTests {
   void everyInstanceUsesANewKeyOnePollAfterARotation() {
     List<RotationService> all =
         IntStream.range(0, 4).mapToObj(i -> start(server.uri().toString(), "1h")).toList();
-    all.get(0).find("k1").orElseThrow().perform(KeyAction.ROTATE, null, true);
+    all.get(0).find("k1").orElseThrow().perform(KeyAction.ROTATE, null, true, "unknown");
     long active = activeKey(all.get(0));
     assertThat(all.subList(1, 4)).noneMatch(it -> activeKey(it) == active);
 
@@ -189,7 +189,7 @@ class LoadOnServerIntegrationTests {
     List<RotationService> all =
         IntStream.range(0, 4).mapToObj(i -> start(server.uri().toString(), "2s")).toList();
     long start = System.nanoTime();
-    all.get(0).find("k1").orElseThrow().perform(KeyAction.ROTATE, null, true);
+    all.get(0).find("k1").orElseThrow().perform(KeyAction.ROTATE, null, true, "unknown");
     long active = activeKey(all.get(0));
 
     while (!all.stream().allMatch(it -> activeKey(it) == active)) {
@@ -265,6 +265,6 @@ class LoadOnServerIntegrationTests {
   static class Application {}
 
   private static void shareUsage(RotationService rotation) {
-    rotation.keysets().keySet().forEach(name -> rotation.find(name).orElseThrow().shareUsage());
+    rotation.keysets().keySet().forEach(name -> rotation.owned(name).orElseThrow().usage().share());
   }
 }

@@ -68,7 +68,7 @@ class RecreatedTransitKeyIntegrationTests {
           .getBean(RotationService.class)
           .find("orders")
           .orElseThrow()
-          .perform(KeyAction.REWRAP, null, false);
+          .perform(KeyAction.REWRAP, null, false, "unknown");
 
       assertThat(status(running).wrapping().isCurrent()).isTrue();
     }

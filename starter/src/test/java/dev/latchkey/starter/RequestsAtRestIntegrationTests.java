@@ -87,7 +87,7 @@ class RequestsAtRestIntegrationTests {
   }
 
   private static void shareUsage(RotationService rotation) {
-    rotation.keysets().keySet().forEach(name -> rotation.find(name).orElseThrow().shareUsage());
+    rotation.keysets().keySet().forEach(name -> rotation.owned(name).orElseThrow().usage().share());
   }
 
   private DataSource database() {

@@ -171,11 +171,11 @@ final class StoreMigrationIntegrationTests {
             context -> {
               for (int i = 0; i < 5; i++) {
                 made.add(encrypt(context));
-                rotator(context).perform(KeyAction.ROTATE, null, false);
+                rotator(context).perform(KeyAction.ROTATE, null, false, "unknown");
               }
               made.add(encrypt(context));
               long compromised = ids(context).get(2);
-              rotator(context).perform(KeyAction.COMPROMISE, compromised, false);
+              rotator(context).perform(KeyAction.COMPROMISE, compromised, false, "unknown");
               before.addAll(ids(context));
             });
     ApplicationContextRunner moved =
@@ -194,9 +194,9 @@ final class StoreMigrationIntegrationTests {
           assertThat(spare.propagation()).isEqualTo(Duration.ofHours(24));
           assertThatExceptionOfType(RotationRefusedException.class)
               .as("no instance that follows the server knew the spare before")
-              .isThrownBy(() -> rotator(context).perform(KeyAction.ROTATE, null, false));
+              .isThrownBy(() -> rotator(context).perform(KeyAction.ROTATE, null, false, "unknown"));
           made.add(encrypt(context));
-          rotator(context).perform(KeyAction.ROTATE, null, true);
+          rotator(context).perform(KeyAction.ROTATE, null, true, "unknown");
           made.add(encrypt(context));
         });
     moved.run(

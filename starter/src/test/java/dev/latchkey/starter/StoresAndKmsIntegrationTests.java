@@ -172,7 +172,7 @@ class StoresAndKmsIntegrationTests {
               for (byte[] each : made) {
                 assertThat(aead(context).decrypt(each, NONE)).isEqualTo(TEXT);
               }
-              orders.perform(KeyAction.ROTATE, null, true);
+              orders.perform(KeyAction.ROTATE, null, true, "unknown");
               made.add(aead(context).encrypt(TEXT, NONE));
               keys.clear();
               keys.addAll(keys(orders));
@@ -199,7 +199,7 @@ class StoresAndKmsIntegrationTests {
               Base64.getDecoder().decode(backend.keysets().load(id).orElseThrow().content());
           int metadata = ByteBuffer.wrap(stored).getInt("LATCHKEY".length() + 1);
           hsm.fence(id, Arrays.copyOfRange(stored, 13 + metadata, stored.length));
-          orders.perform(KeyAction.ROTATE, null, true);
+          orders.perform(KeyAction.ROTATE, null, true, "unknown");
           byte[] made = aead(running).encrypt(TEXT, NONE);
           SoftHsm.shared().delete(old);
           database.execute(
@@ -208,7 +208,7 @@ class StoresAndKmsIntegrationTests {
           orders.refresh();
           assertThat(orders.status().frozen()).isTrue();
           assertThat(orders.status().problem()).contains("DO NOT RESTART");
-          orders.perform(KeyAction.RESTORE, null, false);
+          orders.perform(KeyAction.RESTORE, null, false, "unknown");
 
           assertThat(orders.status().frozen()).isFalse();
           application.run(next -> assertThat(aead(next).decrypt(made, NONE)).isEqualTo(TEXT));

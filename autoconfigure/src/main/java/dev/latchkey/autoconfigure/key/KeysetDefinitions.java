@@ -12,6 +12,7 @@ import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.rotation.RotationPolicy;
 import dev.latchkey.key.rotation.internal.KeysetDefinition;
 import dev.latchkey.key.rotation.internal.PropagationRule;
+import dev.latchkey.key.rotation.internal.plan.PromotionRule;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -248,7 +249,7 @@ final class KeysetDefinitions {
 
   private Duration emergencyPropagation() {
     return shared
-        ? refreshInterval.multipliedBy(2).plus(properties.rotation().drain())
+        ? PromotionRule.emergencyPropagation(refreshInterval, properties.rotation().drain())
         : Duration.ZERO;
   }
 

@@ -5,10 +5,10 @@ import dev.latchkey.internal.ApplicationTime;
 import dev.latchkey.internal.DaemonThreads;
 import dev.latchkey.key.KeysetAccess;
 import dev.latchkey.key.PrimitiveFamily;
-import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.internal.DestructionReceipts;
 import dev.latchkey.key.document.internal.KeysetRepository;
+import dev.latchkey.key.document.internal.OwnedDocuments;
 import dev.latchkey.key.document.internal.PolledKeysetStore;
 import dev.latchkey.key.document.internal.PublicHalves;
 import dev.latchkey.key.document.internal.ReferenceNames;
@@ -16,11 +16,15 @@ import dev.latchkey.key.document.internal.UsageTotals;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.internal.KeysetDefinition;
+import dev.latchkey.key.rotation.internal.KeysetOwner;
+import dev.latchkey.key.rotation.internal.KeysetReader;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.key.rotation.internal.Rotator;
+import dev.latchkey.key.rotation.internal.plan.ClockTrust;
 import dev.latchkey.store.Backend;
 import dev.latchkey.store.LatchkeyStoreProperties;
 import java.security.SecureRandom;
+import java.time.Clock;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -57,20 +61,7 @@ record KeysetOpener(
     RotationService rotation =
         new RotationService(
             registry,
-            definitions.stream()
-                .map(
-                    each ->
-                        new Rotator(
-                            each,
-                            repository(documents, each.access())
-                                .limitedTo(store.maxDocumentSize().toBytes()),
-                            registry,
-                            time.clock(),
-                            time::nanoTime,
-                            properties.rotation().maxClockDifference(),
-                            properties.rotation().recentUse(),
-                            events))
-                .toList(),
+            definitions.stream().map(each -> rotator(each, documents, registry)).toList(),
             backend::type,
             documents::poll);
     ExecutorService executor = executor();
@@ -105,18 +96,46 @@ record KeysetOpener(
     }
   }
 
-  private KeysetRepository repository(PolledKeysetStore documents, KeysetAccess access) {
-    KeyEncryptionKeys keyEncryptionKeys = backend.keyEncryptionKeys();
-    KeysetStore companions = documents.readingOnlyChanges();
-    return switch (access) {
+  private Rotator rotator(
+      KeysetDefinition keyset, PolledKeysetStore documents, KeysetRegistry registry) {
+    Clock clock = time.clock();
+    KeysetProperties.Rotation rotation = properties.rotation();
+    return switch (keyset.access()) {
       case OWN ->
-          new KeysetRepository(documents, keyEncryptionKeys)
-              .countingIn(UsageTotals.nextTo(companions))
-              .publishingIn(PublicHalves.nextTo(companions))
-              .filingIn(DestructionReceipts.nextTo(companions))
-              .listingIn(new ReferenceNames(backend.keysets()));
-      case READ -> new KeysetRepository(documents, keyEncryptionKeys);
-      case PUBLIC -> KeysetRepository.of(PublicHalves.nextTo(documents));
+          new KeysetOwner(
+              keyset,
+              owned(documents),
+              registry,
+              clock,
+              new ClockTrust(
+                  clock,
+                  time::nanoTime,
+                  rotation.maxClockDifference(),
+                  documents,
+                  backend.shared()),
+              rotation.recentUse(),
+              events);
+      case READ ->
+          new KeysetReader(
+              keyset,
+              new KeysetRepository(documents, backend.keyEncryptionKeys()),
+              registry,
+              clock,
+              events);
+      case PUBLIC ->
+          new KeysetReader(keyset, PublicHalves.nextTo(documents), registry, clock, events);
     };
+  }
+
+  private OwnedDocuments owned(PolledKeysetStore documents) {
+    KeysetStore companions = documents.readingOnlyChanges();
+    return new OwnedDocuments(
+        documents,
+        backend.keyEncryptionKeys(),
+        store.maxDocumentSize().toBytes(),
+        UsageTotals.nextTo(companions),
+        PublicHalves.nextTo(companions),
+        DestructionReceipts.nextTo(companions),
+        new ReferenceNames(backend.keysets()));
   }
 }

@@ -6,8 +6,10 @@ import dev.latchkey.follow.internal.Followers;
 import dev.latchkey.follow.internal.Following;
 import dev.latchkey.follow.internal.Pacing;
 import dev.latchkey.follow.internal.Step;
+import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.key.rotation.internal.Rotator;
+import dev.latchkey.key.rotation.internal.SharedUsage;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
@@ -102,32 +104,22 @@ final class RefreshSchedule implements SmartLifecycle {
   /** Polls all keysets of an owner together, and then refreshes each on its own. */
   private void follow(String owner, List<Rotator> rotators) {
     List<Following> keysets = new ArrayList<>();
+    List<KeysetOwner> owned = new ArrayList<>();
     List<Runnable> afterStartup = new ArrayList<>();
     for (Rotator rotator : rotators) {
-      Runnable askDatabases = inTheBackground(rotator);
-      afterStartup.add(() -> when(rotator.followReferences(), askDatabases));
-      keysets.add(
-          repeat(
-              "Keyset " + rotator.name(),
-              null,
-              once(() -> when(rotator.refreshKeys(), askDatabases)),
-              () -> {}));
-      repeat(
-          "Usage of keyset " + rotator.name(),
-          Pacing.SHORTEST,
-          new UsageSharing(rotator),
-          rotator::shareLastUsage);
+      if (rotator instanceof KeysetOwner own) {
+        owned.add(own);
+        keysets.add(followOwned(own, afterStartup));
+      } else {
+        keysets.add(onDemand("Keyset " + rotator.name(), rotator::refreshKeys));
+      }
     }
-    repeat(
-        "Data of " + owner,
-        Pacing.SHORTEST,
-        once(() -> afterStartup.forEach(Runnable::run)),
-        () -> {});
+    onDemand("Data of " + owner, afterStartup.toArray(Runnable[]::new)).start(Pacing.SHORTEST);
     Polls polls =
         new Polls(
             interval,
             random,
-            () -> rotators.stream().anyMatch(Rotator::isStepDue),
+            () -> owned.stream().anyMatch(KeysetOwner::isStepDue),
             () -> {
               rotation.poll(owner);
               keysets.forEach(Following::refresh);
@@ -135,30 +127,43 @@ final class RefreshSchedule implements SmartLifecycle {
     repeat("Keysets of " + owner, polls.first(), polls::next, () -> {});
   }
 
-  /** Takes the steps that wait for a database on a thread of their own, if there is any data. */
-  private Runnable inTheBackground(Rotator rotator) {
-    if (!rotator.hasReferences()) {
-      return rotator::takePostponedSteps;
-    }
-    Following data =
-        repeat(
-            "Data of keyset " + rotator.name(), null, once(rotator::takePostponedSteps), () -> {});
+  /** Steps that wait for a database are taken on a thread of their own, if there is any data. */
+  private Following followOwned(KeysetOwner keyset, List<Runnable> afterStartup) {
+    Runnable postponed =
+        keyset.data().isEmpty() ? keyset::takePostponedSteps : inTheBackground(keyset);
+    Runnable askDatabases =
+        () -> {
+          if (keyset.hasPostponedSteps()) {
+            postponed.run();
+          }
+        };
+    SharedUsage usage = keyset.usage();
+    repeat(
+        "Usage of keyset " + keyset.name(),
+        Pacing.SHORTEST,
+        new UsageSharing(usage),
+        usage::shareLast);
+    afterStartup.addAll(List.of(keyset.data()::follow, askDatabases));
+    return onDemand("Keyset " + keyset.name(), keyset::refreshKeys, askDatabases);
+  }
+
+  private Runnable inTheBackground(KeysetOwner keyset) {
+    Following data = onDemand("Data of keyset " + keyset.name(), keyset::takePostponedSteps);
     return () -> {
       CompletableFuture<?> ignored = data.refresh();
     };
   }
 
-  private static void when(boolean needed, Runnable task) {
-    if (needed) {
-      task.run();
-    }
-  }
-
-  private static Supplier<@Nullable Duration> once(Runnable task) {
-    return () -> {
-      task.run();
-      return null;
-    };
+  /** Tasks that run one after another, and only when they are asked to. */
+  private Following onDemand(String description, Runnable... tasks) {
+    return repeat(
+        description,
+        null,
+        () -> {
+          List.of(tasks).forEach(Runnable::run);
+          return null;
+        },
+        () -> {});
   }
 
   /**
@@ -219,18 +224,18 @@ final class RefreshSchedule implements SmartLifecycle {
   /** Shares uses immediately, at intervals, and in between if a crash could soon lose some. */
   private final class UsageSharing implements Supplier<@Nullable Duration> {
 
-    private final Rotator rotator;
+    private final SharedUsage usage;
     private final Pacing pacing = new Pacing(random);
     private Duration left = Duration.ZERO;
 
-    private UsageSharing(Rotator rotator) {
-      this.rotator = rotator;
+    private UsageSharing(SharedUsage usage) {
+      this.usage = usage;
     }
 
     @Override
     public Duration get() {
       boolean due = left.compareTo(Duration.ZERO) <= 0;
-      if (!(due ? rotator.shareUsage() : rotator.shareUsageIfDue())) {
+      if (!(due ? usage.share() : usage.shareIfDue())) {
         return pacing.jittered(interval);
       }
       left = due ? pacing.jittered(usageInterval) : left.minus(USAGE_CHECK);

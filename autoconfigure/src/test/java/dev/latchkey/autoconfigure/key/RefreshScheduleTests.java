@@ -13,17 +13,16 @@ import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.StoredDocument;
-import dev.latchkey.key.document.internal.KeysetRepository;
 import dev.latchkey.key.document.internal.PublicHalves;
 import dev.latchkey.key.document.internal.UsageTotals;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.RotationPolicy;
-import dev.latchkey.key.rotation.internal.KeysetDefinition;
+import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.key.rotation.internal.RotationService;
-import dev.latchkey.key.rotation.internal.Rotator;
 import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
 import dev.latchkey.memory.internal.MemoryKeysetStore;
 import dev.latchkey.test.MutableClock;
+import dev.latchkey.test.internal.TestKeysets;
 import java.security.GeneralSecurityException;
 import java.time.Clock;
 import java.time.Duration;
@@ -95,7 +94,7 @@ class RefreshScheduleTests {
     KeysetRegistry registry =
         new KeysetRegistry(
             Map.of("orders", PrimitiveFamily.AEAD, "invoices", PrimitiveFamily.AEAD));
-    Rotator orders =
+    KeysetOwner orders =
         rotator(
             "orders",
             registry,
@@ -105,7 +104,7 @@ class RefreshScheduleTests {
                     awaitRelease(release);
                   }
                 }));
-    Rotator invoices = rotator("invoices", registry, watched(loads::incrementAndGet));
+    KeysetOwner invoices = rotator("invoices", registry, watched(loads::incrementAndGet));
     slow.set(true);
     loads.set(0);
     RefreshSchedule schedule =
@@ -125,7 +124,7 @@ class RefreshScheduleTests {
   void pollsTheOwnerBeforeRefreshingItsKeysets() {
     List<String> requests = new CopyOnWriteArrayList<>();
     KeysetRegistry registry = new KeysetRegistry(Map.of("orders", PrimitiveFamily.AEAD));
-    Rotator orders = rotator("orders", registry, watched(() -> requests.add("load")));
+    KeysetOwner orders = rotator("orders", registry, watched(() -> requests.add("load")));
     requests.clear();
     RotationService rotation =
         new RotationService(
@@ -147,8 +146,7 @@ class RefreshScheduleTests {
     }
   }
 
-  private static Rotator rotator(
-      String name, KeysetRegistry registry, KeysetRepository repository) {
+  private static KeysetOwner rotator(String name, KeysetRegistry registry, TestKeysets repository) {
     return rotator(
         new KeysetId("shop", name), "AES256_GCM", registry, repository, Clock.systemUTC());
   }
@@ -160,8 +158,7 @@ class RefreshScheduleTests {
     RotationService rotation =
         opened(
             registry,
-            new KeysetRepository(
-                    new MemoryKeysetStore(Clock.systemUTC()), new MemoryKeyEncryptionKeys())
+            new TestKeysets(new MemoryKeysetStore(Clock.systemUTC()), new MemoryKeyEncryptionKeys())
                 .countingIn(new UsageTotals(counters)));
     Aead aead = registry.primitive("orders", Aead.class);
     long active = registry.snapshot("orders").metadata().active().id();
@@ -193,9 +190,8 @@ class RefreshScheduleTests {
   @Test
   void learnsTheUsageOfEarlierRunsSoonAfterStartup() throws Exception {
     MemoryKeysetStore counters = new MemoryKeysetStore(Clock.systemUTC());
-    KeysetRepository repository =
-        new KeysetRepository(
-                new MemoryKeysetStore(Clock.systemUTC()), new MemoryKeyEncryptionKeys())
+    TestKeysets repository =
+        new TestKeysets(new MemoryKeysetStore(Clock.systemUTC()), new MemoryKeyEncryptionKeys())
             .countingIn(new UsageTotals(counters));
     KeysetRegistry first = new KeysetRegistry(Map.of("orders", PrimitiveFamily.AEAD));
     RefreshSchedule earlier =
@@ -241,8 +237,8 @@ class RefreshScheduleTests {
   void readsHardlyMoreOftenWhenAKeysetHasAPublicHalf() {
     MutableClock clock = new MutableClock(Instant.parse("2026-01-01T00:00:00Z"));
     AtomicInteger requests = new AtomicInteger();
-    KeysetRepository repository =
-        new KeysetRepository(
+    TestKeysets repository =
+        new TestKeysets(
                 watched(new MemoryKeysetStore(clock), requests::incrementAndGet),
                 new MemoryKeyEncryptionKeys())
             .publishingIn(
@@ -272,8 +268,8 @@ class RefreshScheduleTests {
   }
 
   /** On a store that runs {@code beforeLoad} whenever it is asked. */
-  private static KeysetRepository watched(Runnable beforeLoad) {
-    return new KeysetRepository(
+  private static TestKeysets watched(Runnable beforeLoad) {
+    return new TestKeysets(
         watched(new MemoryKeysetStore(Clock.systemUTC()), beforeLoad),
         new MemoryKeyEncryptionKeys());
   }
@@ -299,31 +295,26 @@ class RefreshScheduleTests {
   }
 
   /** One keyset, whose rotator has opened it. */
-  private static RotationService opened(KeysetRegistry registry, KeysetRepository repository) {
+  private static RotationService opened(KeysetRegistry registry, TestKeysets repository) {
     return opened(registry, "AES256_GCM", repository, Clock.systemUTC());
   }
 
   private static RotationService opened(
-      KeysetRegistry registry, String template, KeysetRepository repository, Clock clock) {
+      KeysetRegistry registry, String template, TestKeysets repository, Clock clock) {
     return new RotationService(
         registry, List.of(rotator(ORDERS, template, registry, repository, clock)), () -> null);
   }
 
-  private static Rotator rotator(
-      KeysetId id,
-      String template,
-      KeysetRegistry registry,
-      KeysetRepository repository,
-      Clock clock) {
-    Rotator rotator =
-        new Rotator(
-            new KeysetDefinition(
+  private static KeysetOwner rotator(
+      KeysetId id, String template, KeysetRegistry registry, TestKeysets repository, Clock clock) {
+    KeysetOwner rotator =
+        repository.owner(
+            TestKeysets.own(
                 id,
                 KeysetTemplate.of(template),
                 RotationPolicy.of("rotation.", null, Duration.ZERO, Duration.ZERO, false),
                 true,
                 null),
-            repository,
             registry,
             clock,
             event -> {});

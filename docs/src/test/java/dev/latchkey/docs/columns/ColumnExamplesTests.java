@@ -96,13 +96,14 @@ class ColumnExamplesTests {
               Rotator keyset =
                   context.getBean(RotationService.class).find("customers").orElseThrow();
               long old = keyset.status().metadata().active().id();
-              keyset.perform(KeyAction.ROTATE, null, true);
+              keyset.perform(KeyAction.ROTATE, null, true, "unknown");
 
               assertThatExceptionOfType(RotationRefusedException.class)
-                  .isThrownBy(() -> keyset.perform(KeyAction.SCHEDULE_DESTROY, old, false));
+                  .isThrownBy(
+                      () -> keyset.perform(KeyAction.SCHEDULE_DESTROY, old, false, "unknown"));
 
               context.getBean(Reencryption.class).run();
-              keyset.perform(KeyAction.SCHEDULE_DESTROY, old, false);
+              keyset.perform(KeyAction.SCHEDULE_DESTROY, old, false, "unknown");
               assertThat(customers.iban(ALICE)).contains("iban");
             });
   }

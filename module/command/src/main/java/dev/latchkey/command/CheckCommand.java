@@ -7,6 +7,7 @@ import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.env.internal.ConfiguredReferences;
 import dev.latchkey.key.KeysetAccess;
+import dev.latchkey.key.document.internal.KeysetLoader;
 import dev.latchkey.key.document.internal.KeysetRepository;
 import dev.latchkey.key.document.internal.PublicHalves;
 import dev.latchkey.property.internal.EffectiveProperty;
@@ -155,9 +156,9 @@ final class CheckCommand implements Callable<Integer> {
   }
 
   private static String load(Keyset keyset, Backend backend) {
-    KeysetRepository keysets =
+    KeysetLoader keysets =
         keyset.access() == KeysetAccess.PUBLIC
-            ? KeysetRepository.of(PublicHalves.nextTo(backend.keysets()))
+            ? PublicHalves.nextTo(backend.keysets())
             : new KeysetRepository(backend.keysets(), backend.keyEncryptionKeys());
     return keysets
         .load(keyset.id(), null)

@@ -230,20 +230,21 @@ class EncryptedAggregateTests {
   @Transactional(propagation = Propagation.NOT_SUPPORTED)
   void keepsKeysInUseUntilAllTablesAreReencrypted() {
     Rotator rotator = keysets.find("customers").orElseThrow();
-    rotator.perform(KeyAction.ROTATE, null, true); // to a key that no other test decrypted with
+    rotator.perform(
+        KeyAction.ROTATE, null, true, "unknown"); // to a key that no other test decrypted with
     Customer customer = customers.save(customer());
     suppliers.save(new Supplier(UUID.randomUUID(), null, "secret"));
     long old = rotator.status().metadata().active().id();
-    rotator.perform(KeyAction.ROTATE, null, true);
+    rotator.perform(KeyAction.ROTATE, null, true, "unknown");
 
     assertThat(tables.reencryptions()).hasSize(9);
     for (Reencryption<?> table : tables.reencryptions()) {
       assertThatExceptionOfType(RotationRefusedException.class)
-          .isThrownBy(() -> rotator.perform(KeyAction.SCHEDULE_DESTROY, old, false))
+          .isThrownBy(() -> rotator.perform(KeyAction.SCHEDULE_DESTROY, old, false, "unknown"))
           .withMessageContaining("are still encrypted with key " + old);
       assertThat(table.withBatch(1).run().reencrypted()).as(table.what()).isPositive();
     }
-    rotator.perform(KeyAction.SCHEDULE_DESTROY, old, false);
+    rotator.perform(KeyAction.SCHEDULE_DESTROY, old, false, "unknown");
     assertThat(customers.findById(customer.id).orElseThrow())
         .usingRecursiveComparison()
         .isEqualTo(customer);

@@ -69,7 +69,7 @@ class EncryptedTablesTests {
   }
 
   private static long reencrypt(Rotator keyset) {
-    keyset.perform(KeyAction.REENCRYPT, null, false);
+    keyset.perform(KeyAction.REENCRYPT, null, false, "unknown");
     return Awaitility.await()
         .until(() -> keyset.status().reencryption(), job -> job != null && job.complete())
         .reencrypted();
@@ -87,13 +87,13 @@ class EncryptedTablesTests {
           aggregates(context).insert(new Memo(1L, "text"));
           Rotator keyset = keyset(context);
           long old = keyset.status().metadata().active().id();
-          keyset.perform(KeyAction.ROTATE, null, true);
+          keyset.perform(KeyAction.ROTATE, null, true, "unknown");
 
           assertThatException()
-              .isThrownBy(() -> keyset.perform(KeyAction.SCHEDULE_DESTROY, old, false))
+              .isThrownBy(() -> keyset.perform(KeyAction.SCHEDULE_DESTROY, old, false, "unknown"))
               .withMessageContaining("are still encrypted with key " + old);
           assertThat(reencrypt(keyset)).isOne();
-          keyset.perform(KeyAction.SCHEDULE_DESTROY, old, false);
+          keyset.perform(KeyAction.SCHEDULE_DESTROY, old, false, "unknown");
           assertThat(aggregates(context).findById(1L, Memo.class).body()).isEqualTo("text");
         });
   }

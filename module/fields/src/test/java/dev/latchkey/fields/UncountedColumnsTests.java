@@ -62,8 +62,8 @@ class UncountedColumnsTests {
     assertThat(cipher.column("CUSTOMER", column, String.class).toText("text")).startsWith("lk:");
     Rotator keyset = context.getBean(RotationService.class).find("customers").orElseThrow();
     long old = keyset.status().metadata().active().id();
-    keyset.perform(KeyAction.ROTATE, null, true);
-    keyset.perform(KeyAction.SCHEDULE_DESTROY, old, false);
+    keyset.perform(KeyAction.ROTATE, null, true, "unknown");
+    keyset.perform(KeyAction.SCHEDULE_DESTROY, old, false, "unknown");
     return keyset.status().metadata().find(old).orElseThrow().state();
   }
 

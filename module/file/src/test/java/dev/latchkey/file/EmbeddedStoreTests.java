@@ -113,12 +113,12 @@ class EmbeddedStoreTests {
               byte[] ciphertext = encrypt(context);
               Rotator orders = context.getBean(RotationService.class).find("orders").orElseThrow();
               long key = orders.status().metadata().active().id();
-              orders.perform(KeyAction.ROTATE, null, false);
+              orders.perform(KeyAction.ROTATE, null, false, "unknown");
               assertThat(decrypt(context, ciphertext)).isEqualTo(PLAINTEXT);
 
-              assertThat(orders.perform(KeyAction.SCHEDULE_DESTROY, key, false))
+              assertThat(orders.perform(KeyAction.SCHEDULE_DESTROY, key, false, "unknown"))
                   .hasValueSatisfying(risk -> assertThat(risk).contains("verified 1 times"));
-              assertThatThrownBy(() -> orders.perform(KeyAction.DESTROY, key, false))
+              assertThatThrownBy(() -> orders.perform(KeyAction.DESTROY, key, false, "unknown"))
                   .hasMessageContaining("can be destroyed from");
 
               await()

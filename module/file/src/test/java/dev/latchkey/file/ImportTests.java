@@ -83,7 +83,7 @@ class ImportTests {
     stored.run(
         context -> {
           assertThat(decrypt(context, ciphertext)).isEqualTo(PLAINTEXT);
-          rotator(context).perform(KeyAction.ROTATE, null, false);
+          rotator(context).perform(KeyAction.ROTATE, null, false, "unknown");
         });
     assertThat(output)
         .contains("Keyset orders starts with the keys of file:" + file)
@@ -122,7 +122,7 @@ class ImportTests {
     Path binary =
         write("keyset.bin", "rw-------", keys.toBuilder().addKey(destroyed).build().toByteArray());
     ApplicationContextRunner stored = inStore("store", PROPERTY + "=file:" + binary);
-    stored.run(context -> rotator(context).perform(KeyAction.ROTATE, null, false));
+    stored.run(context -> rotator(context).perform(KeyAction.ROTATE, null, false, "unknown"));
 
     stored.run(context -> assertThat(context).hasNotFailed());
 
@@ -239,10 +239,10 @@ class ImportTests {
               Rotator rotator = rotator(context);
               for (int i = 0; i < made.length; i++) {
                 made[i] = encrypt(context);
-                rotator.perform(KeyAction.ROTATE, null, false);
+                rotator.perform(KeyAction.ROTATE, null, false, "unknown");
               }
               long second = rotator.status().metadata().keys().get(1).id();
-              rotator.perform(KeyAction.DISABLE, second, false);
+              rotator.perform(KeyAction.DISABLE, second, false, "unknown");
               before[0] = states(rotator);
             });
 
@@ -256,10 +256,11 @@ class ImportTests {
               assertThat(decrypt(context, made[2])).isEqualTo(PLAINTEXT);
               assertThatExceptionOfType(GeneralSecurityException.class)
                   .isThrownBy(() -> decrypt(context, made[1]));
-              rotator(context).perform(KeyAction.ENABLE, disabled(rotator(context)), false);
+              rotator(context)
+                  .perform(KeyAction.ENABLE, disabled(rotator(context)), false, "unknown");
               assertThat(decrypt(context, made[1])).isEqualTo(PLAINTEXT);
               byte[] after = encrypt(context);
-              rotator(context).perform(KeyAction.ROTATE, null, false);
+              rotator(context).perform(KeyAction.ROTATE, null, false, "unknown");
               assertThat(decrypt(context, after)).isEqualTo(PLAINTEXT);
             });
     assertThat(output)

@@ -46,8 +46,8 @@ class DatabaseFailureTests {
     run(
         (aead, orders, sql) -> {
           sql.execute("CREATE TABLE dump AS SELECT * FROM latchkey_keysets");
-          orders.perform(KeyAction.ROTATE, null, true);
-          orders.perform(KeyAction.ROTATE, null, true);
+          orders.perform(KeyAction.ROTATE, null, true, "unknown");
+          orders.perform(KeyAction.ROTATE, null, true, "unknown");
           byte[] ciphertext = aead.encrypt("text".getBytes(UTF_8), NONE);
 
           sql.execute("DELETE FROM latchkey_keysets");
@@ -65,7 +65,7 @@ class DatabaseFailureTests {
   void createsNothingWhenTheTableIsTruncated() {
     run(
         (aead, orders, sql) -> {
-          orders.perform(KeyAction.ROTATE, null, true);
+          orders.perform(KeyAction.ROTATE, null, true, "unknown");
           orders.refresh(); // so that no write of the first refresh is still under way
           sql.execute("TRUNCATE TABLE latchkey_keysets");
           orders.refresh();
@@ -82,7 +82,7 @@ class DatabaseFailureTests {
   }
 
   private static void assertRestores(Rotator orders) {
-    orders.perform(KeyAction.RESTORE, null, false);
+    orders.perform(KeyAction.RESTORE, null, false, "unknown");
     orders.refresh();
     assertThat(orders.status().problem()).isNull();
     assertThat(orders.status().metadata().keys()).hasSizeGreaterThan(2);

@@ -348,7 +348,7 @@ class JdbcStoreProviderTests {
                   .executeWithoutResult(
                       transaction -> {
                         assertThat(names(context.getBean(DataSource.class))).isNotEmpty();
-                        orders.perform(KeyAction.ROTATE, null, true);
+                        orders.perform(KeyAction.ROTATE, null, true, "unknown");
                         transaction.setRollbackOnly();
                       });
 

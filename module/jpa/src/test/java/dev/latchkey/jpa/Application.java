@@ -9,6 +9,7 @@ import dev.latchkey.key.KeyState;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.RotationRefusedException;
+import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.key.rotation.internal.Rotator;
 import jakarta.persistence.EntityManagerFactory;
@@ -103,14 +104,14 @@ record Application(ApplicationContext context) {
     return factory().fromTransaction(session -> session.find(type, id));
   }
 
-  Rotator keyset(String name) {
-    return context.getBean(RotationService.class).find(name).orElseThrow();
+  KeysetOwner keyset(String name) {
+    return context.getBean(RotationService.class).owned(name).orElseThrow();
   }
 
   /** Returns the key that was active. */
   long rotate(String name) {
     long old = keyset(name).status().metadata().active().id();
-    keyset(name).perform(KeyAction.ROTATE, null, true);
+    keyset(name).perform(KeyAction.ROTATE, null, true, "unknown");
     return old;
   }
 
@@ -123,7 +124,8 @@ record Application(ApplicationContext context) {
             () -> {
               KeysetStatus.Reencryption job = keyset.status().reencryption();
               if (job == null || (earlier != null && job.startedAt().equals(earlier.startedAt()))) {
-                keyset.perform(KeyAction.REENCRYPT, null, false); // until the last one has ended
+                keyset.perform(
+                    KeyAction.REENCRYPT, null, false, "unknown"); // until the last one has ended
                 return null;
               }
               return job;
@@ -133,7 +135,7 @@ record Application(ApplicationContext context) {
 
   /** Waits for a job that an earlier version has left open. */
   void awaitReencryption(String name) {
-    keyset(name).perform(KeyAction.REENCRYPT, null, false);
+    keyset(name).perform(KeyAction.REENCRYPT, null, false, "unknown");
     await().until(() -> keyset(name).status().reencryption(), job -> job != null && job.complete());
   }
 
@@ -148,13 +150,13 @@ record Application(ApplicationContext context) {
 
   void destroy(String name, long key) {
     Rotator keyset = keyset(name);
-    keyset.perform(KeyAction.SCHEDULE_DESTROY, key, false);
+    keyset.perform(KeyAction.SCHEDULE_DESTROY, key, false, "unknown");
     await()
         .ignoreException(RotationRefusedException.class)
         .until(
             () -> {
               if (!isDestroyed(keyset, key)) {
-                keyset.perform(KeyAction.DESTROY, key, false);
+                keyset.perform(KeyAction.DESTROY, key, false, "unknown");
               }
               return isDestroyed(keyset, key);
             });

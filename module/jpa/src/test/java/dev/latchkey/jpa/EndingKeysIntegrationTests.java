@@ -70,13 +70,16 @@ class EndingKeysIntegrationTests {
           Rotator keyset = application.keyset("customers");
           long old = application.rotate("customers");
 
-          assertThat(refusal(() -> keyset.perform(KeyAction.SCHEDULE_DESTROY, old, false)))
+          assertThat(
+                  refusal(() -> keyset.perform(KeyAction.SCHEDULE_DESTROY, old, false, "unknown")))
               .hasMessageContaining("cannot count rows of member.email");
-          keyset.perform(KeyAction.SCHEDULE_DESTROY, old, true);
+          keyset.perform(KeyAction.SCHEDULE_DESTROY, old, true, "unknown");
           await()
               .untilAsserted(
                   () ->
-                      assertThat(refusal(() -> keyset.perform(KeyAction.DESTROY, old, true)))
+                      assertThat(
+                              refusal(
+                                  () -> keyset.perform(KeyAction.DESTROY, old, true, "unknown")))
                           .hasMessageContaining("cannot count rows of member.email"));
         });
   }
@@ -133,7 +136,8 @@ class EndingKeysIntegrationTests {
         application -> {
           Rotator index = application.keyset("index");
 
-          assertThat(refusal(() -> index.perform(KeyAction.ROTATE, null, false)).toString())
+          assertThat(
+                  refusal(() -> index.perform(KeyAction.ROTATE, null, false, "unknown")).toString())
               .contains("unique", "member.hash", "force");
           assertThat(index.status().next().action()).hasToString("NONE");
         });

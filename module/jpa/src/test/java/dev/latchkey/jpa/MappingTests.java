@@ -243,7 +243,7 @@ class MappingTests {
           factory.inTransaction(session -> session.persist(doctor(1)));
           Rotator rotator = context.getBean(RotationService.class).find("customers").orElseThrow();
           long old = rotator.status().metadata().active().id();
-          rotator.perform(KeyAction.ROTATE, null, true);
+          rotator.perform(KeyAction.ROTATE, null, true, "unknown");
           List<Reencryption<?>> tables = context.getBean(ReencryptionSource.class).reencryptions();
 
           assertThat(tables)
@@ -258,11 +258,12 @@ class MappingTests {
                   "doctor_aud.salary");
           for (Reencryption<?> table : tables) {
             assertThatExceptionOfType(RotationRefusedException.class)
-                .isThrownBy(() -> rotator.perform(KeyAction.SCHEDULE_DESTROY, old, false))
+                .isThrownBy(
+                    () -> rotator.perform(KeyAction.SCHEDULE_DESTROY, old, false, "unknown"))
                 .withMessageContaining("are still encrypted with key " + old);
             assertThat(table.run().reencrypted()).as(table.what()).isOne();
           }
-          rotator.perform(KeyAction.SCHEDULE_DESTROY, old, false);
+          rotator.perform(KeyAction.SCHEDULE_DESTROY, old, false, "unknown");
           factory.inTransaction(
               session -> assertThat(session.find(Doctor.class, 1L).salary).isEqualTo(1234));
         });
@@ -359,9 +360,9 @@ class MappingTests {
   /** As operators do it. */
   private static void endKey(Rotator rotator, ApplicationContext context) {
     long old = rotator.status().metadata().active().id();
-    rotator.perform(KeyAction.ROTATE, null, true);
+    rotator.perform(KeyAction.ROTATE, null, true, "unknown");
     context.getBean(ReencryptionSource.class).reencryptions().forEach(Reencryption::run);
-    rotator.perform(KeyAction.SCHEDULE_DESTROY, old, false);
+    rotator.perform(KeyAction.SCHEDULE_DESTROY, old, false, "unknown");
   }
 
   @Test

@@ -146,10 +146,10 @@ class MovingPlaintextIntegrationTests {
 
             Rotator index = keyset("patients-index", surviving);
             long old = index.status().metadata().active().id();
-            index.perform(KeyAction.ROTATE, null, true);
+            index.perform(KeyAction.ROTATE, null, true, "unknown");
             awaitWritesInProgress(working);
             reencrypt("patients-index", surviving);
-            index.perform(KeyAction.DISABLE, old, false);
+            index.perform(KeyAction.DISABLE, old, false, "unknown");
 
             done = true;
             for (Future<?> each : working) {
@@ -211,7 +211,7 @@ class MovingPlaintextIntegrationTests {
     instance(arguments[0], arguments[1], Path.of(arguments[2]))
         .run(
             context -> {
-              keyset("patients", context).perform(KeyAction.REENCRYPT, null, false);
+              keyset("patients", context).perform(KeyAction.REENCRYPT, null, false, "unknown");
               new CountDownLatch(1).await();
             });
   }
@@ -234,7 +234,7 @@ class MovingPlaintextIntegrationTests {
   }
 
   private void reencrypt(String keyset, ApplicationContext application) {
-    keyset(keyset, application).perform(KeyAction.REENCRYPT, null, false);
+    keyset(keyset, application).perform(KeyAction.REENCRYPT, null, false, "unknown");
     await(keyset, application, KeysetStatus.Reencryption::complete);
   }
 

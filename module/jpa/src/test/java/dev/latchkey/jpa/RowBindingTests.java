@@ -274,8 +274,8 @@ class RowBindingTests {
     run(
         (factory, context) -> {
           RotationService keysets = context.getBean(RotationService.class);
-          keysets.find("customers").orElseThrow().perform(KeyAction.ROTATE, null, true);
-          keysets.find("index").orElseThrow().perform(KeyAction.ROTATE, null, true);
+          keysets.find("customers").orElseThrow().perform(KeyAction.ROTATE, null, true, "unknown");
+          keysets.find("index").orElseThrow().perform(KeyAction.ROTATE, null, true, "unknown");
           for (Reencryption<?> table : context.getBean(ReencryptionSource.class).reencryptions()) {
             assertThat(table.run())
                 .as(table.what())

@@ -123,7 +123,7 @@ class JwkSetTests {
           .getBean(RotationService.class)
           .find("tokens")
           .orElseThrow()
-          .perform(KeyAction.ROTATE, null, true);
+          .perform(KeyAction.ROTATE, null, true, "unknown");
       assertThat(send(context, "/jwks.json", "GET", "If-None-Match", tag).statusCode())
           .isEqualTo(200);
     }

@@ -4,8 +4,8 @@ import dev.latchkey.follow.internal.Followers;
 import dev.latchkey.follow.internal.Following;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.rotation.internal.KeysetDefinition;
+import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.key.rotation.internal.RotationService;
-import dev.latchkey.key.rotation.internal.Rotator;
 import dev.latchkey.key.rotation.internal.data.DataReencryption;
 import dev.latchkey.key.rotation.internal.data.ReferenceSource;
 import java.time.Clock;
@@ -75,7 +75,7 @@ final class ReencryptionJobs implements SmartInitializingSingleton, SmartLifecyc
   void add(Reencryption<?> data) {
     count(data, null);
     reencrypt(data);
-    rotation.find(data.keyset()).ifPresent(Rotator::followReferences);
+    rotation.owned(data.keyset()).ifPresent(owner -> owner.data().follow());
   }
 
   private synchronized void reencrypt(Reencryption<?> data) {
@@ -85,7 +85,7 @@ final class ReencryptionJobs implements SmartInitializingSingleton, SmartLifecyc
     } else {
       List<Reencryption<?>> first = new CopyOnWriteArrayList<>(List.of(data));
       byKeyset.put(data.keyset(), first);
-      rotation.find(data.keyset()).ifPresent(rotator -> register(rotator, first));
+      rotation.owned(data.keyset()).ifPresent(owner -> register(owner, first));
     }
   }
 
@@ -105,21 +105,19 @@ final class ReencryptionJobs implements SmartInitializingSingleton, SmartLifecyc
     }
   }
 
-  private void register(Rotator rotator, List<Reencryption<?>> data) {
-    KeysetDefinition keyset = rotator.definition();
-    if (keyset.access().owns()) {
-      DataReencryption.Keyset keys = rotator.forReencryption();
-      JobTriggers triggers =
-          new JobTriggers(
-              keys, keyset.reencryptsAfterRotation(), keyset.template().family().outputsChange());
-      ReencryptionJob job =
-          new ReencryptionJob(
-              keyset.id(), keys, triggers, data, store.get(), interval, Clock.systemUTC());
-      rotator.reencryptWith(job);
-      jobs.add(job);
-      if (running) {
-        job.follow(followers);
-      }
+  private void register(KeysetOwner owner, List<Reencryption<?>> data) {
+    KeysetDefinition keyset = owner.definition();
+    DataReencryption.Keyset keys = owner.data();
+    JobTriggers triggers =
+        new JobTriggers(
+            keys, keyset.reencryptsAfterRotation(), keyset.template().family().outputsChange());
+    ReencryptionJob job =
+        new ReencryptionJob(
+            keyset.id(), keys, triggers, data, store.get(), interval, Clock.systemUTC());
+    owner.data().reencryptWith(job);
+    jobs.add(job);
+    if (running) {
+      job.follow(followers);
     }
   }
 

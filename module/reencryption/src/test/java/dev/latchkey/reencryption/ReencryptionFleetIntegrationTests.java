@@ -82,7 +82,7 @@ final class ReencryptionFleetIntegrationTests {
     Rotator rotator = context.getBean(RotationService.class).find("customers").orElseThrow();
     KeysetRegistry keys = context.getBean(KeysetRegistry.class);
     insert(keys.primitive("customers", Aead.class));
-    rotator.perform(KeyAction.ROTATE, null, true);
+    rotator.perform(KeyAction.ROTATE, null, true, "unknown");
     List<Member> members = new ArrayList<>();
     try (Connection first = lock(ROWS / 3);
         Connection second = lock(2 * ROWS / 3)) {

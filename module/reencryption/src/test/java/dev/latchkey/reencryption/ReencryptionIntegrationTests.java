@@ -105,10 +105,10 @@ final class ReencryptionIntegrationTests {
           Rotator rotator = rotator(context);
           insertAll(context);
           long old = activeKey(rotator);
-          rotator.perform(KeyAction.ROTATE, null, true);
+          rotator.perform(KeyAction.ROTATE, null, true, "unknown");
 
           assertThatExceptionOfType(RotationRefusedException.class)
-              .isThrownBy(() -> rotator.perform(KeyAction.SCHEDULE_DESTROY, old, false))
+              .isThrownBy(() -> rotator.perform(KeyAction.SCHEDULE_DESTROY, old, false, "unknown"))
               .withMessageContaining(
                   "%d rows of renewal.iban are still encrypted with key %d".formatted(ROWS, old))
               .satisfies(ex -> assertThat(ex.action()).startsWith("Re-encrypt that data first"));
@@ -119,9 +119,9 @@ final class ReencryptionIntegrationTests {
           assertThat(end.reencrypted()).isEqualTo(ROWS);
           assertThat(ibans.countByKey().counts())
               .isEqualTo(Map.of(activeKey(rotator), (long) ROWS));
-          assertThat(rotator.perform(KeyAction.SCHEDULE_DESTROY, old, false)).isEmpty();
+          assertThat(rotator.perform(KeyAction.SCHEDULE_DESTROY, old, false, "unknown")).isEmpty();
           assertThatExceptionOfType(RotationRefusedException.class)
-              .isThrownBy(() -> rotator.perform(KeyAction.DESTROY, old, false))
+              .isThrownBy(() -> rotator.perform(KeyAction.DESTROY, old, false, "unknown"))
               .satisfies(ex -> assertThat(ex.allowedFrom()).isNotNull());
           assertThat(readAll(context)).isEqualTo(inserted());
         });
@@ -133,7 +133,7 @@ final class ReencryptionIntegrationTests {
         context -> {
           Rotator rotator = rotator(context);
           insertAll(context);
-          rotator.perform(KeyAction.ROTATE, null, true);
+          rotator.perform(KeyAction.ROTATE, null, true, "unknown");
           Map<Long, String> written = new ConcurrentHashMap<>();
           AtomicBoolean stop = new AtomicBoolean();
           ExecutorService executor = Executors.newSingleThreadExecutor();
@@ -144,7 +144,7 @@ final class ReencryptionIntegrationTests {
                     .onProgress(
                         progress -> {
                           if (progress.read() == ROWS / 2) {
-                            rotator.perform(KeyAction.ROTATE, null, true);
+                            rotator.perform(KeyAction.ROTATE, null, true, "unknown");
                           }
                         })
                     .run();

@@ -81,9 +81,10 @@ class ReencryptionJobTests {
                 jars.contents.put(id, aead.encrypt(NO_DATA, NO_DATA));
               }
               long old = rotator.status().metadata().active().id();
-              rotator.perform(KeyAction.ROTATE, null, false);
+              rotator.perform(KeyAction.ROTATE, null, false, "unknown");
               assertThatExceptionOfType(RotationRefusedException.class)
-                  .isThrownBy(() -> rotator.perform(KeyAction.SCHEDULE_DESTROY, old, false))
+                  .isThrownBy(
+                      () -> rotator.perform(KeyAction.SCHEDULE_DESTROY, old, false, "unknown"))
                   .withMessageContaining("3 jars on the shelf are still encrypted with key " + old);
 
               rotator.perform(KeyAction.REENCRYPT, null, false, "alice");
@@ -96,7 +97,8 @@ class ReencryptionJobTests {
               assertThat(end)
                   .returns("alice", KeysetStatus.Reencryption::by)
                   .returns(3L, KeysetStatus.Reencryption::reencrypted);
-              assertThat(rotator.perform(KeyAction.SCHEDULE_DESTROY, old, false)).isEmpty();
+              assertThat(rotator.perform(KeyAction.SCHEDULE_DESTROY, old, false, "unknown"))
+                  .isEmpty();
 
               assertThat(rows("done", context)).isEqualTo(3);
               assertThat(rows("remaining", context)).isZero();
@@ -122,7 +124,7 @@ class ReencryptionJobTests {
                 .isThrownBy(
                     () ->
                         rotator(context.getBean(RotationService.class))
-                            .perform(KeyAction.REENCRYPT, null, false))
+                            .perform(KeyAction.REENCRYPT, null, false, "unknown"))
                 .withMessageContaining("no stored data is registered")
                 .satisfies(ex -> assertThat(ex.action()).contains("latchkey-reencryption")));
   }

@@ -56,7 +56,7 @@ class ReencryptorBeanTests {
               byte[] ciphertext = service.aead.encrypt(new byte[] {1}, new byte[0]);
               assertThat(service.reencryptor.usesPrimaryKey(ciphertext)).isTrue();
               rotator(context.getBean(RotationService.class))
-                  .perform(KeyAction.ROTATE, null, false);
+                  .perform(KeyAction.ROTATE, null, false, "unknown");
               assertThat(service.reencryptor.usesPrimaryKey(ciphertext)).isFalse();
             });
   }
@@ -126,13 +126,15 @@ class ReencryptorBeanTests {
               counting.shelf.put(2, aead.encrypt(new byte[] {2}, new byte[0]));
               Reencryption<?> jars = context.getBean(Reencryption.class);
               long old = orders.status().metadata().active().id();
-              orders.perform(KeyAction.ROTATE, null, false);
+              orders.perform(KeyAction.ROTATE, null, false, "unknown");
 
               assertThatExceptionOfType(RotationRefusedException.class)
-                  .isThrownBy(() -> orders.perform(KeyAction.SCHEDULE_DESTROY, old, false))
+                  .isThrownBy(
+                      () -> orders.perform(KeyAction.SCHEDULE_DESTROY, old, false, "unknown"))
                   .withMessageContaining("2 jars are still encrypted with key " + old);
               assertThat(jars.run().reencrypted()).isEqualTo(2);
-              assertThat(orders.perform(KeyAction.SCHEDULE_DESTROY, old, false)).isEmpty();
+              assertThat(orders.perform(KeyAction.SCHEDULE_DESTROY, old, false, "unknown"))
+                  .isEmpty();
             });
   }
 
@@ -149,12 +151,14 @@ class ReencryptorBeanTests {
               Aead aead = context.getBean("receiptsAead", Aead.class);
               long old = receipts.status().metadata().active().id();
               aead.decrypt(aead.encrypt(new byte[] {1}, new byte[0]), new byte[0]);
-              receipts.perform(KeyAction.ROTATE, null, false);
+              receipts.perform(KeyAction.ROTATE, null, false, "unknown");
 
               assertThatExceptionOfType(RotationRefusedException.class)
-                  .isThrownBy(() -> receipts.perform(KeyAction.SCHEDULE_DESTROY, old, false))
+                  .isThrownBy(
+                      () -> receipts.perform(KeyAction.SCHEDULE_DESTROY, old, false, "unknown"))
                   .withMessageContaining("decrypted or verified 1 times with key " + old);
-              assertThat(receipts.perform(KeyAction.SCHEDULE_DESTROY, old, true)).isPresent();
+              assertThat(receipts.perform(KeyAction.SCHEDULE_DESTROY, old, true, "unknown"))
+                  .isPresent();
             });
   }
 
@@ -166,10 +170,11 @@ class ReencryptorBeanTests {
             context -> {
               Rotator orders = rotator(context.getBean(RotationService.class));
               long old = orders.status().metadata().active().id();
-              orders.perform(KeyAction.ROTATE, null, false);
+              orders.perform(KeyAction.ROTATE, null, false, "unknown");
 
               assertThatExceptionOfType(RotationRefusedException.class)
-                  .isThrownBy(() -> orders.perform(KeyAction.SCHEDULE_DESTROY, old, false))
+                  .isThrownBy(
+                      () -> orders.perform(KeyAction.SCHEDULE_DESTROY, old, false, "unknown"))
                   .withMessageContaining("3 letters are still encrypted with key " + old);
             });
   }

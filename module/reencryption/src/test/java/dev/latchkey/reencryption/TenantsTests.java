@@ -225,10 +225,11 @@ final class TenantsTests {
                       each -> new JdbcTemplate(each).execute("insert into person values (1, 'x')"));
               Rotator rotator = context.getBean(RotationService.class).find("orders").orElseThrow();
               long key = rotator.status().metadata().active().id();
-              rotator.perform(KeyAction.ROTATE, null, false);
+              rotator.perform(KeyAction.ROTATE, null, false, "unknown");
 
               assertThatExceptionOfType(RotationRefusedException.class)
-                  .isThrownBy(() -> rotator.perform(KeyAction.SCHEDULE_DESTROY, key, false))
+                  .isThrownBy(
+                      () -> rotator.perform(KeyAction.SCHEDULE_DESTROY, key, false, "unknown"))
                   .withMessageContaining("2 rows of person.name are still encrypted");
             });
   }

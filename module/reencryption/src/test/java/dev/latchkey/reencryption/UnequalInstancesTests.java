@@ -102,13 +102,13 @@ class UnequalInstancesTests {
     jars.contents.put(1, encrypt(worker));
     long old = rotate(worker);
 
-    orders(worker).perform(KeyAction.REENCRYPT, null, false);
+    orders(worker).perform(KeyAction.REENCRYPT, null, false, "unknown");
 
     soon().until(() -> job(worker).problem() != null);
     assertThat(job(worker).complete()).isFalse();
     assertThat(job(worker).problem()).isEqualTo("tins wait for an instance that has them");
     assertThatExceptionOfType(RotationRefusedException.class)
-        .isThrownBy(() -> orders(worker).perform(KeyAction.SCHEDULE_DESTROY, old, false))
+        .isThrownBy(() -> orders(worker).perform(KeyAction.SCHEDULE_DESTROY, old, false, "unknown"))
         .withMessageContaining("cannot count tins");
 
     start(Map.of("tins", tins));
@@ -170,7 +170,7 @@ class UnequalInstancesTests {
           rotate(web);
         };
 
-    orders(web).perform(KeyAction.REENCRYPT, null, false);
+    orders(web).perform(KeyAction.REENCRYPT, null, false, "unknown");
 
     soon().until(() -> job(web).complete());
     assertUsesActiveKey(web, jars);
@@ -211,7 +211,7 @@ class UnequalInstancesTests {
     rotate(web);
 
     soon().until(() -> orders(web).status().dataProblems().toString().contains("\"reencrypt\""));
-    orders(web).perform(KeyAction.REENCRYPT, null, false);
+    orders(web).perform(KeyAction.REENCRYPT, null, false, "unknown");
     soon().until(() -> job(web).complete());
     assertThat(orders(web).status().dataProblems()).isEmpty();
   }
@@ -238,7 +238,7 @@ class UnequalInstancesTests {
 
   private static long rotate(AnnotationConfigApplicationContext context) {
     long old = orders(context).status().metadata().active().id();
-    orders(context).perform(KeyAction.ROTATE, null, true);
+    orders(context).perform(KeyAction.ROTATE, null, true, "unknown");
     return old;
   }
 

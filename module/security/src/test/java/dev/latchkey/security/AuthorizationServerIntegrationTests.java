@@ -253,7 +253,7 @@ class AuthorizationServerIntegrationTests {
           .getBean(RotationService.class)
           .find("tokens")
           .orElseThrow()
-          .perform(action, null, true);
+          .perform(action, null, true, "unknown");
     }
 
     long generation() {

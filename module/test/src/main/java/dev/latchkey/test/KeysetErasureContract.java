@@ -9,6 +9,7 @@ import dev.latchkey.key.document.Erased;
 import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.StoredDocument;
+import dev.latchkey.key.document.internal.KeysetErasure;
 import dev.latchkey.key.document.internal.KeysetRepository;
 import dev.latchkey.key.internal.KeysetEditor;
 import dev.latchkey.key.internal.KeysetSnapshot;
@@ -105,11 +106,11 @@ public abstract class KeysetErasureContract extends OperatorContract {
   }
 
   private String fence(KeysetId keyset) {
-    return withOperator(keyset, () -> repository().fence(keyset));
+    return withOperator(keyset, () -> erasure().fence(keyset));
   }
 
   private Erased erase(KeysetId keyset, Fence fence) {
-    return withOperator(keyset, () -> repository().erase(keyset, fence, false).orElseThrow());
+    return withOperator(keyset, () -> erasure().erase(keyset, fence, false).orElseThrow());
   }
 
   private KeysetSnapshot create(KeysetId keyset) {
@@ -132,5 +133,9 @@ public abstract class KeysetErasureContract extends OperatorContract {
 
   private KeysetRepository repository() {
     return new KeysetRepository(store(), keyEncryptionKeys());
+  }
+
+  private KeysetErasure erasure() {
+    return new KeysetErasure(store(), keyEncryptionKeys());
   }
 }

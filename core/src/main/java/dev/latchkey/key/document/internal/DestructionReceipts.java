@@ -31,7 +31,7 @@ public final class DestructionReceipts {
   }
 
   /** The destroyed keys, from the oldest to the newest. */
-  List<KeyMetadata> load(KeysetId keyset) {
+  public List<KeyMetadata> load(KeysetId keyset) {
     return receipts.load(keyset).map(Content::complete).orElse(List.of());
   }
 
@@ -43,7 +43,7 @@ public final class DestructionReceipts {
    *     created
    * @throws dev.latchkey.LatchkeyException if they cannot be read or written
    */
-  Optional<List<KeyMetadata>> add(
+  public Optional<List<KeyMetadata>> add(
       KeysetId keyset, List<KeyMetadata> erased, boolean createIfAbsent) {
     Optional<Content> none =
         createIfAbsent ? Optional.of(new Content(1, List.of(), List.of())) : Optional.empty();

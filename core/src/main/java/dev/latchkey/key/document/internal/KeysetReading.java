@@ -24,6 +24,17 @@ public record KeysetReading(
     int size,
     @Nullable Instant provedAt) {
 
+  static KeysetReading of(
+      StoredDocument stored, KeysetSnapshot snapshot, @Nullable KekVersion wrappedBy) {
+    return new KeysetReading(
+        snapshot, wrappedBy, stored.readAt(), stored.content().length(), stored.provedAt());
+  }
+
+  /** Whether a stored document is the one in use, or an older one from a node that may lag. */
+  static boolean isNoNews(StoredDocument stored, KeysetSnapshot held) {
+    return isAt(stored, held) || (!stored.proved() && stored.generation() < held.generation());
+  }
+
   /** Whether a stored document is the one that a snapshot was read from. */
   static boolean isAt(StoredDocument stored, KeysetSnapshot snapshot) {
     return snapshot.generation() == stored.generation()

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Loads and saves the public halves of keysets: documents next to those of the keysets, in
  * plaintext. Anyone with write access can make readers trust other keys.
  */
-public final class PublicHalves {
+public final class PublicHalves implements KeysetLoader {
 
   private final KeysetStore documents;
 
@@ -25,13 +25,13 @@ public final class PublicHalves {
   }
 
   /**
-   * Loads the newest public half.
+   * What the store holds, whether it is a public half or not.
    *
    * @param held the known public half: returned if the store still holds it
    * @return empty only if the store says with authority that it never existed
    * @throws LatchkeyException if the store returns no document
    */
-  public Optional<StoredState> load(KeysetId keyset, @Nullable PublicKeyset held) {
+  public Optional<StoredState> storedState(KeysetId keyset, @Nullable PublicKeyset held) {
     return documents
         .load(keyset)
         .map(
@@ -77,12 +77,23 @@ public final class PublicHalves {
     return StoredState.of(next.storedAs(stored));
   }
 
+  @Override
   public String location(KeysetId keyset) {
     return documents.location(keyset);
   }
 
-  KeysetStore documents() {
-    return documents;
+  @Override
+  public Optional<KeysetReading> load(KeysetId keyset, @Nullable KeysetSnapshot held) {
+    return documents
+        .load(keyset)
+        .map(
+            stored ->
+                KeysetReading.of(
+                    stored,
+                    held != null && KeysetReading.isNoNews(stored, held)
+                        ? held
+                        : open(keyset, stored),
+                    null));
   }
 
   KeysetSnapshot open(KeysetId keyset, StoredDocument stored) {

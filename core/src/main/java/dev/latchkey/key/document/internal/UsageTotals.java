@@ -62,7 +62,7 @@ public final class UsageTotals {
    * @return where it is; empty if nothing was counted
    * @throws dev.latchkey.LatchkeyException if it cannot be read
    */
-  Optional<String> used(KeysetId keyset) {
+  public Optional<String> used(KeysetId keyset) {
     return counters
         .load(keyset)
         .filter(content -> !content.protectedCounts().isEmpty())

@@ -4,10 +4,14 @@ import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetMetadata;
+import dev.latchkey.key.document.internal.ReferenceNames;
 import dev.latchkey.key.document.internal.ReferenceNames.Kind;
+import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.internal.References.Found;
-import dev.latchkey.key.rotation.internal.Step.Block;
 import dev.latchkey.key.rotation.internal.data.DataReencryption;
+import dev.latchkey.key.rotation.internal.data.ReferenceSource;
+import dev.latchkey.key.rotation.internal.plan.Step.Block;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * thread that refreshes it. The result is handed to the one attempt that follows, as {@link
  * Findings}, and is void if the keyset has changed meanwhile.
  */
-final class DataChecks implements DataReencryption.Keyset {
+public final class DataChecks implements DataReencryption.Keyset {
 
   private final FollowedKeyset keyset;
   private final References references;
@@ -49,11 +53,12 @@ final class DataChecks implements DataReencryption.Keyset {
     }
   }
 
-  DataChecks(FollowedKeyset keyset) {
+  DataChecks(
+      KeysetDefinition definition, FollowedKeyset keyset, ReferenceNames names, Clock clock) {
     this.keyset = keyset;
-    this.references = new References(keyset.definition().id(), keyset.clock());
-    this.registered = new RegisteredData(keyset, references);
-    this.uniqueness = new Uniqueness(keyset, references, registered);
+    this.references = new References(keyset.id(), clock);
+    this.registered = new RegisteredData(keyset, references, names, clock);
+    this.uniqueness = new Uniqueness(definition.template().family(), references, registered, clock);
   }
 
   References references() {
@@ -64,12 +69,62 @@ final class DataChecks implements DataReencryption.Keyset {
     return registered;
   }
 
-  void reencryptWith(DataReencryption reencryption) {
+  /** Keeps keys in use from now on as long as the source counts references to them. */
+  public void add(ReferenceSource source) {
+    references.add(source);
+  }
+
+  /** Whether this instance counts no data for the keyset. */
+  public boolean isEmpty() {
+    return references.isEmpty();
+  }
+
+  /** Adds the names of data from the store that the keyset was moved out of. */
+  public void inherit(ReferenceNames.Names names) {
+    registered.inherit(names);
+  }
+
+  /**
+   * Declares that all data was added. Until then, no key ends.
+   *
+   * @return whether there are names for {@link #follow()} to store
+   */
+  public boolean complete() {
+    registered.complete();
+    return registered.hasNames();
+  }
+
+  /**
+   * Stores the names of this instance's data and reads those of all, unless that is done. Never
+   * throws because of the store: the next refresh tries again.
+   */
+  public void follow() {
+    follow(Findings.NONE);
+  }
+
+  public void reencryptWith(DataReencryption reencryption) {
     this.reencryption = reencryption;
   }
 
-  @Nullable DataReencryption reencryption() {
-    return reencryption;
+  boolean isReencrypted() {
+    return reencryption != null;
+  }
+
+  KeysetStatus.@Nullable Reencryption reencryptionStatus() {
+    DataReencryption job = reencryption;
+    return job == null ? null : job.status();
+  }
+
+  void reencrypt(String by) {
+    DataReencryption job = reencryption;
+    if (job == null) {
+      throw new Block(
+              "no stored data is registered for re-encryption",
+              "Add dev.latchkey:latchkey-reencryption, and declare a bean of type Reencryption for each"
+                  + " column that is encrypted with the keyset.")
+          .refusal(keyset.id());
+    }
+    job.start(by);
   }
 
   /** Keeps up what the status shows. Accesses the store and the database only if needed. */
@@ -93,7 +148,7 @@ final class DataChecks implements DataReencryption.Keyset {
 
   /** Counts the references to a key now. */
   Findings count(long key) {
-    long generation = generation();
+    long generation = keyset.generation();
     Optional<Found> found = references.to(key);
     DataReencryption job = reencryption;
     if (job != null
@@ -105,7 +160,7 @@ final class DataChecks implements DataReencryption.Keyset {
 
   /** Asks for unique constraints now. */
   Findings askForUniqueness() {
-    long generation = generation();
+    long generation = keyset.generation();
     if (uniqueness.hasColumns()) {
       uniqueness.ask();
     }
@@ -139,7 +194,7 @@ final class DataChecks implements DataReencryption.Keyset {
   }
 
   private boolean isAbout(long key, Findings findings) {
-    return findings.generation() == generation() && Long.valueOf(key).equals(findings.key());
+    return findings.generation() == keyset.generation() && Long.valueOf(key).equals(findings.key());
   }
 
   /** Whether no unique index prevents a rotation now. If that needs a database, it is postponed. */
@@ -147,7 +202,7 @@ final class DataChecks implements DataReencryption.Keyset {
     if (!uniqueness.matters()) {
       return true;
     }
-    boolean answered = findings.generation() == generation() && findings.key() == null;
+    boolean answered = findings.generation() == keyset.generation() && findings.key() == null;
     if (!answered && uniqueness.hasColumns()) {
       if (!findings.mayAsk()) {
         postponed = true;
@@ -222,9 +277,5 @@ final class DataChecks implements DataReencryption.Keyset {
   @Override
   public void reencrypted() {
     references.expire();
-  }
-
-  private long generation() {
-    return keyset.held().snapshot().generation();
   }
 }

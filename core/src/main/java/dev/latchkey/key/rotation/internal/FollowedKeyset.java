@@ -2,19 +2,17 @@ package dev.latchkey.key.rotation.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
-import dev.latchkey.ValueTooLargeException;
 import dev.latchkey.WriteConflictException;
-import dev.latchkey.internal.Durations;
+import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.document.KekVersion;
+import dev.latchkey.key.document.internal.KeysetLoader;
 import dev.latchkey.key.document.internal.KeysetReading;
-import dev.latchkey.key.document.internal.KeysetRepository;
 import dev.latchkey.key.document.internal.RolledBackException;
 import dev.latchkey.key.document.internal.UnopenedDocumentException;
-import dev.latchkey.key.internal.KeysetDraft;
-import dev.latchkey.key.internal.KeysetEditor;
 import dev.latchkey.key.internal.KeysetSnapshot;
 import dev.latchkey.key.live.internal.KeysetRegistry;
+import dev.latchkey.key.rotation.KeysetStatus.Freshness;
 import dev.latchkey.key.rotation.RotationRefusedException;
 import java.time.Clock;
 import java.time.Duration;
@@ -22,89 +20,47 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One keyset as this instance follows it: reads it from the store, writes it back, and brings both
- * into use. Only a successor of what is held is used. Whatever else the store returns stops all
- * writes until it returns a successor again.
- *
- * <p>A write whose response was lost is recognized by the id of its operation.
+ * One keyset as this instance follows it: reads it from the store and brings it into use. Only a
+ * successor of what is held is used. Whatever else the store returns freezes the keyset until it
+ * returns a successor again.
  */
 final class FollowedKeyset {
 
-  private volatile KeysetDefinition definition;
-  private final KeysetRepository repository;
+  private final KeysetDefinition definition;
+  private final KeysetLoader loader;
   private final KeysetRegistry registry;
   private final Clock clock;
-  private final ClockTrust trust;
   private final RotationEvents events;
-  private final BiPredicate<KeysetSnapshot, KeysetSnapshot> successorRule;
-  private final Receipts receipts;
-
-  private @Nullable KeysetEditor first;
-  private boolean refusedWrite;
+  private final Consumer<Instant> storeTimes;
   private volatile @Nullable Held held;
-  private volatile @Nullable Refused refused;
   private volatile @Nullable KekVersion wrappedBy;
   private volatile @Nullable String divergence;
 
   /**
    * @param clock this instance's clock
-   * @param trust compares it with the store's
-   * @param successorRule whether its first argument may replace its second, which is held
+   * @param storeTimes receives the store's time of each response that is brought into use
    */
   FollowedKeyset(
       KeysetDefinition definition,
-      KeysetRepository repository,
+      KeysetLoader loader,
       KeysetRegistry registry,
       Clock clock,
-      ClockTrust trust,
       RotationEvents events,
-      BiPredicate<KeysetSnapshot, KeysetSnapshot> successorRule) {
+      Consumer<Instant> storeTimes) {
     this.definition = definition;
-    this.repository = repository;
+    this.loader = loader;
     this.registry = registry;
     this.clock = clock;
-    this.trust = trust;
     this.events = events;
-    this.successorRule = successorRule;
-    this.receipts = new Receipts(definition, repository, events);
+    this.storeTimes = storeTimes;
   }
 
-  KeysetDefinition definition() {
-    return definition;
-  }
-
-  /** From now on, rotations are safe although outputs change. */
-  void outputsFollow() {
-    definition = definition.withOutputsThatFollow();
-  }
-
-  KeysetRepository repository() {
-    return repository;
-  }
-
-  RotationEvents events() {
-    return events;
-  }
-
-  Instant now() {
-    return clock.instant();
-  }
-
-  Clock clock() {
-    return clock;
-  }
-
-  ClockTrust trust() {
-    return trust;
-  }
-
-  Receipts receipts() {
-    return receipts;
+  KeysetId id() {
+    return definition.id();
   }
 
   /** What is held; available from startup on. */
@@ -116,27 +72,22 @@ final class FollowedKeyset {
     return held().snapshot().metadata();
   }
 
-  /** Whether it is counted when a key decrypts or verifies. */
-  boolean countsUsesOf(long key) {
-    return registry.countsUsesOf(name(), key);
+  long generation() {
+    return held().snapshot().generation();
   }
 
-  DocumentSize size() {
-    long configured = repository.maxDocumentSize();
-    Refused last = refused;
-    return new DocumentSize(
-        held().reading().size(),
-        last == null || last.isOver(now()) ? configured : Math.min(configured, last.accepted()));
+  /** Approximately the time of the store's clock: for display, never for a decision. */
+  Instant storeTime() {
+    return held().storeTime(clock.instant());
   }
 
-  /** The store accepts less than configured, until an operator raises its limit. */
-  private record Refused(long accepted, Instant at) {
+  Freshness freshness() {
+    return held().freshness(clock.instant(), definition.maxStaleness());
+  }
 
-    private static final Duration VALID = Duration.ofDays(1);
-
-    boolean isOver(Instant now) {
-      return !Durations.isWithin(VALID, at, now);
-    }
+  /** Whether the store was not asked for this long although it answers, as in a paused process. */
+  boolean isIdleFor(Duration time) {
+    return held().sinceAnswer(clock.instant()).compareTo(time) > 0 && events.problem() == null;
   }
 
   /** The version of the key-encryption key that wrapped what is held, or null if unknown. */
@@ -149,84 +100,52 @@ final class FollowedKeyset {
     return divergence;
   }
 
-  boolean mayFollow(KeysetSnapshot next) {
-    return successorRule.test(next, held().snapshot());
-  }
-
   /**
    * Loads the keyset for the first time.
    *
-   * @return false if the store says that it never existed: its first generation is prepared then
-   * @throws LatchkeyException also if it never existed and may not be created, or nothing can start
-   *     it, or if it was lost
+   * @return false if the store says that it never existed
    */
-  boolean openExisting() {
-    Instant askedAt = now();
-    Optional<KeysetReading> found =
-        repository.load(definition.id(), null).or(this::createdMeanwhile);
+  boolean open() {
+    Instant askedAt = clock.instant();
+    Optional<KeysetReading> found = loader.load(id(), null);
     found.ifPresent(reading -> accept(reading, askedAt));
-    if (found.isEmpty() && first == null) {
-      definition.requireMayCreate(location(), repository::commandsToCreateKey);
-      first = definition.firstGeneration();
-    }
     return found.isPresent();
   }
 
   /**
-   * Looks again if the keyset was used: another instance has just created it, or it was deleted. A
-   * new one would not decrypt what the lost one encrypted.
+   * Loads the newest generation, brings it into use, and reports the outcome. Never throws because
+   * of the store.
+   *
+   * @param chores run only if that generation is proven to be the store's newest
+   * @return false if the read or a chore failed
    */
-  private Optional<KeysetReading> createdMeanwhile() {
-    Optional<String> counter = usageCounter();
-    if (counter.isEmpty()) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        repository
-            .load(definition.id(), null)
-            .orElseThrow(
-                () ->
-                    new LatchkeyException(
-                        "Keyset %s is gone from %s, although it was used"
-                            .formatted(name(), location()),
-                        "DO NOT RESTART instances that still run: the action 'restore' of their"
-                            + " endpoint 'rotation' writes it back. If there is none, restore it"
-                            + " from a backup. To create a new keyset, which decrypts no existing"
-                            + " data, delete its usage counter at %s.".formatted(counter.get()))));
-  }
-
-  private Optional<String> usageCounter() {
+  boolean refresh(List<Runnable> chores) {
+    registry.usage(name()).recordLastUses(clock.instant());
     try {
-      return repository.usedAccordingTo(definition.id());
-    } catch (StoreUnavailableException ex) {
-      throw ex;
+      if (follow().proved()) {
+        chores.forEach(Runnable::run);
+      }
+    } catch (WriteConflictException ex) {
+      events.overtaken();
     } catch (LatchkeyException ex) {
-      return Optional.empty(); // the application may lack permission to read it
+      events.failed(ex);
+      reportFreshness();
+      return false;
     }
+    if (divergence == null) { // a response that is not proven does not end a divergence
+      events.succeeded();
+    }
+    reportFreshness();
+    return true;
   }
 
-  /** Creates the first generation, unless another instance was first. */
-  void create() {
-    Instant askedAt = now();
-    accept(createOrLoad(), askedAt);
-  }
-
-  private KeysetReading createOrLoad() {
-    KeysetDraft draft = draft(Objects.requireNonNull(first, "openExisting() comes first"));
-    first = null;
-    try {
-      KeysetReading created = repository.create(definition.id(), draft);
-      events.created(created.snapshot().metadata(), location());
-      return created;
-    } catch (WriteConflictException | StoreUnavailableException ex) {
-      // another instance was first, or the write succeeded and only its response was lost
-      return repository.load(definition.id(), null).orElseThrow(() -> ex);
-    }
+  private void reportFreshness() {
+    events.freshness(freshness(), definition.maxStaleness());
   }
 
   /** Loads the newest generation and brings it into use. */
   KeysetReading follow() {
-    Instant askedAt = now();
+    Instant askedAt = clock.instant();
     KeysetReading newest = load();
     accept(newest, askedAt);
     return newest;
@@ -250,74 +169,12 @@ final class FollowedKeyset {
             + " use another instance.");
   }
 
-  /**
-   * Writes the generation after the one that is held. If the store has no room for it, leaves out
-   * the history of keys, so that compromised keys can be replaced and others destroyed.
-   *
-   * @throws WriteConflictException if the store holds another generation
-   */
-  void write(Consumer<KeysetEditor> change) {
-    try {
-      writeInFull(change);
-    } catch (ValueTooLargeException ex) {
-      writeInFull(change.andThen(KeysetEditor::withoutHistory));
-    }
-  }
-
-  /**
-   * The same if there is room for all.
-   *
-   * @throws ValueTooLargeException if there is not
-   */
-  void writeInFull(Consumer<KeysetEditor> change) {
-    KeysetSnapshot before = held().snapshot();
-    KeysetEditor editor = KeysetEditor.of(before);
-    change.accept(editor);
-    write(editor.forget(receipts.moved(editor.erased())), before.generation());
-  }
-
-  /**
-   * Writes over a generation that need not precede the written one.
-   *
-   * @param storedGeneration the generation in the store; 0 if the store holds nothing
-   * @throws WriteConflictException if the store holds another generation
-   */
-  void write(KeysetEditor next, long storedGeneration) {
-    KeysetDraft draft = draft(next);
-    Instant askedAt = now();
-    try {
-      accept(
-          storedGeneration == 0
-              ? repository.create(definition.id(), draft)
-              : repository.save(definition.id(), draft, storedGeneration),
-          askedAt);
-    } catch (ValueTooLargeException ex) {
-      refused = new Refused(held().reading().size(), now());
-      throw ex;
-    } catch (WriteConflictException | StoreUnavailableException ex) {
-      KeysetReading now = load();
-      if (!now.snapshot().metadata().operation().equals(draft.metadata().operation())) {
-        throw ex;
-      }
-      accept(now, askedAt); // the write succeeded, only its response was lost
-    } catch (LatchkeyException ex) {
-      refusedWrite = divergence == null;
-      throw ex;
-    }
-  }
-
-  /** Whether the store or the KMS has refused a write since the last call. */
-  boolean takeRefusedWrite() {
-    boolean was = refusedWrite;
-    refusedWrite = false;
-    return was;
-  }
-
-  private KeysetReading load() {
+  /** Loads the newest generation, without using it. */
+  KeysetReading load() {
     Held now = held;
     try {
-      return repository
-          .load(definition.id(), now == null ? null : now.snapshot())
+      return loader
+          .load(id(), now == null ? null : now.snapshot())
           .orElseThrow(() -> diverged("Keyset %s is gone from %s".formatted(name(), location())));
     } catch (RolledBackException ex) {
       throw doesNotFollow(ex.generation());
@@ -331,28 +188,21 @@ final class FollowedKeyset {
   private RotationRefusedException doesNotFollow(long generation) {
     return diverged(
         "%s holds generation %s of keyset %s, which does not follow generation %s in use: it was rolled back or replaced"
-            .formatted(location(), generation, name(), held().snapshot().generation()));
-  }
-
-  private KeysetDraft draft(KeysetEditor editor) {
-    return editor.draft(definition.policy().rejectCompromised());
+            .formatted(location(), generation, name(), generation()));
   }
 
   /** Starts using a response of the store. */
-  private void accept(KeysetReading answer, Instant askedAt) {
+  void accept(KeysetReading answer, Instant askedAt) {
     KeysetReading reading = definition.access().owns() ? asConfigured(answer) : answer;
     KeysetSnapshot next = reading.snapshot();
     Held now = held;
     KeysetSnapshot before = now == null ? null : now.snapshot();
     if (before == null) {
       definition.requireFits(next.metadata(), location());
-    } else if (!successorRule.test(next, before)) {
+    } else if (!next.succeeds(before)) {
       throw doesNotFollow(next.generation());
     }
-    trust.observe(reading.readAt());
-    if (before == null) {
-      trust.observeEarlier(times(next.metadata()), definition.longestGap(next.metadata()));
-    }
+    storeTimes.accept(reading.readAt());
     if (next != before) {
       registry.publish(name(), next);
     }
@@ -365,10 +215,12 @@ final class FollowedKeyset {
           before == null ? null : before.metadata(), next.metadata(), next.generation());
       followWrapping(reading.wrappedBy());
     }
-  }
-
-  private static List<Instant> times(KeysetMetadata metadata) {
-    return metadata.keys().stream().flatMap(key -> key.times().values().stream()).sorted().toList();
+    if (before == null) {
+      reportFreshness();
+      if (definition.template().isRawVariant()) {
+        events.hasNoKeyIds(definition.template(), definition.policy().period() != null);
+      }
+    }
   }
 
   private void followWrapping(@Nullable KekVersion next) {
@@ -404,13 +256,8 @@ final class FollowedKeyset {
     return ex;
   }
 
-  RotationRefusedException refused(Step.Block block) {
-    return new RotationRefusedException(
-        "Keyset %s: %s".formatted(name(), block.reason()), block.fix(), block.until());
-  }
-
-  private String location() {
-    return repository.location(definition.id());
+  String location() {
+    return loader.location(id());
   }
 
   private String name() {

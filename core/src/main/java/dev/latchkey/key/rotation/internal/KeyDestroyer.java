@@ -10,9 +10,11 @@ import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.document.Erased;
 import dev.latchkey.key.document.OperatorNeededException;
+import dev.latchkey.key.document.internal.KeysetErasure;
 import dev.latchkey.key.rotation.KeysetStatus.OpenDestruction;
-import dev.latchkey.key.rotation.RotationRefusedException;
 import dev.latchkey.key.rotation.internal.DataChecks.Findings;
+import dev.latchkey.key.rotation.internal.plan.Step;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -33,13 +35,27 @@ final class KeyDestroyer {
   static final Duration INTERVAL = Duration.ofMinutes(10);
 
   private final FollowedKeyset keyset;
+  private final KeysetWriter writer;
+  private final KeysetErasure erasure;
   private final DataChecks data;
+  private final RotationEvents events;
+  private final Clock clock;
   private final Map<Long, OpenDestruction> open = new ConcurrentHashMap<>();
   private final Map<Long, Instant> lastChecked = new ConcurrentHashMap<>();
 
-  KeyDestroyer(FollowedKeyset keyset, DataChecks data) {
+  KeyDestroyer(
+      FollowedKeyset keyset,
+      KeysetWriter writer,
+      KeysetErasure erasure,
+      DataChecks data,
+      RotationEvents events,
+      Clock clock) {
     this.keyset = keyset;
+    this.writer = writer;
+    this.erasure = erasure;
     this.data = data;
+    this.events = events;
+    this.clock = clock;
   }
 
   /** What the destruction of each key waits for, as far as this instance has tried. */
@@ -52,7 +68,8 @@ final class KeyDestroyer {
    *
    * @param by who requested it
    * @param onTrust whether to assume done what the application may not verify
-   * @throws RotationRefusedException if data is still encrypted with the key
+   * @throws dev.latchkey.key.rotation.RotationRefusedException if data is still encrypted with the
+   *     key
    * @throws WriteConflictException if another instance wrote at the same time
    * @throws dev.latchkey.StoreUnavailableException if the store does not answer
    */
@@ -63,7 +80,7 @@ final class KeyDestroyer {
     } catch (OperatorNeededException ex) {
       waitFor(key, ex, ex.commands());
       if (key(key).destruction() == null) {
-        keyset.write(editor -> editor.askForDestruction(key, by));
+        writer.write(editor -> editor.askForDestruction(key, by));
       }
     } catch (WriteConflictException ex) {
       throw ex;
@@ -77,12 +94,13 @@ final class KeyDestroyer {
     OpenDestruction waiting =
         new OpenDestruction(String.valueOf(ex.getMessage()), ex.action(), commands);
     if (!waiting.equals(open.put(key, waiting))) {
-      keyset.events().destructionWaits(key, waiting);
+      events.destructionWaits(key, waiting);
     }
   }
 
   /** Resumes open destructions if it is time to check. One that fails does not stop the others. */
-  void resume(Instant now, Findings findings) {
+  void resume(Findings findings) {
+    Instant now = clock.instant();
     List<Long> begun = begun().stream().map(KeyMetadata::id).toList();
     open.keySet().retainAll(begun);
     lastChecked.keySet().retainAll(begun);
@@ -94,7 +112,7 @@ final class KeyDestroyer {
       try {
         destroy(key.id(), Objects.requireNonNull(key.destruction()).by(), false, findings);
       } catch (WriteConflictException ex) {
-        keyset.events().overtaken();
+        events.overtaken();
         return;
       } catch (LatchkeyException ex) {
         // shown by open()
@@ -103,8 +121,8 @@ final class KeyDestroyer {
   }
 
   /** A key whose destruction is due to be resumed, and needs a count first. */
-  Optional<Long> uncounted(Instant now) {
-    return due(now).stream()
+  Optional<Long> uncounted() {
+    return due(clock.instant()).stream()
         .filter(key -> key.state() != KeyState.DESTROYED)
         .map(KeyMetadata::id)
         .filter(id -> !data.references().found().contains(id))
@@ -127,28 +145,24 @@ final class KeyDestroyer {
       if (key(key).state() != KeyState.DESTROYED) {
         requireUnreferenced(key, findings);
       }
-      String retained = keyset.repository().fence(keyset.definition().id());
-      keyset.write(editor -> editor.destroy(key, by, retained));
+      String retained = erasure.fence(keyset.id());
+      writer.write(editor -> editor.destroy(key, by, retained));
       fence = Objects.requireNonNull(fence(key));
     }
-    Erased erased = eraseBefore(fence, onTrust).orElse(null);
+    Erased erased = erasure.erase(keyset.id(), fence, onTrust).orElse(null);
     if (erased == null) {
-      keyset.write(editor -> {}); // wraps the document again, now beyond the fence
-      erased = eraseBefore(fence, onTrust).orElse(null);
+      writer.write(editor -> {}); // wraps the document again, now beyond the fence
+      erased = erasure.erase(keyset.id(), fence, onTrust).orElse(null);
     }
     if (erased == null) {
       throw new LatchkeyException(
           "Keyset %s is still wrapped by an old version of its key-encryption key"
-              .formatted(keyset.definition().id().name()),
+              .formatted(keyset.id().name()),
           "Try again: a node of the store lags.");
     }
     Receipt receipt =
         new Receipt(keyset.held().reading().readAt(), erased.evidence(), erased.beyondReach());
-    keyset.write(editor -> editor.verified(key, receipt));
-  }
-
-  private Optional<Erased> eraseBefore(Fence fence, boolean onTrust) {
-    return keyset.repository().erase(keyset.definition().id(), fence, onTrust);
+    writer.write(editor -> editor.verified(key, receipt));
   }
 
   /**
@@ -159,10 +173,10 @@ final class KeyDestroyer {
     data.needFor(key, findings)
         .ifPresent(
             found -> {
-              throw keyset.refused(
-                  new Step.Block(
+              throw new Step.Block(
                       found.reason(),
-                      found.fix() + " Force does not override this: the data would be lost."));
+                      found.fix() + " Force does not override this: the data would be lost.")
+                  .refusal(keyset.id());
             });
   }
 

@@ -7,7 +7,6 @@ import dev.latchkey.key.KeysetAccess;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.KeysetTemplate;
-import dev.latchkey.key.document.internal.PolledKeysetStore;
 import dev.latchkey.key.internal.KeysetEditor;
 import dev.latchkey.key.internal.KeysetOrigin;
 import dev.latchkey.key.rotation.RotationPolicy;
@@ -30,8 +29,6 @@ import org.jspecify.annotations.Nullable;
  * @param access what the application may do with it
  * @param reach how long a spare must be published until all instances of this application know it
  * @param origin what it starts with if the store says that it never existed
- * @param outputsFollow whether stored outputs are computed again after a rotation, as those of a
- *     blind index are
  * @param reencryptsAfterRotation whether an instance re-encrypts stored data without a request
  */
 public record KeysetDefinition(
@@ -43,7 +40,6 @@ public record KeysetDefinition(
     KeysetAccess access,
     PropagationRule reach,
     KeysetOrigin origin,
-    boolean outputsFollow,
     boolean reencryptsAfterRotation) {
 
   /** A keyset that starts with new keys. */
@@ -64,25 +60,7 @@ public record KeysetDefinition(
         access,
         reach,
         KeysetEditor::create,
-        false,
         false);
-  }
-
-  /** A keyset of this application, whose policy is known to be safe. */
-  public KeysetDefinition(
-      KeysetId id,
-      KeysetTemplate template,
-      RotationPolicy policy,
-      boolean createIfAbsent,
-      @Nullable Duration maxStaleness) {
-    this(
-        id,
-        template,
-        policy,
-        createIfAbsent,
-        maxStaleness,
-        KeysetAccess.OWN,
-        PropagationRule.SINGLE_PROCESS);
   }
 
   /**
@@ -111,66 +89,13 @@ public record KeysetDefinition(
         access,
         reach,
         keys,
-        outputsFollow,
-        reencryptsAfterRotation);
-  }
-
-  /** The same keyset, whose stored outputs follow its rotations: by default, it rotates. */
-  KeysetDefinition withOutputsThatFollow() {
-    return new KeysetDefinition(
-        id,
-        template,
-        policy.period() == null ? policy.withPeriod(RotationPolicy.STANDARD_PERIOD) : policy,
-        createIfAbsent,
-        maxStaleness,
-        access,
-        reach,
-        origin,
-        true,
-        reencryptsAfterRotation);
-  }
-
-  /** The same keyset, whose outputs must not change: it rotates only by force. */
-  KeysetDefinition withFixedOutputs() {
-    return new KeysetDefinition(
-        id,
-        template,
-        policy.withPeriod(null),
-        createIfAbsent,
-        maxStaleness,
-        access,
-        reach,
-        origin,
-        false,
         reencryptsAfterRotation);
   }
 
   /** The same keyset, whose stored data is re-encrypted after each rotation. */
   public KeysetDefinition reencryptingAfterRotation() {
     return new KeysetDefinition(
-        id,
-        template,
-        policy,
-        createIfAbsent,
-        maxStaleness,
-        access,
-        reach,
-        origin,
-        outputsFollow,
-        true);
-  }
-
-  /** Whether a rotation breaks what relies on equal outputs. */
-  boolean breaksOutputs() {
-    return template.family().outputsChange() && !outputsFollow;
-  }
-
-  /**
-   * How long after a write every instance that serves requests has read the keyset, whether polls
-   * showed the change or not.
-   */
-  Duration readByAllWithin() {
-    return PolledKeysetStore.readInterval(maxStaleness).multipliedBy(2).plus(reach.drain());
+        id, template, policy, createIfAbsent, maxStaleness, access, reach, origin, true);
   }
 
   /**
@@ -191,27 +116,17 @@ public record KeysetDefinition(
         : null;
   }
 
-  KeysetEditor firstGeneration() {
-    return origin.start(id, template, policy.propagation());
-  }
-
   /**
    * Rejects the creation of a keyset that never existed.
    *
    * @param commands create its key-encryption key if it is missing, too
    */
   void requireMayCreate(String location, Function<KeysetId, List<String>> commands) {
-    String name = id.name();
-    if (!access.owns()) {
-      throw new LatchkeyException(
-          "Keyset %s of %s does not exist at %s".formatted(name, id.owner(), location),
-          "Only its owner creates it: check the owner and the name of the keyset, or start %s first."
-              .formatted(id.owner()));
-    }
+
     if (!createIfAbsent) {
       throw new LatchkeyException(
           "Keyset %s does not exist at %s, and its property 'create' is 'never'"
-              .formatted(name, location),
+              .formatted(id.name(), location),
           createKeyAndStart(commands.apply(id))
               + " the application once with create=if-absent and a policy that allows it, or check"
               + " mount, path and owner.");

@@ -3,7 +3,7 @@ package dev.latchkey.key.rotation.internal;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.document.Closing;
-import dev.latchkey.key.document.internal.KeysetRepository;
+import dev.latchkey.key.document.internal.KeysetErasure;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -18,11 +18,15 @@ import org.jspecify.annotations.Nullable;
 final class OldGenerations {
 
   private final FollowedKeyset keyset;
+  private final KeysetWriter writer;
+  private final KeysetErasure erasure;
   private volatile List<String> commands = List.of();
   private @Nullable Instant closed;
 
-  OldGenerations(FollowedKeyset keyset) {
+  OldGenerations(FollowedKeyset keyset, KeysetWriter writer, KeysetErasure erasure) {
     this.keyset = keyset;
+    this.writer = writer;
+    this.erasure = erasure;
   }
 
   /** The commands for an operator, in order; empty if there is nothing to do. */
@@ -45,16 +49,16 @@ final class OldGenerations {
   }
 
   private List<String> left(Instant compromised) {
-    KeysetRepository repository = keyset.repository();
-    Closing closing = repository.closing(keyset.definition().id(), compromised);
+
+    Closing closing = erasure.closing(keyset.id(), compromised);
     if (closing.needsWrite()) {
-      keyset.write(editor -> {});
-      closing = repository.closing(keyset.definition().id(), compromised);
+      writer.write(editor -> {});
+      closing = erasure.closing(keyset.id(), compromised);
     }
     if (closing.needsWrite()) {
       throw new StoreUnavailableException(
           "Keyset %s is still wrapped by the old version of its key-encryption key"
-              .formatted(keyset.definition().id()),
+              .formatted(keyset.id()),
           "Do not raise the minimum version yet: the next refresh rewraps it.");
     }
     return closing.commands();

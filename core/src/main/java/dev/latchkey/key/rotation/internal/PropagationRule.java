@@ -8,8 +8,7 @@ import java.time.Duration;
 /**
  * How long a spare must be published until every instance that serves requests knows it, and every
  * backup that may be restored holds it: {@code P >= max(F + E + A, B) + S}. The skew applies to
- * both: a node whose clock is slow publishes, one whose clock is fast promotes. {@link
- * RotationPlanner} promotes no spare earlier.
+ * both: a node whose clock is slow publishes, one whose clock is fast promotes.
  *
  * @param maxStaleness F, the maximum age of the keys that an instance may use
  * @param drain E, the time in which an instance stops, plus the longest request

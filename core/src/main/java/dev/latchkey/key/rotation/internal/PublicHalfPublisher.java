@@ -13,6 +13,7 @@ import dev.latchkey.key.document.internal.PublicKeyset;
 import dev.latchkey.key.internal.KeyLife;
 import dev.latchkey.key.internal.KeysetSnapshot;
 import java.lang.ref.WeakReference;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -30,88 +31,94 @@ final class PublicHalfPublisher {
   private static final Duration INTERVAL = Duration.ofMinutes(10);
 
   private final FollowedKeyset keyset;
-  private final @Nullable PublicHalves halves;
+  private final PublicHalves halves;
+  private final boolean hasPublicKeys;
+  private final boolean createIfAbsent;
+  private final RotationEvents events;
+  private final Clock clock;
+  private @Nullable LatchkeyException failure;
   private volatile @Nullable StoredState stored;
   private @Nullable Intact intact;
   private @Nullable Claim claim;
 
-  PublicHalfPublisher(FollowedKeyset keyset) {
+  PublicHalfPublisher(
+      KeysetDefinition definition,
+      FollowedKeyset keyset,
+      PublicHalves halves,
+      RotationEvents events,
+      Clock clock) {
     this.keyset = keyset;
-    KeysetDefinition definition = keyset.definition();
-    this.halves =
-        definition.access().owns() && definition.template().family().hasPublicKeys()
-            ? keyset.repository().publicHalves().orElse(null)
-            : null;
+    this.halves = halves;
+    this.hasPublicKeys = definition.template().family().hasPublicKeys();
+    this.createIfAbsent = definition.createIfAbsent();
+    this.events = events;
+    this.clock = clock;
   }
 
   /** Reads the stored public half, and writes it if it is not that of the keys in use. */
   void follow() {
-    if (halves == null) {
+    if (!hasPublicKeys) {
       return;
     }
     intact = null;
-    StoredState now = halves.load(keyset.definition().id(), half()).orElse(null);
+    failure = null;
+    StoredState now = halves.storedState(keyset.id(), half()).orElse(null);
     stored = now;
     KeysetReading owned = keyset.held().reading();
     if (isIntact(now, owned.snapshot())) {
       foundIntact(owned.snapshot());
-    } else if (owned.proved() && mustBeWritten(now, owned, halves)) {
+    } else if (owned.proved() && mustBeWritten(now, owned)) {
       try {
-        stored = halves.save(keyset.definition().id(), owned.snapshot(), now);
+        stored = halves.save(keyset.id(), owned.snapshot(), now);
         foundIntact(owned.snapshot());
       } catch (WriteConflictException ex) {
-        keyset.events().overtaken();
+        events.overtaken();
       }
     }
   }
 
   private void foundIntact(KeysetSnapshot owned) {
-    intact = new Intact(owned, keyset.now());
+    intact = new Intact(owned, clock.instant());
     claim = null;
   }
 
   /** The keyset whose public half was found intact, and when. */
-  private record Intact(KeysetSnapshot owned, Instant at) {
+  private record Intact(KeysetSnapshot owned, Instant at) {}
 
-    boolean isValid(KeysetSnapshot held, Instant now) {
-      return owned == held && Durations.isWithin(INTERVAL, at, now);
+  /** Whether the public half of the keys in use was found intact within the interval. */
+  boolean wasIntactRecently() {
+    Intact found = intact;
+    return found != null
+        && found.owned() == keyset.held().snapshot()
+        && Durations.isWithin(INTERVAL, found.at(), clock.instant());
+  }
+
+  /** Follows the public half, which must not prevent steps of the keyset itself. */
+  void tryToFollow() {
+    try {
+      follow();
+    } catch (LatchkeyException ex) {
+      failure = ex;
     }
   }
 
-  /**
-   * Follows the public half if needed: the keyset is new, a step is about to be taken, or the
-   * public half was not found intact recently.
-   *
-   * @return what failed, or null: the public half must not prevent steps of the keyset itself
-   */
-  @Nullable LatchkeyException followIfNeeded(boolean beforeStep) {
-    Intact found = intact;
-    return !beforeStep && found != null && found.isValid(keyset.held().snapshot(), keyset.now())
-        ? null
-        : tryToFollow();
-  }
-
-  /** Follows the public half, and returns what failed, or null. */
-  @Nullable LatchkeyException tryToFollow() {
-    try {
-      follow();
-      return null;
-    } catch (LatchkeyException ex) {
-      return ex;
+  /** Throws what the last attempt has failed with, if anything. */
+  void requireFollowed() {
+    if (failure != null) {
+      throw failure;
     }
   }
 
   /** Whether it is that of these keys, or there is none and none may be created. */
   private boolean isIntact(@Nullable StoredState now, KeysetSnapshot owned) {
     if (now == null) {
-      return !keyset.definition().createIfAbsent();
+      return !createIfAbsent;
     }
     PublicKeyset half = now.half();
     return half != null && half.isFrom(owned) && half.isIntact(owned);
   }
 
-  private boolean mustBeWritten(
-      @Nullable StoredState now, KeysetReading owned, PublicHalves halves) {
+  private boolean mustBeWritten(@Nullable StoredState now, KeysetReading owned) {
     if (now == null) {
       return true;
     }
@@ -123,7 +130,7 @@ final class PublicHalfPublisher {
     } else if (half != null && half.isIntact(owned.snapshot())) {
       return true; // of an earlier generation
     }
-    keyset.events().publicHalfChanged(halves.location(keyset.definition().id()));
+    events.publicHalfChanged(halves.location(keyset.id()));
     return true;
   }
 
@@ -192,9 +199,7 @@ final class PublicHalfPublisher {
   }
 
   private boolean isAwaited(KeysetMetadata metadata) {
-    return halves != null
-        && (stored != null || keyset.definition().createIfAbsent())
-        && !metadata.active().compromised();
+    return hasPublicKeys && (stored != null || createIfAbsent) && !metadata.active().compromised();
   }
 
   private @Nullable PublicKeyset half() {

@@ -4,10 +4,8 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.DestroyedKeys;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeysetMetadata;
-import dev.latchkey.key.document.internal.KeysetRepository;
+import dev.latchkey.key.document.internal.DestructionReceipts;
 import java.util.List;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The receipts of one keyset's destroyed keys. Its document only keeps their ids: every write moves
@@ -16,16 +14,15 @@ import org.jspecify.annotations.Nullable;
 final class Receipts {
 
   private final KeysetDefinition definition;
-  private final KeysetRepository repository;
+  private final DestructionReceipts store;
   private final RotationEvents events;
 
   private volatile List<KeyMetadata> known = List.of();
   private DestroyedKeys read = DestroyedKeys.NONE;
-  private @Nullable KeysetMetadata reported;
 
-  Receipts(KeysetDefinition definition, KeysetRepository repository, RotationEvents events) {
+  Receipts(KeysetDefinition definition, DestructionReceipts store, RotationEvents events) {
     this.definition = definition;
-    this.repository = repository;
+    this.store = store;
     this.events = events;
   }
 
@@ -41,9 +38,7 @@ final class Receipts {
     }
     try {
       List<KeyMetadata> stored =
-          repository
-              .fileReceipts(definition.id(), erased, definition.createIfAbsent())
-              .orElse(null);
+          store.add(definition.id(), erased, definition.createIfAbsent()).orElse(null);
       if (stored == null) {
         return List.of();
       }
@@ -65,22 +60,16 @@ final class Receipts {
    * previous call. Never throws because of the store: the next refresh tries again.
    */
   void follow(KeysetMetadata keyset) {
-    if (definition.access().owns() && !knowsAll(keyset.destroyed())) {
+    if (!knowsAll(keyset.destroyed())) {
       try {
-        known = repository.receipts(definition.id());
+        known = store.load(definition.id());
       } catch (LatchkeyException ex) {
         events.receiptsUnknown(ex);
         return;
       }
     }
     read = keyset.destroyed();
-    KeysetMetadata before = reported;
-    if (before != null && before != keyset) {
-      Stream.concat(known.stream(), keyset.keys().stream())
-          .filter(key -> keyset.isErased(key.id()) && !before.isErased(key.id()))
-          .forEach(events::destroyed);
-    }
-    reported = keyset;
+    events.erased(keyset, known);
   }
 
   /** Whether this instance read or moved the receipts of these keys. */

@@ -54,8 +54,7 @@ final class RefreshOnDemand {
 
   /** Returns whether a refresh completed, so that the caller should try again. */
   boolean await() {
-    boolean missed =
-        rotator.sinceAnswer().compareTo(interval.multipliedBy(2)) > 0 && !rotator.isFailing();
+    boolean missed = rotator.isIdleFor(interval.multipliedBy(2));
     CompletableFuture<@Nullable Void> refresh = refresh();
     if (!missed || refresh == null || !mayWait.tryAcquire()) {
       return false;

@@ -3,12 +3,12 @@ package dev.latchkey.key.rotation.internal;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.internal.Durations;
-import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.internal.ReferenceNames;
 import dev.latchkey.key.document.internal.ReferenceNames.Kind;
 import dev.latchkey.key.document.internal.ReferenceNames.Names;
-import dev.latchkey.key.rotation.internal.Step.Block;
 import dev.latchkey.key.rotation.internal.data.ReferenceSource;
+import dev.latchkey.key.rotation.internal.plan.Step.Block;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -40,7 +40,8 @@ final class RegisteredData {
 
   private final FollowedKeyset keyset;
   private final References references;
-  private final @Nullable ReferenceNames store;
+  private final ReferenceNames store;
+  private final Clock clock;
   private final Map<String, Kind> asked = new ConcurrentHashMap<>();
 
   private volatile boolean complete;
@@ -54,11 +55,11 @@ final class RegisteredData {
   /** The circumstances of the last read. */
   private record Read(long generation, Set<String> own, Instant at, Optional<String> gap) {}
 
-  RegisteredData(FollowedKeyset keyset, References references) {
+  RegisteredData(FollowedKeyset keyset, References references, ReferenceNames store, Clock clock) {
     this.keyset = keyset;
     this.references = references;
-    this.store = keyset.repository().referenceNames().orElse(null);
-    this.complete = store == null;
+    this.store = store;
+    this.clock = clock;
   }
 
   /** From now on, this instance has all data that it will have. */
@@ -85,13 +86,14 @@ final class RegisteredData {
   synchronized void follow() {
     Read last = read;
     if (last == null
-        || last.generation() != generation()
+        || last.generation() != keyset.generation()
         || !last.own().equals(references.listed().keySet())
         || failure instanceof StoreUnavailableException
         || (failure == null && !withOwn(known).equals(known))) {
       exchange();
     } else if (gap().isPresent()
-        && (skipped++ >= pause || !Durations.isWithin(LONGEST_INTERVAL, last.at(), keyset.now()))) {
+        && (skipped++ >= pause
+            || !Durations.isWithin(LONGEST_INTERVAL, last.at(), clock.instant()))) {
       pause = Math.min(LONGEST_PAUSE, 2 * pause + 1);
       exchange();
     }
@@ -109,11 +111,11 @@ final class RegisteredData {
 
   /** Stores the names of this instance, and reads those of all. */
   synchronized void exchange() {
-    if (store == null || !complete) {
+    if (!complete) {
       return;
     }
     try {
-      known = store.change(id(), mustExist, this::withOwn);
+      known = store.change(keyset.id(), mustExist, this::withOwn);
       failure = null;
     } catch (LatchkeyException ex) {
       failure = ex;
@@ -121,17 +123,17 @@ final class RegisteredData {
       failure =
           new LatchkeyException(
               "its store threw " + ex.getClass().getName(),
-              "Let the store keep the document %s.".formatted(id().companion("references")),
+              "Let the store keep the document %s.".formatted(keyset.id().companion("references")),
               ex);
     }
     Optional<Block> gap = gap();
     Optional<String> reason = gap.map(Block::reason);
     if (read == null || !read.gap().equals(reason)) {
       pause = 0;
-      gap.ifPresent(it -> logger.warn("Keyset {}: {}", id().name(), text(it)));
+      gap.ifPresent(it -> logger.warn("Keyset {}: {}", keyset.id().name(), text(it)));
     }
     skipped = 0;
-    read = new Read(generation(), references.listed().keySet(), keyset.now(), reason);
+    read = new Read(keyset.generation(), references.listed().keySet(), clock.instant(), reason);
   }
 
   /** Also puts back names that the store has lost. */
@@ -141,7 +143,7 @@ final class RegisteredData {
     references
         .listed()
         .forEach((name, source) -> own.put(name, kind(name, source, all.data().get(name))));
-    return store == null ? stored : all.registering(own);
+    return all.registering(own);
   }
 
   private Kind kind(String name, ReferenceSource source, @Nullable Kind stored) {
@@ -218,30 +220,20 @@ final class RegisteredData {
       throw failed;
     }
     if (name != null && references.listed().containsKey(name)) {
-      throw keyset.refused(
-          new Block(
+      throw new Block(
               "this instance counts %s, and would register them again".formatted(name),
-              "Remove that data from the application first."));
+              "Remove that data from the application first.")
+          .refusal(keyset.id());
     }
-    if (store == null || name == null || !missing().containsKey(name)) {
-      throw keyset.refused(
-          new Block(
+    if (name == null || !missing().containsKey(name)) {
+      throw new Block(
               name == null
                   ? "\"forget\" requires \"data\", the name to forget"
                   : "there is no data named '%s'".formatted(name),
-              gap()
-                  .map(Block::fix)
-                  .orElse("There is nothing to forget: no data is missing here.")));
+              gap().map(Block::fix).orElse("There is nothing to forget: no data is missing here."))
+          .refusal(keyset.id());
     }
-    known = store.change(id(), true, stored -> withOwn(stored).forgetting(name));
-    logger.warn("Keyset {}: no longer counts {} (requested by {})", id().name(), name, by);
-  }
-
-  private long generation() {
-    return keyset.held().snapshot().generation();
-  }
-
-  private KeysetId id() {
-    return keyset.definition().id();
+    known = store.change(keyset.id(), true, stored -> withOwn(stored).forgetting(name));
+    logger.warn("Keyset {}: no longer counts {} (requested by {})", keyset.id().name(), name, by);
   }
 }

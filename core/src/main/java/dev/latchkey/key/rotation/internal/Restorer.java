@@ -5,11 +5,13 @@ import dev.latchkey.WriteConflictException;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetMetadata;
+import dev.latchkey.key.document.internal.KeysetRepository;
 import dev.latchkey.key.document.internal.KeysetRepository.StoredState;
 import dev.latchkey.key.internal.KeysetEditor;
 import dev.latchkey.key.internal.KeysetSnapshot;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.RotationRefusedException;
+import dev.latchkey.key.rotation.internal.plan.Step;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,9 +27,22 @@ final class Restorer {
   private static final int ATTEMPTS = 5;
 
   private final FollowedKeyset keyset;
+  private final KeysetWriter writer;
+  private final KeysetRepository repository;
+  private final Receipts receipts;
+  private final RotationEvents events;
 
-  Restorer(FollowedKeyset keyset) {
+  Restorer(
+      FollowedKeyset keyset,
+      KeysetWriter writer,
+      KeysetRepository repository,
+      Receipts receipts,
+      RotationEvents events) {
     this.keyset = keyset;
+    this.writer = writer;
+    this.repository = repository;
+    this.receipts = receipts;
+    this.events = events;
   }
 
   /**
@@ -45,7 +60,7 @@ final class Restorer {
     for (int attempt = 1; ; attempt++) {
       try {
         Optional<String> note = writeUnion(force);
-        keyset.events().performed(KeyAction.RESTORE, null, force);
+        events.performed(KeyAction.RESTORE, null, force);
         return note;
       } catch (WriteConflictException ex) {
         if (isFollowing()) {
@@ -68,23 +83,19 @@ final class Restorer {
   }
 
   private Optional<String> writeUnion(boolean force) {
-    StoredState state =
-        keyset
-            .repository()
-            .storedState(keyset.definition().id(), keyset.held().snapshot())
-            .orElse(null);
+    StoredState state = repository.storedState(keyset.id(), keyset.held().snapshot()).orElse(null);
     if (state != null && !state.proved()) {
       throw keyset.notProved();
     }
-    KeysetSnapshot held = keyset.held().snapshot().with(keyset.receipts()::in);
+    KeysetSnapshot held = keyset.held().snapshot().with(receipts::in);
     KeysetSnapshot stored = state == null ? null : state.opened();
-    if (stored != null && keyset.mayFollow(stored)) {
+    if (stored != null && stored.succeeds(keyset.held().snapshot())) {
       keyset.follow();
-      throw keyset.refused(
-          new Step.Block(
+      throw new Step.Block(
               "the store holds generation %s, and nothing in memory is newer"
                   .formatted(stored.generation()),
-              "There is nothing to restore: this instance follows the store."));
+              "There is nothing to restore: this instance follows the store.")
+          .refusal(keyset.id());
     }
     LatchkeyException unopened = state == null ? null : state.unopened();
     KeysetMetadata older = state == null ? null : state.older();
@@ -96,7 +107,7 @@ final class Restorer {
       throw refusal;
     }
     long generation = state == null ? 0 : state.generation();
-    keyset.write(KeysetEditor.restore(held, stored, generation), generation);
+    writer.writeOver(generation, KeysetEditor.restore(held, stored, generation));
     return note(refusal, held.metadata());
   }
 
@@ -117,12 +128,12 @@ final class Restorer {
   }
 
   private RotationRefusedException doesNotOpen(LatchkeyException unopened) {
-    return keyset.refused(
-        new Step.Block(
+    return new Step.Block(
             unopened.getMessage() + ": it may hold keys that are not in memory",
             "Give the store back the key-encryption key that opens it, or use \"force\": true to"
                 + " overwrite it with what is in memory; keys that only the store knows are lost"
-                + " then."));
+                + " then.")
+        .refusal(keyset.id());
   }
 
   /** What was risked, and which destroyed keys may be stored again. */

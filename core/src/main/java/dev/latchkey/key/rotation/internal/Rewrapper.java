@@ -5,7 +5,10 @@ import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.WriteConflictException;
 import dev.latchkey.internal.Durations;
 import dev.latchkey.key.document.KekVersion;
+import dev.latchkey.key.document.KeyEncryptionKeys;
+import dev.latchkey.key.document.internal.KeysetLoader;
 import dev.latchkey.key.rotation.KeysetStatus.Wrapping;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
@@ -26,6 +29,11 @@ final class Rewrapper {
   private static final String DO_NOT_RESTART = "DO NOT RESTART";
 
   private final FollowedKeyset keyset;
+  private final KeysetWriter writer;
+  private final KeysetLoader loader;
+  private final KeyEncryptionKeys keyEncryptionKeys;
+  private final RotationEvents events;
+  private final Clock clock;
   private volatile @Nullable Wrapping looked;
   private volatile @Nullable String problem;
   private volatile boolean refused;
@@ -33,8 +41,19 @@ final class Rewrapper {
   private @Nullable Attempt attempt;
   private @Nullable Instant next;
 
-  Rewrapper(FollowedKeyset keyset) {
+  Rewrapper(
+      FollowedKeyset keyset,
+      KeysetWriter writer,
+      KeysetLoader loader,
+      KeyEncryptionKeys keyEncryptionKeys,
+      RotationEvents events,
+      Clock clock) {
     this.keyset = keyset;
+    this.writer = writer;
+    this.loader = loader;
+    this.keyEncryptionKeys = keyEncryptionKeys;
+    this.events = events;
+    this.clock = clock;
   }
 
   /** What wrapped the document in use, or null if that is unknown. */
@@ -48,9 +67,18 @@ final class Rewrapper {
     return last.document().equals(wrappedBy) ? last : new Wrapping(wrappedBy, wrappedBy);
   }
 
-  /** Why the last look for a newer version failed, or null. */
-  @Nullable String problem() {
-    return problem;
+  /**
+   * The problem of the refresh, if any, which must not hide that the key-encryption key is gone.
+   */
+  @Nullable String problemBeside(@Nullable String refresh) {
+    String kms = problem;
+    if (refresh == null || kms == null) {
+      return refresh != null ? refresh : kms;
+    }
+    if (!refused) {
+      return refresh;
+    }
+    return kms.contains(refresh) ? kms : kms + "\n" + refresh;
   }
 
   /**
@@ -58,12 +86,13 @@ final class Rewrapper {
    *
    * @throws WriteConflictException if another instance wrote at the same time
    */
-  void follow(Instant now) {
+  void follow() {
+    Instant now = clock.instant();
     if (next == null || next.isAfter(now.plus(INTERVAL))) {
       // instances that start together do not all ask at the same time
       next = now.plusMillis(ThreadLocalRandom.current().nextLong(INTERVAL.toMillis()));
     }
-    if (now.isBefore(next) && (problem == null || failedGeneration == generation())) {
+    if (now.isBefore(next) && (problem == null || failedGeneration == keyset.generation())) {
       return;
     }
     try {
@@ -72,7 +101,7 @@ final class Rewrapper {
       if (wrapping != null
           && !wrapping.isCurrent()
           && (attempt == null || !attempt.isRecent(wrapping.newest(), now))) {
-        keyset.write(editor -> {});
+        writer.write(editor -> {});
         attempt = isCurrentAfterWrite() ? null : new Attempt(wrapping.newest(), now);
       }
       recovered();
@@ -84,8 +113,34 @@ final class Rewrapper {
     }
   }
 
-  /** Looks now, because a write has failed or an operator has acted. Records what it finds. */
-  void check() {
+  /** A write may have failed because the key-encryption key is gone, which a restart would need. */
+  void checkIfWriteWasRefused() {
+    if (writer.takeRefusedWrite()) {
+      check();
+    }
+  }
+
+  void checkIfFailing() {
+    if (problem != null) {
+      check();
+    }
+  }
+
+  /**
+   * Asks for the newest version before a requested rewrap.
+   *
+   * @throws LatchkeyException if the KMS refuses or does not answer
+   */
+  void lookForOperator() {
+    try {
+      look();
+    } catch (LatchkeyException ex) {
+      failed(ex);
+      throw ex;
+    }
+  }
+
+  private void check() {
     try {
       look();
       recovered();
@@ -95,38 +150,36 @@ final class Rewrapper {
   }
 
   /** Records a failure of the KMS. An outage does not replace a refusal, which still holds. */
-  void failed(LatchkeyException ex) {
-    next = keyset.now().plus(RETRY);
-    failedGeneration = generation();
+  private void failed(LatchkeyException ex) {
+    next = clock.instant().plus(RETRY);
+    failedGeneration = keyset.generation();
     boolean outage = ex instanceof StoreUnavailableException;
     if (outage && refused) {
       return;
     }
     String text = RotationEvents.text(ex);
-    if (!outage
-        && !text.contains(DO_NOT_RESTART)
-        && !keyset.repository().opensOrIsUnavailable(keyset.definition().id())) {
+    if (!outage && !text.contains(DO_NOT_RESTART) && !opensOrIsUnavailable()) {
       text = "%s: a new process cannot open the keyset. %s".formatted(DO_NOT_RESTART, text);
     }
     if (!text.equals(problem)) {
-      keyset.events().rewrapFailed(text);
+      events.rewrapFailed(text);
     }
     problem = text;
     refused = !outage;
   }
 
-  /** Whether the problem is a response of the KMS, and not an outage. */
-  boolean isRefused() {
-    return refused;
+  /** Whether a new process could open the keyset; true during an outage, which says nothing. */
+  private boolean opensOrIsUnavailable() {
+    try {
+      return loader.load(keyset.id(), null).isPresent();
+    } catch (LatchkeyException ex) {
+      return ex instanceof StoreUnavailableException;
+    }
   }
 
   private void recovered() {
     problem = null;
     refused = false;
-  }
-
-  private long generation() {
-    return keyset.held().snapshot().generation();
   }
 
   /** What the last look found no longer applies to the document. */
@@ -170,10 +223,9 @@ final class Rewrapper {
    *
    * @throws LatchkeyException if the KMS refuses or does not answer
    */
-  void look() {
+  private void look() {
     KekVersion wrappedBy = keyset.wrappedBy();
-    KekVersion newest =
-        keyset.repository().newestVersion(keyset.definition().id()).orElse(wrappedBy);
+    KekVersion newest = keyEncryptionKeys.newestVersion(keyset.id()).orElse(wrappedBy);
     looked = wrappedBy == null ? null : new Wrapping(wrappedBy, newest);
   }
 }

@@ -28,9 +28,11 @@ import dev.latchkey.key.rotation.RotationEvent.KeysetRewrapped;
 import dev.latchkey.key.rotation.RotationEvent.KeysetRotated;
 import dev.latchkey.key.rotation.RotationEvent.PublicHalfChanged;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,6 +52,7 @@ final class RotationEvents {
   private final LongAdder rewraps = new LongAdder();
 
   private volatile @Nullable String problem;
+  private @Nullable KeysetMetadata erasedIn;
   private volatile @Nullable String usageProblem;
   private volatile @Nullable Long keyNearLimit;
   private volatile Freshness.State freshness = Freshness.State.PROVEN;
@@ -133,7 +136,22 @@ final class RotationEvents {
     listener.accept(new KeyCompromised(keyset, key.id(), active));
   }
 
-  void destroyed(KeyMetadata key) {
+  /**
+   * Reports the keys that were erased since the previous call.
+   *
+   * @param moved keys whose receipts are stored outside of the keyset's document
+   */
+  void erased(KeysetMetadata now, List<KeyMetadata> moved) {
+    KeysetMetadata before = erasedIn;
+    if (before != null && before != now) {
+      Stream.concat(moved.stream(), now.keys().stream())
+          .filter(key -> now.isErased(key.id()) && !before.isErased(key.id()))
+          .forEach(this::destroyed);
+    }
+    erasedIn = now;
+  }
+
+  private void destroyed(KeyMetadata key) {
     KeyDestruction destruction = key.destruction();
     if (destruction == null || destruction.receipt() == null) {
       return; // destroyed before it was imported

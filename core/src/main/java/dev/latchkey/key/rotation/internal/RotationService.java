@@ -48,7 +48,7 @@ public final class RotationService implements RotationStatus {
    * @param store the type of the store, such as {@code vault}; null while none is open
    */
   public RotationService(
-      KeysetRegistry registry, List<Rotator> rotators, Supplier<@Nullable String> store) {
+      KeysetRegistry registry, List<? extends Rotator> rotators, Supplier<@Nullable String> store) {
     this(registry, rotators, store, owner -> {});
   }
 
@@ -60,7 +60,7 @@ public final class RotationService implements RotationStatus {
    */
   public RotationService(
       KeysetRegistry registry,
-      List<Rotator> rotators,
+      List<? extends Rotator> rotators,
       Supplier<@Nullable String> store,
       Consumer<String> poll) {
     this.registry = registry;
@@ -86,13 +86,11 @@ public final class RotationService implements RotationStatus {
             absent.add(rotator);
           }
         });
-    inParallel(
-        executor, rotators.values().stream().filter(absent::contains).toList(), Rotator::open);
-    inParallel(executor, rotators.values(), Rotator::publish);
+    inParallel(executor, owners().stream().filter(absent::contains).toList(), KeysetOwner::open);
+    inParallel(executor, owners(), KeysetOwner::publish);
   }
 
-  private static void inParallel(
-      Executor executor, Collection<Rotator> rotators, Consumer<Rotator> task) {
+  private static <T> void inParallel(Executor executor, Collection<T> rotators, Consumer<T> task) {
     List<CompletableFuture<Void>> running =
         rotators.stream()
             .map(rotator -> CompletableFuture.runAsync(() -> task.accept(rotator), executor))
@@ -176,7 +174,9 @@ public final class RotationService implements RotationStatus {
   /** The rotators by the owner of their keysets. */
   public Map<String, List<Rotator>> byOwner() {
     return rotators.values().stream()
-        .collect(Collectors.groupingBy(Rotator::owner, LinkedHashMap::new, Collectors.toList()));
+        .collect(
+            Collectors.groupingBy(
+                it -> it.definition().id().owner(), LinkedHashMap::new, Collectors.toList()));
   }
 
   /** Refreshes every keyset now, and takes the steps that are due. */
@@ -195,26 +195,17 @@ public final class RotationService implements RotationStatus {
 
   /**
    * Keeps keys of a keyset in use from now on as long as {@code source} counts references to them.
-   *
-   * @throws LatchkeyException if there is no such keyset
-   */
-  public void addReferences(String keyset, KeyReferences source) {
-    addReferences(keyset, ReferenceSource.of(source));
-  }
-
-  /**
-   * The same for a source that is described further.
+   * A reader ends no key.
    *
    * @throws LatchkeyException if there is no such keyset
    */
   public void addReferences(String keyset, ReferenceSource source) {
-    Rotator rotator = rotators.get(keyset);
-    if (rotator == null) {
+    if (!rotators.containsKey(keyset)) {
       throw new LatchkeyException(
           "There is no keyset '%s' to count references to".formatted(keyset),
           "Configured keysets: %s.".formatted(String.join(", ", rotators.keySet())));
     }
-    rotator.addReferences(source);
+    owned(keyset).ifPresent(owner -> owner.data().add(source));
   }
 
   /**
@@ -224,9 +215,9 @@ public final class RotationService implements RotationStatus {
   public void addReferencesOfBean(String bean, KeyReferences counter) {
     List<Rotator> covered =
         rotators.values().stream().filter(it -> counter.covers(it.definition().id())).toList();
-    for (Rotator each : rotators.values()) {
+    for (KeysetOwner each : owners()) {
       boolean listed = covered.isEmpty() || covered.contains(each);
-      each.addReferences(new ReferenceSource(counter, bean, listed, null));
+      each.data().add(new ReferenceSource(counter, bean, listed, null));
     }
   }
 
@@ -237,12 +228,21 @@ public final class RotationService implements RotationStatus {
   public void completeReferences(Executor executor) {
     inParallel(
         executor,
-        rotators.values().stream().filter(Rotator::completeReferences).toList(),
-        Rotator::followReferences);
+        owners().stream().map(KeysetOwner::data).filter(DataChecks::complete).toList(),
+        DataChecks::follow);
   }
 
   public Optional<Rotator> find(String name) {
     return Optional.ofNullable(this.rotators.get(name));
+  }
+
+  /** A keyset, if this application owns it. */
+  public Optional<KeysetOwner> owned(String name) {
+    return find(name).filter(KeysetOwner.class::isInstance).map(KeysetOwner.class::cast);
+  }
+
+  private List<KeysetOwner> owners() {
+    return rotators.keySet().stream().flatMap(name -> owned(name).stream()).toList();
   }
 
   @Override

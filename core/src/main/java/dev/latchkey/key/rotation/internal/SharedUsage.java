@@ -1,11 +1,17 @@
 package dev.latchkey.key.rotation.internal;
 
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeysetMetadata;
-import dev.latchkey.key.document.internal.KeysetRepository;
+import dev.latchkey.key.document.internal.UsageTotals;
 import dev.latchkey.key.live.internal.UsageCounters;
+import dev.latchkey.key.rotation.RotationPolicy;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -19,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * sum may be too high. No use waits for the store, so a crash does lose uses that went beyond what
  * was counted ahead and are not shared yet.
  */
-final class SharedUsage {
+public final class SharedUsage {
 
   /** The part of the usage limit that one instance counts ahead at most. */
   private static final int MOST = 64;
@@ -29,49 +35,80 @@ final class SharedUsage {
 
   private static final long LEAST_OPERATIONS = 16;
 
+  /** The number of uses from which on their rate is meaningful. */
+  private static final long MIN_OPERATIONS_FOR_RATE = 100_000;
+
   private final KeysetDefinition definition;
-  private final KeysetRepository repository;
+  private final FollowedKeyset keyset;
+  private final UsageTotals store;
   private final UsageCounters counters;
+  private final RotationEvents events;
   private volatile Known known = new Known(Map.of(), null);
 
-  SharedUsage(KeysetDefinition definition, KeysetRepository repository, UsageCounters counters) {
+  SharedUsage(
+      KeysetDefinition definition,
+      FollowedKeyset keyset,
+      UsageTotals store,
+      UsageCounters counters,
+      RotationEvents events) {
     this.definition = definition;
-    this.repository = repository;
+    this.keyset = keyset;
+    this.store = store;
     this.counters = counters;
+    this.events = events;
   }
 
   UsageCounters counters() {
     return counters;
   }
 
+  /** Where a counter shows that keys of the keyset protected something; empty if none does. */
+  Optional<String> counterThatShowsUses() {
+    try {
+      return store.used(definition.id());
+    } catch (StoreUnavailableException ex) {
+      throw ex;
+    } catch (LatchkeyException ex) {
+      return Optional.empty(); // the application may lack permission to read it
+    }
+  }
+
   /**
    * Adds what was counted since the previous call, and what will be soon, to the counter of all
-   * instances, and reads their totals. Writes nothing if there is enough.
+   * instances, and reads their totals. Writes nothing if there is enough. Never throws because of
+   * the store: counting continues.
    *
-   * @throws dev.latchkey.LatchkeyException if the counter cannot be read or written
+   * @return whether it succeeded
    */
-  synchronized void share(KeysetMetadata keys) {
+  public synchronized boolean share() {
+    KeysetMetadata keys = keyset.metadata();
     Map<Long, Long> next = new HashMap<>();
     for (long id : inUse(keys)) {
       long used = counters.protectedCount(id);
       next.put(id, Math.max(known.shared(id), used + ahead(used)));
     }
-    share(keys, next);
+    return share(keys, next);
   }
 
-  /**
-   * Adds what was counted since the previous call, and takes back what was counted ahead.
-   *
-   * @throws dev.latchkey.LatchkeyException if the counter cannot be read or written
-   */
-  synchronized void shareLast(KeysetMetadata keys) {
+  /** Does the same if a crash could soon lose uses: most of what was counted ahead is used. */
+  public boolean shareIfDue() {
+    boolean due =
+        definition.policy().maxOperations() != null
+            && known.totals() != null
+            && inUse(keyset.metadata()).stream().anyMatch(this::isNearEnd);
+    return !due || share();
+  }
+
+  /** Adds what was counted since the previous call, and takes back what was counted ahead. */
+  public synchronized boolean shareLast() {
+    KeysetMetadata keys = keyset.metadata();
     Map<Long, Long> next =
         inUse(keys).stream().collect(Collectors.toMap(id -> id, counters::protectedCount));
     Known before = known;
     Map<Long, Long> least = new HashMap<>(before.shared());
     next.forEach((id, count) -> least.merge(id, count, Math::min));
     try {
-      share(keys, next);
+      return share(keys, next);
     } finally {
       if (known == before) { // the response may be lost: nothing is taken back twice
         known = new Known(least, before.totals());
@@ -79,7 +116,33 @@ final class SharedUsage {
     }
   }
 
-  private void share(KeysetMetadata keys, Map<Long, Long> next) {
+  private boolean share(KeysetMetadata keys, Map<Long, Long> next) {
+    try {
+      add(keys, next);
+    } catch (LatchkeyException ex) {
+      events.usageUnknown(ex);
+      return false;
+    }
+    reportRate(keys.active());
+    return true;
+  }
+
+  /** Warns if the active key will reach its usage limit before a spare can replace it. */
+  private void reportRate(KeyMetadata active) {
+    RotationPolicy policy = definition.policy();
+    Instant since = active.since();
+    if (policy.maxOperations() == null || since == null) {
+      return;
+    }
+    long operations = atLeast(active.id());
+    double age = Duration.between(since, keyset.storeTime()).toMillis();
+    double inPropagation = operations / Math.max(age, 1) * policy.propagation().toMillis();
+    if (operations > MIN_OPERATIONS_FOR_RATE && inPropagation > policy.maxOperations() / 2.0) {
+      events.approachesUsageLimit(active.id(), operations, policy.maxOperations());
+    }
+  }
+
+  private void add(KeysetMetadata keys, Map<Long, Long> next) {
     Map<Long, Long> more = new HashMap<>();
     next.forEach((id, count) -> more.put(id, count - known.shared(id)));
     more.values().removeIf(count -> count == 0);
@@ -89,10 +152,10 @@ final class SharedUsage {
             .filter(id -> !next.containsKey(id))
             .collect(Collectors.toSet());
     Map<Long, Long> totals =
-        repository.addUsage(definition.id(), more, ended, definition.createIfAbsent()).orElse(null);
+        store.add(definition.id(), more, ended, definition.createIfAbsent()).orElse(null);
     Map<Long, Long> lost = totals == null ? Map.of() : lost(totals, next);
     if (!lost.isEmpty()) {
-      totals = repository.addUsage(definition.id(), lost, ended, false).orElse(null);
+      totals = store.add(definition.id(), lost, ended, false).orElse(null);
     }
     known = new Known(totals != null ? next : known.shared(), totals);
   }
@@ -126,13 +189,6 @@ final class SharedUsage {
     return limit == null
         ? 0
         : Math.min(limit / MOST, Math.max(used, Math.max(limit / LEAST, LEAST_OPERATIONS)));
-  }
-
-  /** Whether a crash could soon lose uses: most of what was counted ahead is used. */
-  boolean isShareDue(KeysetMetadata keys) {
-    return definition.policy().maxOperations() != null
-        && known.totals() != null
-        && inUse(keys).stream().anyMatch(this::isNearEnd);
   }
 
   private boolean isNearEnd(long id) {

@@ -3,9 +3,11 @@ package dev.latchkey.key.rotation.internal;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.internal.Durations;
+import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.document.internal.ReferenceNames.Kind;
-import dev.latchkey.key.rotation.internal.Step.Block;
 import dev.latchkey.key.rotation.internal.data.ReferenceSource;
+import dev.latchkey.key.rotation.internal.plan.Step.Block;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -27,9 +29,10 @@ final class Uniqueness {
       "To rotate anyway, pause writes to it, rotate with \"force\": true, and resume them when"
           + " \"reencrypt\" is complete.";
 
-  private final FollowedKeyset keyset;
+  private final PrimitiveFamily family;
   private final References references;
   private final RegisteredData registered;
+  private final Clock clock;
   private volatile @Nullable Answer answer;
 
   /**
@@ -37,15 +40,17 @@ final class Uniqueness {
    */
   private record Answer(@Nullable Block block, boolean failed, Instant at) {}
 
-  Uniqueness(FollowedKeyset keyset, References references, RegisteredData registered) {
-    this.keyset = keyset;
+  Uniqueness(
+      PrimitiveFamily family, References references, RegisteredData registered, Clock clock) {
+    this.family = family;
     this.references = references;
     this.registered = registered;
+    this.clock = clock;
   }
 
   /** Whether outputs of the keyset change with its key. */
   boolean matters() {
-    return keyset.definition().template().family().outputsChange();
+    return family.outputsChange();
   }
 
   /** Whether this instance has a column to ask about. */
@@ -58,7 +63,7 @@ final class Uniqueness {
     Answer last = answer;
     return hasColumns()
         && (last == null
-            || (last.block() != null && !Durations.isWithin(INTERVAL, last.at(), keyset.now())));
+            || (last.block() != null && !Durations.isWithin(INTERVAL, last.at(), clock.instant())));
   }
 
   /** Asks the databases. */
@@ -79,7 +84,7 @@ final class Uniqueness {
     }
     answer =
         new Answer(
-            unique != null ? unique : unknown, unique == null && unknown != null, keyset.now());
+            unique != null ? unique : unknown, unique == null && unknown != null, clock.instant());
   }
 
   /** What prevents a rotation without force, as far as this instance has asked and read. */

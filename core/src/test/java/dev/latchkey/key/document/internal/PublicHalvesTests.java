@@ -43,7 +43,8 @@ class PublicHalvesTests {
   @Test
   void givesWhatVerifiesAndNothingThatSigns() throws Exception {
     halves.save(INVOICES, owned, null);
-    KeysetHandle loaded = halves.load(INVOICES, null).orElseThrow().half().snapshot().handle();
+    KeysetHandle loaded =
+        halves.storedState(INVOICES, null).orElseThrow().half().snapshot().handle();
 
     byte[] signature =
         owned.handle().getPrimitive(RegistryConfiguration.get(), PublicKeySign.class).sign(TEXT);
@@ -80,7 +81,7 @@ class PublicHalvesTests {
     PublicKeyset first = halves.save(INVOICES, owned, null).half();
     long spare = owned.metadata().spare().orElseThrow().id();
     assertThat(publishedAt(first, spare)).isEqualTo(START.plus(HOUR));
-    assertThat(publishedAt(halves.load(INVOICES, null).orElseThrow().half(), spare))
+    assertThat(publishedAt(halves.storedState(INVOICES, null).orElseThrow().half(), spare))
         .isEqualTo(START.plus(HOUR));
 
     KeysetSnapshot rotated =
@@ -88,7 +89,7 @@ class PublicHalvesTests {
             KeysetEditor.of(owned).promoteSpare().addSpare(ED25519, HOUR).draft(true), 2, START);
     clock.advance(HOUR);
     halves.save(INVOICES, rotated, PublicHalves.StoredState.of(first));
-    PublicKeyset second = halves.load(INVOICES, null).orElseThrow().half();
+    PublicKeyset second = halves.storedState(INVOICES, null).orElseThrow().half();
 
     assertThat(publishedAt(second, spare)).isEqualTo(START.plus(HOUR));
     assertThat(publishedAt(second, rotated.metadata().spare().orElseThrow().id()))

@@ -10,16 +10,17 @@ import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.StoredDocument;
-import dev.latchkey.key.document.internal.KeysetRepository;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.KeysetStatus.NextStep;
 import dev.latchkey.key.rotation.RotationPolicy;
 import dev.latchkey.key.rotation.RotationRefusedException;
+import dev.latchkey.key.rotation.internal.plan.ClockTrust;
 import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
 import dev.latchkey.memory.internal.MemoryKeysetStore;
 import dev.latchkey.test.MutableClock;
+import dev.latchkey.test.internal.TestKeysets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,16 +41,16 @@ class ClockTrustTests {
 
   private final MutableClock storeClock = new MutableClock(START);
   private final MutableClock ownClock = new MutableClock(START);
-  private KeysetRepository repository =
-      new KeysetRepository(new MemoryKeysetStore(storeClock), new MemoryKeyEncryptionKeys());
+  private TestKeysets repository =
+      new TestKeysets(new MemoryKeysetStore(storeClock), new MemoryKeyEncryptionKeys());
   private long nanos;
   private @Nullable Duration period = MONTH;
 
   @Test
   void endsNoKeyWhileTheClocksDiffer() {
-    Rotator rotator = rotator(ownClock, this::elapsed);
+    KeysetOwner rotator = rotator(ownClock, this::elapsed);
     advance(DAY.multipliedBy(2));
-    rotator.perform(KeyAction.ROTATE, null, false);
+    rotator.perform(KeyAction.ROTATE, null, false, "unknown");
     rotator.refresh();
 
     storeClock.advance(FIFTY_YEARS);
@@ -67,10 +68,10 @@ class ClockTrustTests {
 
   @Test
   void rotatesAgainWhenTheClockIsRight() {
-    Rotator rotator = rotator(ownClock, this::elapsed);
+    KeysetOwner rotator = rotator(ownClock, this::elapsed);
     advance(DAY.multipliedBy(2));
     storeClock.advance(FIFTY_YEARS);
-    rotator.perform(KeyAction.ROTATE, null, false);
+    rotator.perform(KeyAction.ROTATE, null, false, "unknown");
     assertThat(active(rotator).since()).isAfter(START.plus(FIFTY_YEARS));
 
     storeClock.advance(FIFTY_YEARS.negated());
@@ -89,7 +90,7 @@ class ClockTrustTests {
 
   @Test
   void doesNotCorrectTimesWhileTheClocksDiffer() {
-    Rotator rotator = rotator(ownClock, this::elapsed);
+    KeysetOwner rotator = rotator(ownClock, this::elapsed);
     advance(DAY);
     List<KeyMetadata> before = rotator.status().metadata().keys();
 
@@ -102,9 +103,9 @@ class ClockTrustTests {
 
   @Test
   void endsNoKeyForADayAfterTheOnlyClockJumped() {
-    Rotator rotator = rotator(storeClock, this::elapsed, null);
+    KeysetOwner rotator = rotator(storeClock, this::elapsed, null);
     advance(DAY.multipliedBy(2));
-    rotator.perform(KeyAction.ROTATE, null, false);
+    rotator.perform(KeyAction.ROTATE, null, false, "unknown");
     rotator.refresh();
     long retired =
         rotator.status().metadata().keys().stream()
@@ -129,12 +130,12 @@ class ClockTrustTests {
 
   @Test
   void endsNoKeyForADayWhenTheOnlyClockMayBeAheadAtStartup() {
-    Rotator before = rotator(storeClock, this::elapsed, null);
+    KeysetOwner before = rotator(storeClock, this::elapsed, null);
     advance(DAY);
-    before.perform(KeyAction.ROTATE, null, false);
+    before.perform(KeyAction.ROTATE, null, false, "unknown");
     storeClock.advance(FIFTY_YEARS);
 
-    Rotator rotator = rotator(storeClock, this::elapsed, null);
+    KeysetOwner rotator = rotator(storeClock, this::elapsed, null);
     rotator.refresh();
     rotator.refresh();
     assertThat(rotator.status().problem())
@@ -149,10 +150,10 @@ class ClockTrustTests {
   @Test
   void endsNoKeyForADayWhenTheClockOfAKeysetWithoutAPeriodIsYearsAhead() {
     period = null;
-    rotator(storeClock, this::elapsed, null).perform(KeyAction.ROTATE, null, true);
+    rotator(storeClock, this::elapsed, null).perform(KeyAction.ROTATE, null, true, "unknown");
     storeClock.advance(FIFTY_YEARS);
 
-    Rotator rotator = rotator(storeClock, this::elapsed, null);
+    KeysetOwner rotator = rotator(storeClock, this::elapsed, null);
     rotator.refresh();
     assertThat(states(rotator)).doesNotContain(DESTROY_SCHEDULED);
     assertThat(rotator.status().problem()).contains("the clock went forward by 18250d");
@@ -165,10 +166,10 @@ class ClockTrustTests {
   @Test
   void endsKeysOfAKeysetWithoutAPeriodWhenRestartedAfterMonths() {
     period = null;
-    rotator(storeClock, this::elapsed, null).perform(KeyAction.ROTATE, null, true);
+    rotator(storeClock, this::elapsed, null).perform(KeyAction.ROTATE, null, true, "unknown");
     advance(MONTH.multipliedBy(6));
 
-    Rotator rotator = rotator(storeClock, this::elapsed, null);
+    KeysetOwner rotator = rotator(storeClock, this::elapsed, null);
     rotator.refresh();
 
     assertThat(states(rotator)).contains(DESTROY_SCHEDULED);
@@ -185,15 +186,15 @@ class ClockTrustTests {
 
   @Test
   void continuesThePauseWhenRestartedAfterTheJumpWasStored() {
-    Rotator before = rotator(storeClock, this::elapsed, null);
+    KeysetOwner before = rotator(storeClock, this::elapsed, null);
     advance(DAY);
-    before.perform(KeyAction.ROTATE, null, false);
+    before.perform(KeyAction.ROTATE, null, false, "unknown");
     storeClock.advance(FIFTY_YEARS);
     before.refresh();
     assertThat(active(before).since()).isAfter(START.plus(FIFTY_YEARS));
     advance(Duration.ofHours(23));
 
-    Rotator rotator = rotator(storeClock, this::elapsed, null);
+    KeysetOwner rotator = rotator(storeClock, this::elapsed, null);
     rotator.refresh();
     assertThat(states(rotator)).doesNotContain(DESTROY_SCHEDULED);
     assertThat(rotator.status().problem()).contains("the clock went forward by 18250d");
@@ -206,7 +207,7 @@ class ClockTrustTests {
 
   @Test
   void doesNotPauseWhenRestartedAfterARotationThatWasHoursLate() {
-    Rotator before = rotator(storeClock, this::elapsed, null);
+    KeysetOwner before = rotator(storeClock, this::elapsed, null);
     advance(MONTH.plusHours(16));
     before.refresh();
     assertThat(states(before)).contains(KeyState.RETIRED);
@@ -217,11 +218,11 @@ class ClockTrustTests {
   @Test
   void endsNoKeyForADayAfterTheClockOfADatabaseInThisProcessJumped() {
     repository =
-        new KeysetRepository(
+        new TestKeysets(
             new InThisProcess(new MemoryKeysetStore(storeClock)), new MemoryKeyEncryptionKeys());
-    Rotator rotator = rotator(storeClock, this::elapsed);
+    KeysetOwner rotator = rotator(storeClock, this::elapsed);
     advance(DAY.multipliedBy(2));
-    rotator.perform(KeyAction.ROTATE, null, false);
+    rotator.perform(KeyAction.ROTATE, null, false, "unknown");
 
     storeClock.advance(FIFTY_YEARS);
     rotator.refresh();
@@ -257,9 +258,9 @@ class ClockTrustTests {
   /** The store's clock confirms the time. */
   @Test
   void endsKeysOfASharedStoreAfterTheMachineWasSuspended() {
-    Rotator rotator = rotator(ownClock, this::elapsed);
+    KeysetOwner rotator = rotator(ownClock, this::elapsed);
     advance(DAY);
-    rotator.perform(KeyAction.ROTATE, null, false);
+    rotator.perform(KeyAction.ROTATE, null, false, "unknown");
 
     storeClock.advance(DAY);
     ownClock.advance(DAY); // and the clock that measures durations stood still
@@ -271,13 +272,13 @@ class ClockTrustTests {
 
   @Test
   void changesNoTimesWhenTheOnlyClockIsNotSetAtStartup() {
-    Rotator before = rotator(storeClock, this::elapsed, null);
+    KeysetOwner before = rotator(storeClock, this::elapsed, null);
     advance(DAY);
-    before.perform(KeyAction.ROTATE, null, false);
+    before.perform(KeyAction.ROTATE, null, false, "unknown");
     List<KeyMetadata> keys = before.status().metadata().keys();
 
     storeClock.advance(FIFTY_YEARS.negated()); // as on a machine that does not keep the time
-    Rotator rotator = rotator(storeClock, this::elapsed, null);
+    KeysetOwner rotator = rotator(storeClock, this::elapsed, null);
     rotator.refresh();
     assertThat(rotator.status().problem()).contains("the clock was set back by 18250d");
 
@@ -288,47 +289,45 @@ class ClockTrustTests {
 
   @Test
   void refusesToDestroyAKeyWhileTheClocksDiffer() {
-    Rotator rotator = rotator(ownClock, this::elapsed);
+    KeysetOwner rotator = rotator(ownClock, this::elapsed);
     advance(DAY.multipliedBy(2));
-    rotator.perform(KeyAction.ROTATE, null, false);
+    rotator.perform(KeyAction.ROTATE, null, false, "unknown");
     long retired = states(rotator).indexOf(KeyState.RETIRED);
     long id = rotator.status().metadata().keys().get((int) retired).id();
-    rotator.perform(KeyAction.SCHEDULE_DESTROY, id, true);
+    rotator.perform(KeyAction.SCHEDULE_DESTROY, id, true, "unknown");
 
     storeClock.advance(Duration.ofDays(8));
 
     assertThatExceptionOfType(RotationRefusedException.class)
-        .isThrownBy(() -> rotator.perform(KeyAction.DESTROY, id, true))
+        .isThrownBy(() -> rotator.perform(KeyAction.DESTROY, id, true, "unknown"))
         .withMessageContaining("ahead of this instance's")
         .satisfies(refusal -> assertThat(refusal.action()).contains("Correct the clocks"));
     ownClock.advance(Duration.ofDays(8));
     nanos += Duration.ofDays(8).toNanos();
-    rotator.perform(KeyAction.DESTROY, id, true);
+    rotator.perform(KeyAction.DESTROY, id, true, "unknown");
     assertThat(rotator.status().metadata().find(id).orElseThrow().state())
         .isEqualTo(KeyState.DESTROYED);
   }
 
-  private Rotator rotator(Clock own, LongSupplier nanoTime) {
+  private KeysetOwner rotator(Clock own, LongSupplier nanoTime) {
     return rotator(own, nanoTime, Duration.ofHours(12));
   }
 
-  private Rotator rotator(Clock own, LongSupplier nanoTime, @Nullable Duration maxStaleness) {
+  private KeysetOwner rotator(Clock own, LongSupplier nanoTime, @Nullable Duration maxStaleness) {
     KeysetTemplate template = KeysetTemplate.of("AES256_GCM");
-    Rotator rotator =
-        new Rotator(
-            new KeysetDefinition(
+    KeysetOwner rotator =
+        repository.owner(
+            TestKeysets.own(
                 new KeysetId("shop", "orders"),
                 template,
                 RotationPolicy.of("rotation.", period, DAY, DAY, false)
                     .withEnd("rotation.", DAY, Duration.ofDays(7)),
                 true,
                 maxStaleness),
-            repository,
             new KeysetRegistry(Map.of("orders", template.family())),
             own,
-            nanoTime,
-            Duration.ofHours(1),
-            Duration.ofHours(1),
+            new ClockTrust(
+                own, nanoTime, Duration.ofHours(1), repository.store(), maxStaleness != null),
             event -> {});
     rotator.open();
     return rotator;
@@ -344,11 +343,11 @@ class ClockTrustTests {
     nanos += duration.toNanos();
   }
 
-  private static List<KeyState> states(Rotator rotator) {
+  private static List<KeyState> states(KeysetOwner rotator) {
     return rotator.status().metadata().keys().stream().map(KeyMetadata::state).toList();
   }
 
-  private static KeyMetadata active(Rotator rotator) {
+  private static KeyMetadata active(KeysetOwner rotator) {
     KeysetStatus status = rotator.status();
     return status.metadata().active();
   }

@@ -11,13 +11,13 @@ import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.StoredDocument;
 import dev.latchkey.key.document.internal.DestructionReceipts;
-import dev.latchkey.key.document.internal.KeysetRepository;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.RotationPolicy;
 import dev.latchkey.key.rotation.RotationRefusedException;
 import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
 import dev.latchkey.memory.internal.MemoryKeysetStore;
 import dev.latchkey.test.MutableClock;
+import dev.latchkey.test.internal.TestKeysets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -33,8 +33,8 @@ class DocumentSizeTests {
 
   private final MutableClock clock = new MutableClock(Instant.parse("2026-01-01T00:00:00Z"));
   private final SmallStore store = new SmallStore();
-  private final KeysetRepository repository =
-      new KeysetRepository(store, new MemoryKeyEncryptionKeys())
+  private final TestKeysets repository =
+      new TestKeysets(store, new MemoryKeyEncryptionKeys())
           .filingIn(DestructionReceipts.nextTo(store));
 
   @Test
@@ -54,7 +54,7 @@ class DocumentSizeTests {
     }
     for (boolean force : List.of(false, true)) {
       assertThatExceptionOfType(RotationRefusedException.class)
-          .isThrownBy(() -> instance.rotator.perform(KeyAction.ROTATE, null, force))
+          .isThrownBy(() -> instance.rotator.perform(KeyAction.ROTATE, null, force, "unknown"))
           .withMessageContaining("the rest is reserved for the actions 'compromise' and 'destroy'");
     }
     assertThat(instance.status().problem()).contains(", and it no longer rotates. ");

@@ -16,7 +16,6 @@ import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetTemplate;
-import dev.latchkey.key.document.internal.KeysetRepository;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeyReferences;
@@ -26,6 +25,7 @@ import dev.latchkey.key.rotation.RotationRefusedException;
 import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
 import dev.latchkey.memory.internal.MemoryKeysetStore;
 import dev.latchkey.test.MutableClock;
+import dev.latchkey.test.internal.TestKeysets;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,8 +49,8 @@ class KeyActionTests {
   private static final byte[] NONE = new byte[0];
 
   private final MutableClock clock = new MutableClock(START);
-  private final KeysetRepository repository =
-      new KeysetRepository(new MemoryKeysetStore(clock), new MemoryKeyEncryptionKeys());
+  private final TestKeysets repository =
+      new TestKeysets(new MemoryKeysetStore(clock), new MemoryKeyEncryptionKeys());
 
   @Test
   void disabledKeyDoesNothingUntilItIsEnabled() throws GeneralSecurityException {
@@ -135,7 +135,7 @@ class KeyActionTests {
                 assertThat(refusal.allowedFrom()).isEqualTo(used.plus(Duration.ofHours(1)));
               });
     }
-    assertThat(orders.rotator.perform(KeyAction.DISABLE, old, true))
+    assertThat(orders.rotator.perform(KeyAction.DISABLE, old, true, "unknown"))
         .as("the risk that was taken")
         .hasValueSatisfying(risk -> assertThat(risk).contains("decrypted or verified 1 times"));
     orders.perform(KeyAction.ENABLE, old);
@@ -153,27 +153,27 @@ class KeyActionTests {
         "Keyset orders: references to key %d are not counted, and other instances may use it; "
             .formatted(old);
 
-    assertThat(orders.rotator.perform(KeyAction.DISABLE, old, false))
+    assertThat(orders.rotator.perform(KeyAction.DISABLE, old, false, "unknown"))
         .hasValue(uncounted + "this instance has not decrypted or verified with it since startup");
-    assertThat(orders.rotator.perform(KeyAction.ENABLE, old, false)).isEmpty();
+    assertThat(orders.rotator.perform(KeyAction.ENABLE, old, false, "unknown")).isEmpty();
 
     orders.registry.primitive("orders", Aead.class).decrypt(orders.protectedByFirst, NONE);
     orders.rotator.refresh();
     Instant used = clock.instant();
     clock.advance(Duration.ofHours(1));
-    assertThat(orders.rotator.perform(KeyAction.SCHEDULE_DESTROY, old, false))
+    assertThat(orders.rotator.perform(KeyAction.SCHEDULE_DESTROY, old, false, "unknown"))
         .hasValue(
             uncounted
                 + "this instance has decrypted or verified 1 times with key %d, the last time at about %s"
                     .formatted(old, used));
     orders.perform(KeyAction.CANCEL_DESTROY, old);
 
-    orders.rotator.addReferences((keyset, key) -> 0);
-    assertThat(orders.rotator.perform(KeyAction.DISABLE, old, false)).isPresent();
+    orders.rotator.data().add(TestKeysets.counted((keyset, key) -> 0));
+    assertThat(orders.rotator.perform(KeyAction.DISABLE, old, false, "unknown")).isPresent();
     orders.perform(KeyAction.ENABLE, old);
 
-    orders.rotator.addReferences(new NoReferences());
-    assertThat(orders.rotator.perform(KeyAction.DISABLE, old, false).orElseThrow())
+    orders.rotator.data().add(TestKeysets.counted(new NoReferences()));
+    assertThat(orders.rotator.perform(KeyAction.DISABLE, old, false, "unknown").orElseThrow())
         .startsWith("Keyset orders: no references to key %d were found, but".formatted(old))
         .contains("decrypted or verified 1 times");
   }
@@ -181,7 +181,7 @@ class KeyActionTests {
   @Test
   void refusesToEndARecentlyUsedKeyWhenThereAreNoReferences() throws GeneralSecurityException {
     Instance orders = rotated("AES256_GCM", false);
-    orders.rotator.addReferences(new NoReferences());
+    orders.rotator.data().add(TestKeysets.counted(new NoReferences()));
     orders.registry.primitive("orders", Aead.class).decrypt(orders.protectedByFirst, NONE);
 
     for (KeyAction action : List.of(KeyAction.DISABLE, KeyAction.SCHEDULE_DESTROY)) {
@@ -194,7 +194,7 @@ class KeyActionTests {
   @Test
   void endsAKeyWithoutRiskWhenOnlyReencryptionUsedIt() throws GeneralSecurityException {
     Instance orders = rotated("AES256_GCM", false);
-    orders.rotator.addReferences(new NoReferences());
+    orders.rotator.data().add(TestKeysets.counted(new NoReferences()));
     orders.registry.reencryptor("orders").reencrypt(orders.protectedByFirst, NONE);
 
     assertThat(orders.perform(KeyAction.DISABLE, orders.id(0))).isEmpty();
@@ -204,8 +204,8 @@ class KeyActionTests {
   void namesTheRiskWithoutReferencesWhenUsesAreNotCounted() {
     Instance orders = new Instance(KeysetTemplate.of("AES256_GCM_RAW"), false);
     orders.rotator.open();
-    orders.rotator.addReferences(new NoReferences());
-    orders.rotator.perform(KeyAction.ROTATE, null, true);
+    orders.rotator.data().add(TestKeysets.counted(new NoReferences()));
+    orders.rotator.perform(KeyAction.ROTATE, null, true, "unknown");
 
     assertThat(orders.perform(KeyAction.DISABLE, orders.id(0)).orElseThrow())
         .contains("no references", "its uses on this instance are not counted");
@@ -230,7 +230,7 @@ class KeyActionTests {
   void saysThatUsesAreNotCountedWhenOutputCarriesNoKeyId(String template) {
     Instance orders = new Instance(KeysetTemplate.of(template), false);
     orders.rotator.open();
-    orders.rotator.perform(KeyAction.ROTATE, null, true);
+    orders.rotator.perform(KeyAction.ROTATE, null, true, "unknown");
 
     assertThat(orders.perform(KeyAction.DISABLE, orders.id(0)).orElseThrow())
         .endsWith(
@@ -262,7 +262,7 @@ class KeyActionTests {
     clock.advance(Duration.ofHours(1));
     Instant known = clock.instant();
 
-    assertThat(orders.rotator.perform(KeyAction.COMPROMISE, null, false)).isEmpty();
+    assertThat(orders.rotator.perform(KeyAction.COMPROMISE, null, false, "unknown")).isEmpty();
     assertThat(orders.states()).containsExactly(COMPROMISED, ACTIVE, COMPROMISED, PENDING);
     assertThat(orders.keys().get(1).compromised()).isTrue();
     assertThat(orders.keys().get(3).compromised()).isFalse();
@@ -334,7 +334,7 @@ class KeyActionTests {
   @Test
   void replacesACompromisedKeyImmediatelyAndNamesTheRiskWhenForced() {
     Instance orders = rotated("AES256_GCM", false);
-    assertThat(orders.rotator.perform(KeyAction.COMPROMISE, null, true))
+    assertThat(orders.rotator.perform(KeyAction.COMPROMISE, null, true, "unknown"))
         .contains("Keyset orders: the new key was promoted before every instance knows it");
     assertThat(orders.states())
         .containsExactly(COMPROMISED, COMPROMISED, COMPROMISED, ACTIVE, PENDING);
@@ -378,7 +378,7 @@ class KeyActionTests {
       Instance instance, KeyAction action, long key, String message, String advice) {
     for (boolean force : new boolean[] {false, true}) {
       assertThatExceptionOfType(RotationRefusedException.class)
-          .isThrownBy(() -> instance.rotator.perform(action, key, force))
+          .isThrownBy(() -> instance.rotator.perform(action, key, force, "unknown"))
           .withMessage("Keyset orders: " + message, key)
           .satisfies(ex -> assertThat(ex.action()).contains(advice));
     }
@@ -402,7 +402,7 @@ class KeyActionTests {
   private final class Instance {
 
     private final KeysetRegistry registry;
-    private final Rotator rotator;
+    private final KeysetOwner rotator;
     private final List<RotationEvent> events = new ArrayList<>();
     private byte[] protectedByFirst = NONE;
 
@@ -415,16 +415,12 @@ class KeyActionTests {
     private Instance(KeysetTemplate template, RotationPolicy policy) {
       registry = new KeysetRegistry(Map.of("orders", template.family()));
       rotator =
-          new Rotator(
-              new KeysetDefinition(ORDERS, template, policy, true, null),
-              repository,
-              registry,
-              clock,
-              events::add);
+          repository.owner(
+              TestKeysets.own(ORDERS, template, policy, true, null), registry, clock, events::add);
     }
 
     private Optional<String> perform(KeyAction action, @Nullable Long key) {
-      return rotator.perform(action, key, false);
+      return rotator.perform(action, key, false, "unknown");
     }
 
     private List<KeyMetadata> keys() {

@@ -27,7 +27,7 @@ import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.OperatorNeededException;
 import dev.latchkey.key.document.StoredDocument;
 import dev.latchkey.key.document.internal.DestructionReceipts;
-import dev.latchkey.key.document.internal.KeysetRepository;
+import dev.latchkey.key.document.internal.KeysetErasure;
 import dev.latchkey.key.internal.KeysetEditor;
 import dev.latchkey.key.internal.KeysetSnapshot;
 import dev.latchkey.key.rotation.KeyAction;
@@ -40,6 +40,7 @@ import dev.latchkey.key.rotation.RotationRefusedException;
 import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
 import dev.latchkey.memory.internal.MemoryKeysetStore;
 import dev.latchkey.test.MutableClock;
+import dev.latchkey.test.internal.TestKeysets;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.time.Instant;
@@ -63,8 +64,8 @@ class KeyDestructionTests {
   private final MutableClock clock = new MutableClock(START);
   private final ScriptedErasure erasure = new ScriptedErasure();
   private final KeysetStore store = new ErasedStore(new MemoryKeysetStore(clock));
-  private final KeysetRepository repository =
-      new KeysetRepository(store, erasure).filingIn(DestructionReceipts.nextTo(store));
+  private final TestKeysets repository =
+      new TestKeysets(store, erasure).filingIn(DestructionReceipts.nextTo(store));
 
   @Test
   void leavesTheIdAndAReceiptAndNothingThatOpens() {
@@ -145,7 +146,7 @@ class KeyDestructionTests {
   void keepsAKeyWhenReferencesToItAreCounted() {
     TestInstance instance = instance();
     Rows rows = new Rows();
-    instance.rotator.addReferences(rows);
+    instance.rotator.data().add(TestKeysets.counted(rows));
     rows.count = OptionalLong.of(12);
     long key = instance.activeKey();
     instance.perform(KeyAction.ROTATE, null);
@@ -155,7 +156,7 @@ class KeyDestructionTests {
           .isThrownBy(() -> instance.perform(action, key))
           .withMessage("Keyset orders: 12 rows of orders.card are still encrypted with key " + key);
     }
-    assertThat(instance.rotator.perform(KeyAction.SCHEDULE_DESTROY, key, true))
+    assertThat(instance.rotator.perform(KeyAction.SCHEDULE_DESTROY, key, true, "unknown"))
         .hasValueSatisfying(risk -> assertThat(risk).contains("12 rows"));
 
     clock.advance(WEEK);
@@ -258,7 +259,8 @@ class KeyDestructionTests {
   void erasesNothingWhenTheStoreWasRestoredToAnEarlierGeneration() {
     long next = instance().status().generation() + 1;
 
-    assertThat(repository.erase(ORDERS, new Fence(next, ""), false)).isEmpty();
+    assertThat(new KeysetErasure(store, erasure).erase(ORDERS, new Fence(next, ""), false))
+        .isEmpty();
   }
 
   @Test
@@ -289,7 +291,7 @@ class KeyDestructionTests {
   void destroysAutomaticallyWhenConfiguredButKeepsReferencedKeys() {
     TestInstance instance = new TestInstance(repository, destroyingMonthly(), clock);
     Rows rows = new Rows();
-    instance.rotator.addReferences(rows);
+    instance.rotator.data().add(TestKeysets.counted(rows));
     long key = instance.activeKey();
     clock.advance(Duration.ofDays(30));
     instance.rotator.refresh();
@@ -326,8 +328,10 @@ class KeyDestructionTests {
       taken.add(takeWhatIsShown(destroying));
     }
     KeysetSnapshot held = destroying.snapshot();
-    repository.save( // no spare is left
-        ORDERS, KeysetEditor.of(held).promoteSpare().draft(false), held.generation());
+    repository
+        .repository()
+        .save( // no spare is left
+            ORDERS, KeysetEditor.of(held).promoteSpare().draft(false), held.generation());
     TestInstance disabling =
         new TestInstance(
             repository,
@@ -416,7 +420,7 @@ class KeyDestructionTests {
     TestInstance instance =
         new TestInstance(repository, BY_HAND.withEnd("rotation.", DAY, null), clock);
     Rows rows = new Rows();
-    instance.rotator.addReferences(rows);
+    instance.rotator.data().add(TestKeysets.counted(rows));
     long key = instance.activeKey();
     instance.perform(KeyAction.ROTATE, null);
     rows.keptKey = key;
@@ -440,10 +444,10 @@ class KeyDestructionTests {
     Logger logger = (Logger) LoggerFactory.getLogger(RotationEvents.class);
     logger.addAppender(log);
 
-    instance.rotator.perform(KeyAction.ROTATE, null, true);
-    instance.rotator.perform(KeyAction.SCHEDULE_DESTROY, key, false);
+    instance.rotator.perform(KeyAction.ROTATE, null, true, "unknown");
+    instance.rotator.perform(KeyAction.SCHEDULE_DESTROY, key, false, "unknown");
     clock.advance(Duration.ofDays(60));
-    instance.rotator.perform(KeyAction.DESTROY, key, true);
+    instance.rotator.perform(KeyAction.DESTROY, key, true, "unknown");
 
     logger.detachAppender(log);
     assertThat(log.list)
@@ -460,7 +464,7 @@ class KeyDestructionTests {
     long key = instance.activeKey();
     instance.perform(KeyAction.ROTATE, null);
     Rows rows = new Rows();
-    instance.rotator.addReferences(rows);
+    instance.rotator.data().add(TestKeysets.counted(rows));
     ListAppender<ILoggingEvent> log = new ListAppender<>();
     log.start();
     Logger logger = (Logger) LoggerFactory.getLogger(References.class);
@@ -486,7 +490,7 @@ class KeyDestructionTests {
     TestInstance instance = new TestInstance(repository, destroyingMonthly(), clock);
     Rows rows = new Rows();
     rows.count = OptionalLong.empty();
-    instance.rotator.addReferences(rows);
+    instance.rotator.data().add(TestKeysets.counted(rows));
     for (int month = 1; month <= 6; month++) {
       clock.advance(Duration.ofDays(30));
       instance.rotator.refresh();
@@ -553,7 +557,7 @@ class KeyDestructionTests {
       TestInstance instance, long key, String reason, Instant allowedFrom) {
     for (boolean force : new boolean[] {false, true}) {
       assertThatExceptionOfType(RotationRefusedException.class)
-          .isThrownBy(() -> instance.rotator.perform(KeyAction.DESTROY, key, force))
+          .isThrownBy(() -> instance.rotator.perform(KeyAction.DESTROY, key, force, "unknown"))
           .withMessageContaining(reason)
           .satisfies(ex -> assertThat(ex.allowedFrom()).isEqualTo(allowedFrom));
     }

@@ -15,7 +15,6 @@ import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.StoredDocument;
-import dev.latchkey.key.document.internal.KeysetRepository;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus;
@@ -25,6 +24,7 @@ import dev.latchkey.key.rotation.RotationRefusedException;
 import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
 import dev.latchkey.memory.internal.MemoryKeysetStore;
 import dev.latchkey.test.MutableClock;
+import dev.latchkey.test.internal.TestKeysets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -46,14 +46,14 @@ class ProvedReadTests {
   private final NodeThatMayBeCutOff node = new NodeThatMayBeCutOff(new MemoryKeysetStore(clock));
   private final MemoryKeyEncryptionKeys keyEncryptionKeys = new MemoryKeyEncryptionKeys();
   private final KeysetRegistry registry = registry();
-  private final Rotator instance = rotator(node, registry);
-  private final Rotator other = rotator(node.active, registry());
+  private final KeysetOwner instance = rotator(node, registry);
+  private final KeysetOwner other = rotator(node.active, registry());
 
   @Test
   void bringsANewerGenerationIntoUseThatIsNotProvedButDoesNotCountIt() {
     open();
     clock.advance(DAY);
-    other.perform(KeyAction.ROTATE, null, false);
+    other.perform(KeyAction.ROTATE, null, false, "unknown");
     node.cutOff = true;
 
     instance.refresh();
@@ -69,7 +69,7 @@ class ProvedReadTests {
     open();
     node.rememberForCutOff();
     clock.advance(DAY);
-    instance.perform(KeyAction.ROTATE, null, false);
+    instance.perform(KeyAction.ROTATE, null, false, "unknown");
     node.cutOff = true;
 
     instance.refresh();
@@ -106,7 +106,7 @@ class ProvedReadTests {
     node.cutOff = true;
     clock.advance(DAY);
     assertThatExceptionOfType(StoreUnavailableException.class)
-        .isThrownBy(() -> instance.perform(KeyAction.ROTATE, null, true))
+        .isThrownBy(() -> instance.perform(KeyAction.ROTATE, null, true, "unknown"))
         .withMessage(
             "memory/latchkey/shop/orders returned a generation that is not proven to be its"
                 + " newest");
@@ -117,12 +117,12 @@ class ProvedReadTests {
   void decidesByTheClockOfTheStoreAlone() {
     MutableClock fast = new MutableClock(START.plus(Duration.ofDays(1000)));
     KeysetRegistry ahead = registry();
-    Rotator rotator = rotator(node, ahead, fast);
+    KeysetOwner rotator = rotator(node, ahead, fast);
     rotator.open();
     rotator.refresh();
     assertThat(ahead.snapshot("orders").generation()).isEqualTo(1);
     assertThatExceptionOfType(RotationRefusedException.class)
-        .isThrownBy(() -> rotator.perform(KeyAction.ROTATE, null, false));
+        .isThrownBy(() -> rotator.perform(KeyAction.ROTATE, null, false, "unknown"));
   }
 
   @Test
@@ -167,7 +167,7 @@ class ProvedReadTests {
     open();
     StoredDocument first = node.active.load(ORDERS).orElseThrow();
     clock.advance(DAY);
-    instance.perform(KeyAction.ROTATE, null, false);
+    instance.perform(KeyAction.ROTATE, null, false, "unknown");
     node.rememberForCutOff();
     node.restored = first;
 
@@ -193,10 +193,10 @@ class ProvedReadTests {
     open();
     StoredDocument first = node.active.load(ORDERS).orElseThrow();
     clock.advance(DAY);
-    instance.perform(KeyAction.ROTATE, null, false);
+    instance.perform(KeyAction.ROTATE, null, false, "unknown");
     node.restored = first;
     assertThatExceptionOfType(RotationRefusedException.class)
-        .isThrownBy(() -> instance.perform(KeyAction.ROTATE, null, true));
+        .isThrownBy(() -> instance.perform(KeyAction.ROTATE, null, true, "unknown"));
     assertThat(instance.status().problem()).contains("DO NOT RESTART");
 
     node.out = true;
@@ -209,7 +209,7 @@ class ProvedReadTests {
     open();
     StoredDocument first = node.active.load(ORDERS).orElseThrow();
     clock.advance(DAY);
-    instance.perform(KeyAction.ROTATE, null, false);
+    instance.perform(KeyAction.ROTATE, null, false, "unknown");
     node.restored = first;
     clock.advance(MAX_STALENESS.plusSeconds(1));
     instance.refresh();
@@ -225,22 +225,22 @@ class ProvedReadTests {
     return new KeysetRegistry(Map.of("orders", KeysetTemplate.of("AES256_GCM").family()));
   }
 
-  private Rotator rotator(KeysetStore store, KeysetRegistry registry) {
+  private KeysetOwner rotator(KeysetStore store, KeysetRegistry registry) {
     return rotator(store, registry, clock);
   }
 
-  private Rotator rotator(KeysetStore store, KeysetRegistry registry, MutableClock clock) {
-    return new Rotator(
-        new KeysetDefinition(
-            ORDERS,
-            KeysetTemplate.of("AES256_GCM"),
-            RotationPolicy.of("rotation.", Duration.ofDays(90), DAY, DAY, false),
-            true,
-            MAX_STALENESS),
-        new KeysetRepository(store, keyEncryptionKeys),
-        registry,
-        clock,
-        event -> {});
+  private KeysetOwner rotator(KeysetStore store, KeysetRegistry registry, MutableClock clock) {
+    return new TestKeysets(store, keyEncryptionKeys)
+        .owner(
+            TestKeysets.own(
+                ORDERS,
+                KeysetTemplate.of("AES256_GCM"),
+                RotationPolicy.of("rotation.", Duration.ofDays(90), DAY, DAY, false),
+                true,
+                MAX_STALENESS),
+            registry,
+            clock,
+            event -> {});
   }
 
   private static List<String> warningsOf(Runnable action) {

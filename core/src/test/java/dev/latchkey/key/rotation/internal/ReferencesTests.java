@@ -3,8 +3,8 @@ package dev.latchkey.key.rotation.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.key.KeysetId;
-import dev.latchkey.key.rotation.internal.data.ReferenceSource;
 import dev.latchkey.test.MutableClock;
+import dev.latchkey.test.internal.TestKeysets;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,7 +17,7 @@ class ReferencesTests {
   void remembersACountUntilTheClockHasMovedTenMinutes(Duration moved, boolean remembered) {
     MutableClock clock = new MutableClock(Instant.EPOCH);
     References references = new References(new KeysetId("shop", "orders"), clock);
-    references.add(ReferenceSource.of((keyset, key) -> 1));
+    references.add(TestKeysets.counted((keyset, key) -> 1));
     references.to(7);
 
     clock.advance(moved);

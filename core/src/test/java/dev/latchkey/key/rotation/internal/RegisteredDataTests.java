@@ -14,7 +14,6 @@ import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.StoredDocument;
-import dev.latchkey.key.document.internal.KeysetRepository;
 import dev.latchkey.key.document.internal.ReferenceNames;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.KeyAction;
@@ -26,6 +25,7 @@ import dev.latchkey.key.rotation.internal.data.ReferenceSource;
 import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
 import dev.latchkey.memory.internal.MemoryKeysetStore;
 import dev.latchkey.test.MutableClock;
+import dev.latchkey.test.internal.TestKeysets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -52,16 +52,16 @@ class RegisteredDataTests {
 
   private final MutableClock clock = new MutableClock(Instant.parse("2026-01-01T00:00:00Z"));
   private final Names names = new Names();
-  private final KeysetRepository repository =
-      new KeysetRepository(new MemoryKeysetStore(clock), new MemoryKeyEncryptionKeys())
+  private final TestKeysets repository =
+      new TestKeysets(new MemoryKeysetStore(clock), new MemoryKeyEncryptionKeys())
           .listingIn(new ReferenceNames(names));
   private String template = "AES256_GCM";
   private RotationPolicy policy = RotationPolicy.NEVER.withEnd("rotation.", DAY, WEEK);
 
   @Test
   void endsNoKeyAutomaticallyUntilMissingDataIsForgotten() {
-    Rotator web = instance(rows(IBANS, () -> 0));
-    Rotator worker = instance();
+    KeysetOwner web = instance(rows(IBANS, () -> 0));
+    KeysetOwner worker = instance();
     long old = retire(worker);
 
     refreshAfter(DAY, worker);
@@ -83,32 +83,34 @@ class RegisteredDataTests {
 
   @Test
   void refusesDestroyEvenWithForceWhenAnotherInstanceRegisteredDataLater() {
-    Rotator worker = instance();
+    KeysetOwner worker = instance();
     long old = retire(worker);
-    worker.perform(KeyAction.SCHEDULE_DESTROY, old, false);
+    worker.perform(KeyAction.SCHEDULE_DESTROY, old, false, "unknown");
     refreshAfter(WEEK.minusSeconds(1), worker);
-    Rotator web = instance(rows(IBANS, () -> 0));
+    KeysetOwner web = instance(rows(IBANS, () -> 0));
     clock.advance(Duration.ofSeconds(1));
 
-    assertRefused(() -> worker.perform(KeyAction.DESTROY, old, true), "cannot count " + IBANS);
+    assertRefused(
+        () -> worker.perform(KeyAction.DESTROY, old, true, "unknown"), "cannot count " + IBANS);
     worker.refresh();
     assertThat(state(worker, old)).isEqualTo(DESTROY_SCHEDULED);
 
-    web.perform(KeyAction.DESTROY, old, false);
+    web.perform(KeyAction.DESTROY, old, false, "unknown");
     assertThat(state(web, old)).isEqualTo(DESTROYED);
   }
 
   @Test
   void rotatesCompromisesAndDisablesByForceWhenDataIsMissing() {
     instance(rows(IBANS, () -> 0));
-    Rotator worker = instance();
+    KeysetOwner worker = instance();
     long old = retire(worker);
 
-    assertRefused(() -> worker.perform(KeyAction.DISABLE, old, false), IBANS);
-    assertThat(worker.perform(KeyAction.DISABLE, old, true).orElseThrow()).contains(IBANS);
+    assertRefused(() -> worker.perform(KeyAction.DISABLE, old, false, "unknown"), IBANS);
+    assertThat(worker.perform(KeyAction.DISABLE, old, true, "unknown").orElseThrow())
+        .contains(IBANS);
     assertThat(state(worker, old)).isEqualTo(DISABLED);
     long active = active(worker);
-    worker.perform(KeyAction.COMPROMISE, active, false);
+    worker.perform(KeyAction.COMPROMISE, active, false, "unknown");
     refreshAfter(WEEK, worker);
     assertThat(active(worker)).isNotEqualTo(active);
   }
@@ -116,7 +118,7 @@ class RegisteredDataTests {
   @Test
   void tellsTwoSourcesWithTheSameNameApart() {
     instance(rows(IBANS, () -> 0), rows(IBANS, () -> 1));
-    Rotator one = instance(rows(IBANS, () -> 0));
+    KeysetOwner one = instance(rows(IBANS, () -> 0));
     long old = retire(one);
 
     refreshAfter(DAY, one);
@@ -127,7 +129,7 @@ class RegisteredDataTests {
 
   @Test
   void endsNoKeyBeforeItHasRegisteredItsOwnData() {
-    Rotator starting = opened();
+    KeysetOwner starting = opened();
     long old = retire(starting);
 
     refreshAfter(DAY, starting);
@@ -142,15 +144,18 @@ class RegisteredDataTests {
       instance(rows(IBANS, () -> 0));
     }
     names.trouble = trouble;
-    Rotator instance = trouble == Trouble.NO_INSERT ? instance() : instance(rows(IBANS, () -> 0));
+    KeysetOwner instance =
+        trouble == Trouble.NO_INSERT ? instance() : instance(rows(IBANS, () -> 0));
     long old = retire(instance);
 
     refreshAfter(DAY, instance);
     assertThat(state(instance, old)).isEqualTo(RETIRED);
     assertThat(instance.status().next().blockedBy()).contains("it is unknown which data");
-    instance.perform(KeyAction.SCHEDULE_DESTROY, old, true);
+    instance.perform(KeyAction.SCHEDULE_DESTROY, old, true, "unknown");
     clock.advance(WEEK);
-    assertRefused(() -> instance.perform(KeyAction.DESTROY, old, true), "it is unknown which data");
+    assertRefused(
+        () -> instance.perform(KeyAction.DESTROY, old, true, "unknown"),
+        "it is unknown which data");
 
     names.trouble = null;
     refreshAfter(Duration.ofHours(1), instance);
@@ -160,7 +165,7 @@ class RegisteredDataTests {
   @Test
   void storesItsNamesWhenTheStoreIsBack() {
     names.trouble = Trouble.OUTAGE;
-    Rotator web = instance(rows(IBANS, () -> 0));
+    KeysetOwner web = instance(rows(IBANS, () -> 0));
     names.trouble = null;
 
     web.refresh();
@@ -171,8 +176,8 @@ class RegisteredDataTests {
   @Test
   void putsBackNamesThatTheStoreLostButNotThoseThatWereForgotten() {
     instance(rows(IBANS, () -> 0), rows("files", () -> 0));
-    Rotator worker = instance();
-    Rotator other = instance();
+    KeysetOwner worker = instance();
+    KeysetOwner other = instance();
     other.forget("files", "alice");
     retire(worker);
     worker.refresh();
@@ -186,7 +191,7 @@ class RegisteredDataTests {
 
   @Test
   void readsNoNamesAtRest() {
-    Rotator web = instance(rows(IBANS, () -> 0));
+    KeysetOwner web = instance(rows(IBANS, () -> 0));
     int before = names.reads;
 
     for (int minute = 0; minute < 120; minute++) {
@@ -199,7 +204,7 @@ class RegisteredDataTests {
   @Test
   void showsWhyASourceCannotCountButNoForeignMessage() {
     AtomicBoolean ours = new AtomicBoolean(true);
-    Rotator web =
+    KeysetOwner web =
         instance(
             rows(
                 IBANS,
@@ -224,26 +229,31 @@ class RegisteredDataTests {
   @Test
   void countsApartFromTheRefreshWhichContinuesMeanwhile() {
     AtomicInteger counts = new AtomicInteger();
-    Rotator web = opened();
-    web.addReferences(
-        rows(
-            IBANS,
-            () -> {
-              counts.incrementAndGet();
-              CompletableFuture.runAsync(web::refreshKeys).orTimeout(30, TimeUnit.SECONDS).join();
-              return 0;
-            }));
-    web.completeReferences();
+    KeysetOwner web = opened();
+    web.data()
+        .add(
+            rows(
+                IBANS,
+                () -> {
+                  counts.incrementAndGet();
+                  CompletableFuture.runAsync(web::refreshKeys)
+                      .orTimeout(30, TimeUnit.SECONDS)
+                      .join();
+                  return 0;
+                }));
+    web.data().complete();
     long old = retire(web);
     clock.advance(DAY);
 
-    assertThat(web.refreshKeys()).isTrue();
+    web.refreshKeys();
+    assertThat(web.hasPostponedSteps()).isTrue();
     assertThat(counts).hasValue(0);
     web.takePostponedSteps();
     assertThat(state(web, old)).isEqualTo(DESTROY_SCHEDULED);
 
     clock.advance(WEEK);
-    assertThat(web.refreshKeys()).isTrue();
+    web.refreshKeys();
+    assertThat(web.hasPostponedSteps()).isTrue();
     assertThat(state(web, old)).as("the earlier zero is no evidence").isEqualTo(DESTROY_SCHEDULED);
     web.takePostponedSteps();
     assertThat(state(web, old)).isEqualTo(DESTROYED);
@@ -251,13 +261,13 @@ class RegisteredDataTests {
 
   @Test
   void discardsACountWhenTheKeysetChangedMeanwhile() {
-    Rotator other = instance();
-    Rotator web =
+    KeysetOwner other = instance();
+    KeysetOwner web =
         instance(
             rows(
                 IBANS,
                 () -> {
-                  other.perform(KeyAction.REWRAP, null, false);
+                  other.perform(KeyAction.REWRAP, null, false, "unknown");
                   return 0;
                 }));
     long old = retire(web);
@@ -275,7 +285,7 @@ class RegisteredDataTests {
     template = deterministic;
     policy = RotationPolicy.NEVER.withPeriod(WEEK);
     AtomicBoolean unique = new AtomicBoolean();
-    Rotator web = instance(index(unique::get));
+    KeysetOwner web = instance(index(unique::get));
     long first = active(web);
     rotateInTheBackground(web);
     long second = active(web);
@@ -283,16 +293,18 @@ class RegisteredDataTests {
 
     unique.set(true);
     rotateInTheBackground(web);
-    Rotator worker = instance();
+    KeysetOwner worker = instance();
     rotateInTheBackground(worker);
 
-    for (Rotator each : new Rotator[] {web, worker}) {
+    for (KeysetOwner each : new KeysetOwner[] {web, worker}) {
       assertThat(active(each)).isEqualTo(second);
       assertThat(each.status().next().action()).isEqualTo(NextStep.Action.NONE);
       assertThat(each.status().policy().period()).isNull();
-      assertRefused(() -> each.perform(KeyAction.ROTATE, null, false), EMAILS + " have a unique");
+      assertRefused(
+          () -> each.perform(KeyAction.ROTATE, null, false, "unknown"), EMAILS + " have a unique");
     }
-    assertThat(web.perform(KeyAction.ROTATE, null, true).orElseThrow()).contains("duplicates");
+    assertThat(web.perform(KeyAction.ROTATE, null, true, "unknown").orElseThrow())
+        .contains("duplicates");
     assertThat(active(web)).isNotEqualTo(second);
   }
 
@@ -300,13 +312,13 @@ class RegisteredDataTests {
   void takesUnknownUniquenessForUnique() {
     template = "HMAC_SHA256_PRF";
     policy = RotationPolicy.NEVER.withPeriod(WEEK);
-    Rotator web =
+    KeysetOwner web =
         instance(
             index(
                 () -> {
                   throw new LatchkeyException("The table does not exist", "Create it.");
                 }));
-    Rotator worker = instance();
+    KeysetOwner worker = instance();
     long first = active(web);
 
     rotateInTheBackground(web);
@@ -322,7 +334,7 @@ class RegisteredDataTests {
     template = "HMAC_SHA256_PRF";
     policy = RotationPolicy.NEVER.withPeriod(WEEK);
     names.trouble = Trouble.DENIED;
-    Rotator web = instance(index(() -> false));
+    KeysetOwner web = instance(index(() -> false));
     long first = active(web);
 
     rotateInTheBackground(web);
@@ -330,29 +342,30 @@ class RegisteredDataTests {
     assertThat(active(web)).isNotEqualTo(first);
   }
 
-  private void rotateInTheBackground(Rotator instance) {
+  private void rotateInTheBackground(KeysetOwner instance) {
     clock.advance(WEEK);
-    if (instance.refreshKeys()) {
+    instance.refreshKeys();
+    if (instance.hasPostponedSteps()) {
       instance.takePostponedSteps();
     }
   }
 
-  private void refreshAfter(Duration time, Rotator instance) {
+  private void refreshAfter(Duration time, KeysetOwner instance) {
     clock.advance(time);
     instance.refresh();
   }
 
-  private static long retire(Rotator instance) {
+  private static long retire(KeysetOwner instance) {
     long old = active(instance);
-    instance.perform(KeyAction.ROTATE, null, true);
+    instance.perform(KeyAction.ROTATE, null, true, "unknown");
     return old;
   }
 
-  private static long active(Rotator instance) {
+  private static long active(KeysetOwner instance) {
     return instance.status().metadata().active().id();
   }
 
-  private static KeyState state(Rotator instance, long key) {
+  private static KeyState state(KeysetOwner instance, long key) {
     return instance.status().metadata().state(key).orElseThrow();
   }
 
@@ -362,22 +375,21 @@ class RegisteredDataTests {
         .withMessageContaining(reason);
   }
 
-  private Rotator instance(ReferenceSource... sources) {
-    Rotator rotator = opened();
+  private KeysetOwner instance(ReferenceSource... sources) {
+    KeysetOwner rotator = opened();
     for (ReferenceSource source : sources) {
-      rotator.addReferences(source);
+      rotator.data().add(source);
     }
-    rotator.completeReferences();
-    rotator.followReferences();
+    rotator.data().complete();
+    rotator.data().follow();
     return rotator;
   }
 
-  private Rotator opened() {
+  private KeysetOwner opened() {
     KeysetTemplate keys = KeysetTemplate.of(template);
-    Rotator rotator =
-        new Rotator(
-            new KeysetDefinition(ORDERS, keys, policy, true, null),
-            repository,
+    KeysetOwner rotator =
+        repository.owner(
+            TestKeysets.own(ORDERS, keys, policy, true, null),
             new KeysetRegistry(Map.of("orders", keys.family())),
             clock,
             event -> {});
@@ -386,7 +398,7 @@ class RegisteredDataTests {
   }
 
   private static ReferenceSource rows(String what, LongSupplier count) {
-    return ReferenceSource.of(new Rows(what, count));
+    return TestKeysets.counted(new Rows(what, count));
   }
 
   private static ReferenceSource index(BooleanSupplier unique) {

@@ -16,7 +16,6 @@ import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.StoredDocument;
-import dev.latchkey.key.document.internal.KeysetRepository;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeyReferences;
 import dev.latchkey.key.rotation.RotationEvent.KeysetRestored;
@@ -24,6 +23,7 @@ import dev.latchkey.key.rotation.RotationPolicy;
 import dev.latchkey.key.rotation.RotationRefusedException;
 import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
 import dev.latchkey.test.MutableClock;
+import dev.latchkey.test.internal.TestKeysets;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,7 +42,7 @@ class RestoreTests {
 
   private final MutableClock clock = new MutableClock(START);
   private final Server server = new Server();
-  private final KeysetRepository repository = new KeysetRepository(server, server);
+  private final TestKeysets repository = new TestKeysets(server, server);
 
   @Test
   void writesBackEveryKeyAndTheOthersFollow() {
@@ -183,7 +183,7 @@ class RestoreTests {
     server.goBackTo(backup);
     instance.perform(KeyAction.RESTORE, null);
     assertThat(instance.key(destroyed).destruction().receipt()).isNull();
-    instance.rotator.addReferences(new Rows());
+    instance.rotator.data().add(TestKeysets.counted(new Rows()));
 
     instance.perform(KeyAction.DESTROY, destroyed);
 
@@ -290,7 +290,7 @@ class RestoreTests {
     TestInstance instance = instance();
     for (boolean force : new boolean[] {false, true}) {
       assertThatExceptionOfType(RotationRefusedException.class)
-          .isThrownBy(() -> instance.rotator.perform(KeyAction.RESTORE, null, force))
+          .isThrownBy(() -> instance.rotator.perform(KeyAction.RESTORE, null, force, "unknown"))
           .withMessage(
               "Keyset orders: the store holds generation 1, and nothing in memory is newer");
     }
@@ -311,7 +311,7 @@ class RestoreTests {
         .isThrownBy(() -> instance.perform(KeyAction.RESTORE, null))
         .withMessageContaining("does not open as generation")
         .satisfies(ex -> assertThat(ex.action()).contains("\"force\": true"));
-    assertThat(instance.rotator.perform(KeyAction.RESTORE, null, true))
+    assertThat(instance.rotator.perform(KeyAction.RESTORE, null, true, "unknown"))
         .hasValueSatisfying(risk -> assertThat(risk).contains("does not open"));
     assertThat(instance().opens(made)).isTrue();
   }
@@ -351,7 +351,7 @@ class RestoreTests {
     assertThatExceptionOfType(RotationRefusedException.class)
         .isThrownBy(() -> kept.perform(KeyAction.RESTORE, null))
         .withMessageContaining("may hold keys that are not in memory");
-    assertThat(kept.rotator.perform(KeyAction.RESTORE, null, true)).isPresent();
+    assertThat(kept.rotator.perform(KeyAction.RESTORE, null, true, "unknown")).isPresent();
     assertThat(instance().activeKey()).isEqualTo(kept.activeKey());
   }
 

@@ -12,13 +12,13 @@ import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.Closing;
 import dev.latchkey.key.document.KekVersion;
 import dev.latchkey.key.document.KeyEncryptionKeys;
-import dev.latchkey.key.document.internal.KeysetRepository;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus.Wrapping;
 import dev.latchkey.key.rotation.RotationEvent.KeysetRewrapped;
 import dev.latchkey.key.rotation.RotationPolicy;
 import dev.latchkey.memory.internal.MemoryKeysetStore;
 import dev.latchkey.test.MutableClock;
+import dev.latchkey.test.internal.TestKeysets;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,8 +34,7 @@ class RewrapTests {
 
   private final MutableClock clock = new MutableClock(Instant.parse("2026-01-01T00:00:00Z"));
   private final VersionedKeys keys = new VersionedKeys();
-  private final KeysetRepository repository =
-      new KeysetRepository(new MemoryKeysetStore(clock), keys);
+  private final TestKeysets repository = new TestKeysets(new MemoryKeysetStore(clock), keys);
 
   @Test
   void oneInstanceRewrapsWithinAnHourAndNoneFailsMeanwhile() {

@@ -8,13 +8,13 @@ import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.StoredDocument;
-import dev.latchkey.key.document.internal.KeysetRepository;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.KeysetStatus.Freshness;
 import dev.latchkey.key.rotation.RotationEvent;
 import dev.latchkey.key.rotation.RotationPolicy;
 import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
 import dev.latchkey.memory.internal.MemoryKeysetStore;
+import dev.latchkey.test.internal.TestKeysets;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HashSet;
@@ -38,8 +38,8 @@ class RotationServiceTests {
 
   private final Set<KeysetId> mayNotBeCreated = new HashSet<>();
 
-  private final KeysetRepository repository =
-      new KeysetRepository(
+  private final TestKeysets repository =
+      new TestKeysets(
           new KeysetStore() {
             @Override
             public Optional<StoredDocument> load(KeysetId keyset) {
@@ -135,15 +135,14 @@ class RotationServiceTests {
         List.of(ORDERS, RECEIPTS).stream()
             .map(
                 id ->
-                    new Rotator(
-                        new KeysetDefinition(
+                    repository.owner(
+                        TestKeysets.own(
                             id,
                             template,
                             RotationPolicy.of(
                                 "rotation.", null, Duration.ZERO, Duration.ZERO, false),
                             !mayNotBeCreated.contains(id),
                             null),
-                        repository,
                         registry,
                         Clock.systemUTC(),
                         event -> events.accept(event)))

@@ -18,7 +18,6 @@ import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.StoredDocument;
-import dev.latchkey.key.document.internal.KeysetRepository;
 import dev.latchkey.key.internal.KeysetSnapshot;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.KeyAction;
@@ -32,6 +31,7 @@ import dev.latchkey.key.rotation.internal.data.DataReencryption;
 import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
 import dev.latchkey.memory.internal.MemoryKeysetStore;
 import dev.latchkey.test.MutableClock;
+import dev.latchkey.test.internal.TestKeysets;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
@@ -61,8 +61,7 @@ class RotatorTests {
 
   private final MutableClock clock = new MutableClock(START);
   private final TroubledStore store = new TroubledStore(new MemoryKeysetStore(clock));
-  private final KeysetRepository repository =
-      new KeysetRepository(store, new MemoryKeyEncryptionKeys());
+  private final TestKeysets repository = new TestKeysets(store, new MemoryKeyEncryptionKeys());
 
   @Test
   void createsAnActiveKeyAndASpareWhenTheStoreHoldsNone() {
@@ -87,7 +86,7 @@ class RotatorTests {
   void createsNothingWhenItMayNot() {
     Instance instance =
         new Instance(
-            new KeysetDefinition(
+            TestKeysets.own(
                 ORDERS,
                 KeysetTemplate.of("AES256_GCM"),
                 RotationPolicy.of("rotation.", Duration.ofDays(90), DAY, HOUR, false),
@@ -140,7 +139,7 @@ class RotatorTests {
     long spare = instance.snapshot().metadata().spare().orElseThrow().id();
     byte[] before = instance.aead().encrypt("before".getBytes(UTF_8), new byte[0]);
 
-    assertThat(instance.rotator.perform(KeyAction.ROTATE, null, false)).isEmpty();
+    assertThat(instance.rotator.perform(KeyAction.ROTATE, null, false, "unknown")).isEmpty();
 
     assertThat(instance.snapshot().generation()).isEqualTo(2);
     assertThat(instance.states())
@@ -156,7 +155,7 @@ class RotatorTests {
     one.rotator.open();
     other.rotator.open();
 
-    one.rotator.perform(KeyAction.ROTATE, null, false);
+    one.rotator.perform(KeyAction.ROTATE, null, false, "unknown");
     byte[] after = one.aead().encrypt("after".getBytes(UTF_8), new byte[0]);
 
     assertThat(other.snapshot().generation()).isEqualTo(1);
@@ -169,7 +168,7 @@ class RotatorTests {
     instance.rotator.open();
     clock.advance(DAY.minusSeconds(1));
     assertThatExceptionOfType(RotationRefusedException.class)
-        .isThrownBy(() -> instance.rotator.perform(KeyAction.ROTATE, null, false))
+        .isThrownBy(() -> instance.rotator.perform(KeyAction.ROTATE, null, false, "unknown"))
         .satisfies(ex -> assertThat(ex.allowedFrom()).isEqualTo(START.plus(DAY)))
         .withMessageContaining(
             "was published at 2026-01-01T00:00:00Z and can be promoted from 2026-01-02T00:00:00Z"
@@ -177,7 +176,7 @@ class RotatorTests {
     assertThat(instance.snapshot().generation()).isEqualTo(1);
 
     clock.advance(Duration.ofSeconds(1));
-    assertThat(instance.rotator.perform(KeyAction.ROTATE, null, false)).isEmpty();
+    assertThat(instance.rotator.perform(KeyAction.ROTATE, null, false, "unknown")).isEmpty();
     assertThat(instance.snapshot().generation()).isEqualTo(2);
   }
 
@@ -185,7 +184,7 @@ class RotatorTests {
   void namesTheRiskOfForcingARotation() {
     Instance instance = instance("AES256_GCM", DAY);
     instance.rotator.open();
-    assertThat(instance.rotator.perform(KeyAction.ROTATE, null, true))
+    assertThat(instance.rotator.perform(KeyAction.ROTATE, null, true, "unknown"))
         .hasValueSatisfying(
             risk -> assertThat(risk).contains("can be promoted from 2026-01-02T00:00:00Z on"));
     assertThat(instance.snapshot().generation()).isEqualTo(2);
@@ -196,10 +195,10 @@ class RotatorTests {
     Instance instance = instance("AES256_SIV", Duration.ZERO);
     instance.rotator.open();
     assertThatExceptionOfType(RotationRefusedException.class)
-        .isThrownBy(() -> instance.rotator.perform(KeyAction.ROTATE, null, false))
+        .isThrownBy(() -> instance.rotator.perform(KeyAction.ROTATE, null, false, "unknown"))
         .withMessageContaining("outputs of AES256_SIV change with the key")
         .satisfies(ex -> assertThat(ex.allowedFrom()).isNull());
-    assertThat(instance.rotator.perform(KeyAction.ROTATE, null, true)).isPresent();
+    assertThat(instance.rotator.perform(KeyAction.ROTATE, null, true, "unknown")).isPresent();
     assertThat(instance.snapshot().generation()).isEqualTo(2);
   }
 
@@ -211,19 +210,22 @@ class RotatorTests {
     instance.rotator.refresh();
     assertThat(instance.snapshot().generation()).isEqualTo(1);
 
-    instance.rotator.reencryptWith(
-        new DataReencryption() {
-          @Override
-          public void start(String by) {}
+    instance
+        .rotator
+        .data()
+        .reencryptWith(
+            new DataReencryption() {
+              @Override
+              public void start(String by) {}
 
-          @Override
-          public KeysetStatus.@Nullable Reencryption status() {
-            return null;
-          }
-        });
+              @Override
+              public KeysetStatus.@Nullable Reencryption status() {
+                return null;
+              }
+            });
     instance.rotator.refresh();
     assertThat(instance.snapshot().generation()).isEqualTo(2);
-    assertThat(instance.rotator.perform(KeyAction.ROTATE, null, false)).isEmpty();
+    assertThat(instance.rotator.perform(KeyAction.ROTATE, null, false, "unknown")).isEmpty();
     assertThat(instance.rotator.status().policy().period()).hasDays(90);
   }
 
@@ -248,7 +250,7 @@ class RotatorTests {
     Instance other = instance("AES256_GCM", Duration.ZERO);
     one.rotator.open();
     other.rotator.open();
-    one.rotator.perform(KeyAction.ROTATE, null, false);
+    one.rotator.perform(KeyAction.ROTATE, null, false, "unknown");
 
     other.rotator.refresh();
 
@@ -268,7 +270,7 @@ class RotatorTests {
                     each ->
                         () -> {
                           try {
-                            each.rotator.perform(KeyAction.ROTATE, null, false);
+                            each.rotator.perform(KeyAction.ROTATE, null, false, "unknown");
                             return true;
                           } catch (RotationRefusedException ex) {
                             return false; // came after the rotation: the new spare is too young
@@ -284,7 +286,7 @@ class RotatorTests {
     Instance instance = instance("AES256_GCM", Duration.ZERO);
     instance.rotator.open();
     store.lostAnswer = true;
-    instance.rotator.perform(KeyAction.ROTATE, null, false);
+    instance.rotator.perform(KeyAction.ROTATE, null, false, "unknown");
     assertThat(instance.snapshot().generation()).isEqualTo(2);
     assertThat(store.load(ORDERS).orElseThrow().generation()).isEqualTo(2);
   }
@@ -304,8 +306,8 @@ class RotatorTests {
     Instance other = instance("AES256_GCM", Duration.ZERO);
     one.rotator.open();
     other.rotator.open();
-    store.beforeSave = () -> other.rotator.perform(KeyAction.ROTATE, null, false);
-    one.rotator.perform(KeyAction.ROTATE, null, false);
+    store.beforeSave = () -> other.rotator.perform(KeyAction.ROTATE, null, false, "unknown");
+    one.rotator.perform(KeyAction.ROTATE, null, false, "unknown");
     assertThat(store.load(ORDERS).orElseThrow().generation()).isEqualTo(2);
     assertThat(one.snapshot().metadata()).isEqualTo(other.snapshot().metadata());
   }
@@ -343,7 +345,7 @@ class RotatorTests {
     assertThat(status.freshness()).isEqualTo(new Freshness(Freshness.State.STALE, START, DAY));
     assertThat(instance.aead().decrypt(before, new byte[0])).isEqualTo("before".getBytes(UTF_8));
     assertThatExceptionOfType(StoreUnavailableException.class)
-        .isThrownBy(() -> instance.rotator.perform(KeyAction.ROTATE, null, false));
+        .isThrownBy(() -> instance.rotator.perform(KeyAction.ROTATE, null, false, "unknown"));
 
     store.failure = null;
     instance.rotator.refresh();
@@ -371,7 +373,7 @@ class RotatorTests {
     assertThat(instance.aead().decrypt(ciphertext, new byte[0])).hasSize(1);
     for (KeyAction action : List.of(KeyAction.ROTATE, KeyAction.RESTORE)) {
       assertThatExceptionOfType(LatchkeyException.class)
-          .isThrownBy(() -> instance.rotator.perform(action, null, true))
+          .isThrownBy(() -> instance.rotator.perform(action, null, true, "unknown"))
           .withMessageContaining("has format 3");
     }
     assertThat(store.load(ORDERS).orElseThrow().generation()).isEqualTo(2);
@@ -433,7 +435,7 @@ class RotatorTests {
     Instance instance = instance("AES256_GCM", Duration.ZERO);
     instance.rotator.open();
     Optional<StoredDocument> old = store.load(ORDERS);
-    instance.rotator.perform(KeyAction.ROTATE, null, false);
+    instance.rotator.perform(KeyAction.ROTATE, null, false, "unknown");
     KeysetSnapshot held = instance.snapshot();
 
     store.answer = () -> old;
@@ -442,7 +444,7 @@ class RotatorTests {
     assertThat(instance.rotator.status().problem()).contains("rolled back", "DO NOT RESTART");
     assertThat(instance.rotator.status().frozen()).isTrue();
     assertThatExceptionOfType(RotationRefusedException.class)
-        .isThrownBy(() -> instance.rotator.perform(KeyAction.ROTATE, null, true))
+        .isThrownBy(() -> instance.rotator.perform(KeyAction.ROTATE, null, true, "unknown"))
         .withMessageContaining("rolled back");
 
     store.answer = Optional::empty;
@@ -457,7 +459,7 @@ class RotatorTests {
     instance("AES256_GCM", Duration.ZERO).rotator.open();
     Instance changed = instance("XCHACHA20_POLY1305", Duration.ZERO);
     changed.rotator.open();
-    changed.rotator.perform(KeyAction.ROTATE, null, false);
+    changed.rotator.perform(KeyAction.ROTATE, null, false, "unknown");
     assertThat(changed.snapshot().metadata().keys())
         .extracting(KeyMetadata::template)
         .containsExactly("AES256_GCM", "AES256_GCM", "XCHACHA20_POLY1305");
@@ -485,7 +487,7 @@ class RotatorTests {
     assertThat(one.events).containsExactly(new RotationEvent.KeysetCreated(ORDERS, first));
     assertThat(other.events).isEmpty();
 
-    one.rotator.perform(KeyAction.ROTATE, null, false);
+    one.rotator.perform(KeyAction.ROTATE, null, false, "unknown");
     other.rotator.refresh();
     long second = one.snapshot().metadata().active().id();
     long spare = one.snapshot().metadata().spare().orElseThrow().id();
@@ -544,7 +546,7 @@ class RotatorTests {
   private Instance instance(String template, Duration propagation) {
     KeysetTemplate known = KeysetTemplate.of(template);
     return new Instance(
-        new KeysetDefinition(
+        TestKeysets.own(
             ORDERS,
             known,
             RotationPolicy.of(
@@ -577,12 +579,12 @@ class RotatorTests {
   private final class Instance {
 
     private final KeysetRegistry registry;
-    private final Rotator rotator;
+    private final KeysetOwner rotator;
     private final List<RotationEvent> events = new ArrayList<>();
 
     private Instance(KeysetDefinition definition) {
       registry = new KeysetRegistry(Map.of("orders", definition.template().family()));
-      rotator = new Rotator(definition, repository, registry, clock, events::add);
+      rotator = repository.owner(definition, registry, clock, events::add);
     }
 
     private Aead aead() {

@@ -23,7 +23,6 @@ import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.StoredDocument;
 import dev.latchkey.key.document.internal.CompanionDocuments;
-import dev.latchkey.key.document.internal.KeysetRepository;
 import dev.latchkey.key.document.internal.PublicHalves;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.KeyAction;
@@ -34,6 +33,7 @@ import dev.latchkey.key.rotation.RotationRefusedException;
 import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
 import dev.latchkey.memory.internal.MemoryKeysetStore;
 import dev.latchkey.test.MutableClock;
+import dev.latchkey.test.internal.TestKeysets;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ref.WeakReference;
@@ -83,7 +83,7 @@ class SharedKeysetTests {
         user.primitive(PublicKeyVerify.class).verify(signature, TEXT);
       }
       clock.advance(DAY);
-      owner.rotator.perform(KeyAction.ROTATE, null, false);
+      owner.rotator.perform(KeyAction.ROTATE, null, false, "unknown");
       // not refreshed yet: it knows the key that is in use now since it was a spare
       user.primitive(PublicKeyVerify.class)
           .verify(owner.primitive(PublicKeySign.class).sign(TEXT), TEXT);
@@ -98,7 +98,7 @@ class SharedKeysetTests {
     Instance reader = foreign(HYBRID, KeysetAccess.READ).opened();
     Instance user = foreign(HYBRID, KeysetAccess.PUBLIC).opened();
     clock.advance(DAY);
-    owner.rotator.perform(KeyAction.ROTATE, null, false);
+    owner.rotator.perform(KeyAction.ROTATE, null, false, "unknown");
     user.rotator.refresh(); // before the reader
     byte[] ciphertext = user.primitive(HybridEncrypt.class).encrypt(TEXT, null);
 
@@ -134,13 +134,13 @@ class SharedKeysetTests {
     for (KeysetAccess access : List.of(KeysetAccess.READ, KeysetAccess.PUBLIC)) {
       Instance foreign = foreign(ED25519, access).opened();
       foreign.rotator.refresh();
-      foreign.rotator.shareUsage();
+
       assertThat(foreign.rotator.status().next())
           .isEqualTo(new NextStep(NextStep.Action.NONE, null, null, null));
       assertThat(foreign.rotator.status().problem()).isNull();
       for (KeyAction action : KeyAction.values()) {
         assertThatExceptionOfType(RotationRefusedException.class)
-            .isThrownBy(() -> foreign.rotator.perform(action, 1L, true))
+            .isThrownBy(() -> foreign.rotator.perform(action, 1L, true, "unknown"))
             .withMessage("Keyset invoices belongs to billing: this application only reads it");
       }
     }
@@ -179,7 +179,7 @@ class SharedKeysetTests {
     Instance owner = owner(ED25519).opened();
     clock.advance(DAY);
     publicDocuments.broken = true;
-    owner.rotator.perform(KeyAction.ROTATE, null, false); // the spare is published here
+    owner.rotator.perform(KeyAction.ROTATE, null, false, "unknown"); // the spare is published here
     clock.advance(HOUR.multipliedBy(10));
     owner.rotator.refresh();
     assertThat(owner.rotator.status().problem()).contains("is out");
@@ -192,11 +192,11 @@ class SharedKeysetTests {
     Instant publicSince = clock.instant();
     clock.advance(HOUR.multipliedBy(20)); // 30 hours after the first write, 20 after the second
     assertThatExceptionOfType(RotationRefusedException.class)
-        .isThrownBy(() -> owner.rotator.perform(KeyAction.ROTATE, null, false))
+        .isThrownBy(() -> owner.rotator.perform(KeyAction.ROTATE, null, false, "unknown"))
         .satisfies(ex -> assertThat(ex.allowedFrom()).isEqualTo(publicSince.plus(DAY)));
 
     clock.advance(HOUR.multipliedBy(4));
-    owner.rotator.perform(KeyAction.ROTATE, null, false);
+    owner.rotator.perform(KeyAction.ROTATE, null, false, "unknown");
   }
 
   @Test
@@ -204,7 +204,7 @@ class SharedKeysetTests {
     Instance owner = owner(ED25519, policy().withEnd("rotation.", HOUR, null), true, true).opened();
     clock.advance(DAY);
     publicDocuments.broken = true;
-    owner.rotator.perform(KeyAction.ROTATE, null, false);
+    owner.rotator.perform(KeyAction.ROTATE, null, false, "unknown");
     NextStep next = owner.rotator.status().next();
     assertThat(next.action()).isEqualTo(NextStep.Action.DISABLE);
     assertThat(next.blockedBy()).isNull();
@@ -220,7 +220,7 @@ class SharedKeysetTests {
     Instance crashed = owner(ED25519).opened();
     clock.advance(DAY);
     publicDocuments.broken = true;
-    crashed.rotator.perform(KeyAction.ROTATE, null, false);
+    crashed.rotator.perform(KeyAction.ROTATE, null, false, "unknown");
     publicDocuments.broken = false;
 
     Instance other = owner(ED25519).opened();
@@ -272,7 +272,7 @@ class SharedKeysetTests {
     clock.advance(DAY);
     owner.rotator.refresh();
     publicDocuments.broken = true;
-    crashed.rotator.perform(KeyAction.ROTATE, null, false);
+    crashed.rotator.perform(KeyAction.ROTATE, null, false, "unknown");
     publicDocuments.broken = false;
 
     owner.rotator.refresh();
@@ -326,9 +326,9 @@ class SharedKeysetTests {
     Instance one = owner(ED25519).opened();
     Instance behind = owner(ED25519).opened();
     clock.advance(DAY);
-    one.rotator.perform(KeyAction.ROTATE, null, false);
+    one.rotator.perform(KeyAction.ROTATE, null, false, "unknown");
 
-    behind.rotator.publish(); // without having read what the other wrote
+    behind.asOwner().publish(); // without having read what the other wrote
 
     assertThat(publicDocuments.load(INVOICES).orElseThrow().generation()).isEqualTo(2);
     assertThat(active(foreign(ED25519, KeysetAccess.PUBLIC).opened())).isEqualTo(active(one));
@@ -342,7 +342,7 @@ class SharedKeysetTests {
     owner(ED25519, true, true).opened();
     Instance never = owner(ED25519, true, false).opened();
     clock.advance(DAY);
-    never.rotator.perform(KeyAction.ROTATE, null, false);
+    never.rotator.perform(KeyAction.ROTATE, null, false, "unknown");
     assertThat(publicDocuments.load(INVOICES).orElseThrow().generation()).isEqualTo(2);
   }
 
@@ -380,8 +380,8 @@ class SharedKeysetTests {
     MemoryKeysetStore elsewhere = new MemoryKeysetStore(clock);
     KeysetStore forged = new CompanionDocuments(new MemoryKeysetStore(clock), "public");
     new Instance(
-            new KeysetDefinition(INVOICES, ED25519, policy(), true, null),
-            new KeysetRepository(elsewhere, new MemoryKeyEncryptionKeys())
+            TestKeysets.own(INVOICES, ED25519, policy(), true, null),
+            new TestKeysets(elsewhere, new MemoryKeyEncryptionKeys())
                 .publishingIn(new PublicHalves(forged)))
         .opened();
     publicDocuments.save(
@@ -429,7 +429,7 @@ class SharedKeysetTests {
     WeakReference<KeysetHandle> before =
         new WeakReference<>(owner.registry.snapshot("invoices").handle());
 
-    owner.rotator.perform(KeyAction.ROTATE, null, true);
+    owner.rotator.perform(KeyAction.ROTATE, null, true, "unknown");
 
     for (int i = 0; i < 50 && before.get() != null; i++) {
       System.gc();
@@ -542,9 +542,10 @@ class SharedKeysetTests {
     Instance owner = owner(ED25519).opened();
     clock.advance(DAY);
     publicDocuments.broken = true;
-    owner.rotator.perform(KeyAction.ROTATE, null, false); // the new spare is not published
+    owner.rotator.perform(
+        KeyAction.ROTATE, null, false, "unknown"); // the new spare is not published
     long known = active(owner);
-    owner.rotator.perform(KeyAction.COMPROMISE, null, false);
+    owner.rotator.perform(KeyAction.COMPROMISE, null, false, "unknown");
     assertThat(active(owner)).isEqualTo(known);
     clock.advance(HOUR);
 
@@ -559,7 +560,7 @@ class SharedKeysetTests {
     Instance owner = owner(ED25519).opened();
     Instance user = foreign(ED25519, KeysetAccess.PUBLIC).opened();
     byte[] signature = owner.primitive(PublicKeySign.class).sign(TEXT);
-    owner.rotator.perform(KeyAction.COMPROMISE, null, true);
+    owner.rotator.perform(KeyAction.COMPROMISE, null, true, "unknown");
     user.rotator.refresh();
 
     assertThatExceptionOfType(GeneralSecurityException.class)
@@ -582,7 +583,7 @@ class SharedKeysetTests {
     for (int rotation = 0; rotation < 3; rotation++) {
       signatures.add(owner.primitive(PublicKeySign.class).sign(TEXT));
       clock.advance(DAY);
-      owner.rotator.perform(KeyAction.ROTATE, null, false);
+      owner.rotator.perform(KeyAction.ROTATE, null, false, "unknown");
     }
     user.rotator.refresh();
     documents.rollBackTo(1);
@@ -592,7 +593,7 @@ class SharedKeysetTests {
     assertThat(user.rotator.status().frozen()).isTrue();
     assertThat(active(user)).isEqualTo(active(owner));
 
-    owner.rotator.perform(KeyAction.RESTORE, null, false);
+    owner.rotator.perform(KeyAction.RESTORE, null, false, "unknown");
     user.rotator.refresh();
 
     assertThat(user.rotator.status().frozen()).isFalse();
@@ -610,7 +611,8 @@ class SharedKeysetTests {
     Instance owner = owner(ED25519).opened();
     PropagationRule usual =
         new PropagationRule(HOUR.multipliedBy(2), Duration.ZERO, Duration.ZERO, Duration.ZERO);
-    owner.rotator.perform(KeyAction.COMPROMISE, metadata(owner).spare().orElseThrow().id(), false);
+    owner.rotator.perform(
+        KeyAction.COMPROMISE, metadata(owner).spare().orElseThrow().id(), false, "unknown");
 
     foreign(ED25519, KeysetAccess.READ, usual).opened();
     foreign(ED25519, KeysetAccess.PUBLIC, usual).opened();
@@ -621,7 +623,7 @@ class SharedKeysetTests {
     Instance owner = owner(ED25519).opened();
     publicDocuments.broken = true;
 
-    owner.rotator.perform(KeyAction.COMPROMISE, null, true);
+    owner.rotator.perform(KeyAction.COMPROMISE, null, true, "unknown");
 
     assertThat(owner.rotator.status().problem()).contains("is out");
     publicDocuments.broken = false;
@@ -651,9 +653,9 @@ class SharedKeysetTests {
 
   private Instance owner(
       KeysetTemplate template, RotationPolicy policy, boolean publishes, boolean create) {
-    KeysetRepository repository = new KeysetRepository(documents, keyEncryptionKeys);
+    TestKeysets repository = new TestKeysets(documents, keyEncryptionKeys);
     return new Instance(
-        new KeysetDefinition(INVOICES, template, policy, create || !publishes, null),
+        TestKeysets.own(INVOICES, template, policy, create || !publishes, null),
         publishes ? repository.publishingIn(new PublicHalves(publicDocuments)) : repository);
   }
 
@@ -664,9 +666,7 @@ class SharedKeysetTests {
   private Instance foreign(KeysetTemplate template, KeysetAccess access, PropagationRule reach) {
     return new Instance(
         KeysetDefinition.foreign(INVOICES, template, access, null, reach),
-        access == KeysetAccess.PUBLIC
-            ? KeysetRepository.of(new PublicHalves(publicDocuments))
-            : new KeysetRepository(documents, keyEncryptionKeys));
+        new TestKeysets(documents, keyEncryptionKeys));
   }
 
   private final class Instance {
@@ -675,17 +675,33 @@ class SharedKeysetTests {
     private final Rotator rotator;
     private final List<RotationEvent> events = new ArrayList<>();
 
-    private Instance(KeysetDefinition definition, KeysetRepository repository) {
+    private Instance(KeysetDefinition definition, TestKeysets repository) {
       registry =
           new KeysetRegistry(
               Map.of("invoices", definition.template().family()),
               Map.of("invoices", definition.access()));
-      rotator = new Rotator(definition, repository, registry, clock, events::add);
+      rotator =
+          switch (definition.access()) {
+            case OWN -> repository.owner(definition, registry, clock, events::add);
+            case READ ->
+                new KeysetReader(definition, repository.repository(), registry, clock, events::add);
+            case PUBLIC ->
+                new KeysetReader(
+                    definition, new PublicHalves(publicDocuments), registry, clock, events::add);
+          };
     }
 
     private Instance opened() {
-      rotator.open();
+      if (rotator instanceof KeysetOwner owner) {
+        owner.open();
+      } else {
+        rotator.openExisting();
+      }
       return this;
+    }
+
+    private KeysetOwner asOwner() {
+      return (KeysetOwner) rotator;
     }
 
     private <P> P primitive(Class<P> type) {

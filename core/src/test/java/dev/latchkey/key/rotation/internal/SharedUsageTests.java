@@ -15,7 +15,6 @@ import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.StoredDocument;
-import dev.latchkey.key.document.internal.KeysetRepository;
 import dev.latchkey.key.document.internal.UsageTotals;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.KeyAction;
@@ -25,6 +24,7 @@ import dev.latchkey.key.rotation.RotationPolicy;
 import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
 import dev.latchkey.memory.internal.MemoryKeysetStore;
 import dev.latchkey.test.MutableClock;
+import dev.latchkey.test.internal.TestKeysets;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
@@ -54,8 +54,8 @@ class SharedUsageTests {
   private final MemoryKeysetStore counters = new MemoryKeysetStore(clock);
   private final UsageTotals totals = new UsageTotals(counters);
   private final KeyEncryptionKeys keyEncryptionKeys = new MemoryKeyEncryptionKeys();
-  private final KeysetRepository repository =
-      new KeysetRepository(new MemoryKeysetStore(clock), keyEncryptionKeys).countingIn(totals);
+  private final TestKeysets repository =
+      new TestKeysets(new MemoryKeysetStore(clock), keyEncryptionKeys).countingIn(totals);
 
   @Test
   void addsTheUsesOfAllInstances() throws GeneralSecurityException {
@@ -65,13 +65,13 @@ class SharedUsageTests {
     one.use(3);
     other.use(4);
 
-    one.rotator.shareUsage();
-    other.rotator.shareUsage();
+    one.rotator.usage().share();
+    other.rotator.usage().share();
 
     assertThat(other.rotator.status().activeKeyTotal()).hasValue(7);
     one.use(1);
     assertThat(one.rotator.status().activeKeyTotal()).hasValue(4);
-    one.rotator.shareUsage();
+    one.rotator.usage().share();
     assertThat(one.rotator.status().activeKeyTotal()).hasValue(8);
   }
 
@@ -80,16 +80,16 @@ class SharedUsageTests {
     Instance one = new Instance(6400, Duration.ZERO);
     Instance other = new Instance(6400, Duration.ZERO);
     other.use(500);
-    other.rotator.shareLastUsage();
+    other.rotator.usage().shareLast();
     one.use(1000);
-    one.rotator.shareUsage();
+    one.rotator.usage().share();
     counters.save(
         ORDERS,
         "{\"format\":1,\"protectedCounts\":{}}",
         counters.load(ORDERS).orElseThrow().generation());
 
-    one.rotator.shareUsage();
-    one.rotator.shareLastUsage();
+    one.rotator.usage().share();
+    one.rotator.usage().shareLast();
 
     assertThat(total(one.activeKey())).isEqualTo(1500);
   }
@@ -98,10 +98,10 @@ class SharedUsageTests {
   @Test
   void createsNoKeysetInPlaceOfOneThatWasUsed() throws GeneralSecurityException {
     Instance instance = new Instance(true);
-    instance.rotator.shareUsage();
+    instance.rotator.usage().share();
     start(new MemoryKeysetStore(clock));
     instance.use(1);
-    instance.rotator.shareUsage();
+    instance.rotator.usage().share();
 
     assertThatExceptionOfType(LatchkeyException.class)
         .isThrownBy(() -> start(new MemoryKeysetStore(clock)))
@@ -123,7 +123,7 @@ class SharedUsageTests {
                 if (found.isEmpty()) {
                   TestInstance first = start(keysets);
                   first.encrypt();
-                  first.rotator.shareUsage();
+                  first.rotator.usage().share();
                   other.set(first);
                 }
                 return found;
@@ -145,7 +145,7 @@ class SharedUsageTests {
 
   private TestInstance start(KeysetStore keysets) {
     return new TestInstance(
-        new KeysetRepository(keysets, keyEncryptionKeys).countingIn(totals),
+        new TestKeysets(keysets, keyEncryptionKeys).countingIn(totals),
         RotationPolicy.of("rotation.", null, Duration.ZERO, Duration.ZERO, false),
         clock);
   }
@@ -153,13 +153,13 @@ class SharedUsageTests {
   @Test
   void writesNothingAtRestButLearnsWhatOthersUsed() throws GeneralSecurityException {
     Instance idle = new Instance(true);
-    idle.rotator.shareUsage();
+    idle.rotator.usage().share();
     Instance busy = new Instance(true);
     busy.use(4);
-    busy.rotator.shareUsage();
+    busy.rotator.usage().share();
     long generation = counters.load(ORDERS).orElseThrow().generation();
 
-    idle.rotator.shareUsage();
+    idle.rotator.usage().share();
 
     assertThat(idle.rotator.status().activeKeyTotal()).hasValue(4);
     assertThat(counters.load(ORDERS).orElseThrow().generation()).isEqualTo(generation);
@@ -171,11 +171,11 @@ class SharedUsageTests {
     Instance other = new Instance(true);
     one.use(4);
     other.use(1);
-    one.rotator.shareUsage();
+    one.rotator.usage().share();
     one.rotator.refresh();
     assertThat(one.generation()).isEqualTo(1);
 
-    other.rotator.shareUsage();
+    other.rotator.usage().share();
     other.rotator.refresh();
 
     assertThat(other.generation()).isEqualTo(2);
@@ -184,46 +184,46 @@ class SharedUsageTests {
   @Test
   void losesNoUseWhenAnInstanceIsAbandoned() throws GeneralSecurityException {
     Instance crashed = new Instance(6400, Duration.ZERO);
-    crashed.rotator.shareUsage();
+    crashed.rotator.usage().share();
     int used = 0;
     for (int burst = 16; used < 1000; burst = Math.min(50, used / 2)) {
       crashed.use(burst);
       used += burst;
 
       assertThat(total(crashed.activeKey())).isBetween((long) used, used + 100L);
-      crashed.rotator.shareUsageIfDue();
+      crashed.rotator.usage().shareIfDue();
     }
 
     Instance next = new Instance(6400, Duration.ZERO);
-    next.rotator.shareUsage();
+    next.rotator.usage().share();
     assertThat(next.rotator.status().activeKeyTotal().orElse(0)).isBetween(1000L, 1150L);
   }
 
   @Test
   void countsTheKeyAheadThatIsPromotedNext() throws GeneralSecurityException {
     Instance crashed = new Instance(6400, Duration.ZERO);
-    crashed.rotator.shareUsage();
+    crashed.rotator.usage().share();
     long before = crashed.activeKey();
-    crashed.rotator.perform(KeyAction.ROTATE, null, true);
+    crashed.rotator.perform(KeyAction.ROTATE, null, true, "unknown");
     crashed.use(16);
 
     assertThat(total(crashed.activeKey())).isGreaterThanOrEqualTo(16);
     crashed.use(1);
-    crashed.rotator.shareUsageIfDue();
+    crashed.rotator.usage().shareIfDue();
     assertThat(total(before)).as("a key that protects nothing anymore").isZero();
   }
 
   @Test
   void takesBackWhatItCountedAheadWhenAnInstanceStops() throws GeneralSecurityException {
     Instance one = new Instance(6400, Duration.ZERO);
-    one.rotator.shareUsage();
+    one.rotator.usage().share();
     one.use(3);
 
-    one.rotator.shareLastUsage();
+    one.rotator.usage().shareLast();
     assertThat(total(one.activeKey())).isEqualTo(3);
 
     one.use(4);
-    one.rotator.shareLastUsage();
+    one.rotator.usage().shareLast();
     assertThat(total(one.activeKey())).isEqualTo(7);
   }
 
@@ -258,11 +258,11 @@ class SharedUsageTests {
         List.of(
             new WriteConflictException("counter", 1),
             new StoreUnavailableException("no response", ""))) {
-      one.rotator.shareUsage();
+      one.rotator.usage().share();
       one.use(3);
       lost.set(failure);
-      one.rotator.shareLastUsage();
-      one.rotator.shareLastUsage();
+      one.rotator.usage().shareLast();
+      one.rotator.usage().shareLast();
       assertThat(total(one.activeKey()))
           .isGreaterThanOrEqualTo(one.registry.usage("orders").protectedCount(one.activeKey()));
     }
@@ -274,7 +274,7 @@ class SharedUsageTests {
     Instance last = null;
     for (int i = 0; i < 64; i++) {
       last = new Instance(limit, Duration.ZERO);
-      last.rotator.shareUsage();
+      last.rotator.usage().share();
     }
     assertThat(total(last.activeKey())).isBetween(64L, limit / 64);
   }
@@ -286,7 +286,7 @@ class SharedUsageTests {
     String content = "{\"format\":1,\"protectedCounts\":{\"%d\":%s}}";
     counters.save(ORDERS, content.formatted(one.activeKey(), count), 0);
     one.use(5);
-    one.rotator.shareUsage();
+    one.rotator.usage().share();
     one.rotator.refresh();
 
     assertThat(one.rotator.status().activeKeyTotal()).isEmpty();
@@ -298,12 +298,12 @@ class SharedUsageTests {
     new Instance(true);
     Instance one = new Instance(false);
     one.use(3);
-    one.rotator.shareUsage();
+    one.rotator.usage().share();
     assertThat(counters.load(ORDERS)).isEmpty();
     assertThat(one.rotator.status().activeKeyTotal()).isEmpty();
 
     counters.save(ORDERS, "{\"format\":1,\"protectedCounts\":{}}", 0); // as an operator makes it
-    one.rotator.shareUsage();
+    one.rotator.usage().share();
     assertThat(one.rotator.status().activeKeyTotal()).hasValue(3);
   }
 
@@ -351,14 +351,14 @@ class SharedUsageTests {
             return counters.location(keyset);
           }
         };
-    KeysetRepository keysets =
-        new KeysetRepository(new MemoryKeysetStore(clock), new MemoryKeyEncryptionKeys());
+    TestKeysets keysets =
+        new TestKeysets(new MemoryKeysetStore(clock), new MemoryKeyEncryptionKeys());
     new Instance(true, keysets);
     Instance one = new Instance(true, keysets.countingIn(new UsageTotals(slow)));
     one.use(3);
     ExecutorService executor = Executors.newFixedThreadPool(2);
     try {
-      Future<?> sharing = executor.submit(one.rotator::shareUsage);
+      Future<?> sharing = executor.submit(one.rotator.usage()::share);
       asked.await();
       Future<KeysetStatus> status = executor.submit(one.rotator::status);
       assertThat(status.get(30, TimeUnit.SECONDS).activeKeyTotal()).isEmpty();
@@ -400,8 +400,8 @@ class SharedUsageTests {
       Instance one = new Instance(true);
       log.list.clear();
       counters.save(ORDERS, "something else", 0);
-      one.rotator.shareUsage();
-      one.rotator.shareUsage();
+      one.rotator.usage().share();
+      one.rotator.usage().share();
 
       assertThat(log.list)
           .singleElement()
@@ -426,22 +426,22 @@ class SharedUsageTests {
       counters.save(
           ORDERS, "{\"format\":1,\"protectedCounts\":{\"%d\":200000}}".formatted(active), 0);
       clock.advance(Duration.ofDays(3)); // as many again in the day that a spare takes: no danger
-      one.rotator.shareUsage();
+      one.rotator.usage().share();
       assertThat(one.keysNearLimit()).isEmpty();
 
       Instance late = new Instance(4_000_000L, Duration.ofDays(60));
-      late.rotator.shareUsage();
-      late.rotator.shareUsage();
+      late.rotator.usage().share();
+      late.rotator.usage().share();
       assertThat(late.keysNearLimit()).containsExactly(active);
 
-      late.rotator.perform(KeyAction.ROTATE, null, true);
+      late.rotator.perform(KeyAction.ROTATE, null, true, "unknown");
       long next = late.registry.snapshot("orders").metadata().active().id();
       counters.save(
           ORDERS,
           "{\"format\":1,\"protectedCounts\":{\"%d\":200000}}".formatted(next),
           counters.load(ORDERS).orElseThrow().generation());
-      late.rotator.shareUsage();
-      late.rotator.shareUsage();
+      late.rotator.usage().share();
+      late.rotator.usage().share();
       assertThat(late.keysNearLimit()).containsExactly(active, next);
     } finally {
       logger.detachAppender(log);
@@ -461,13 +461,13 @@ class SharedUsageTests {
     private final KeysetTemplate template = KeysetTemplate.of("AES256_GCM");
     private final KeysetRegistry registry = new KeysetRegistry(Map.of("orders", template.family()));
     private final List<RotationEvent> events = new ArrayList<>();
-    private final Rotator rotator;
+    private final KeysetOwner rotator;
 
     private Instance(boolean createIfAbsent) {
       this(createIfAbsent, repository);
     }
 
-    private Instance(boolean createIfAbsent, KeysetRepository repository) {
+    private Instance(boolean createIfAbsent, TestKeysets repository) {
       this(createIfAbsent, repository, 10L, Duration.ZERO);
     }
 
@@ -476,20 +476,16 @@ class SharedUsageTests {
     }
 
     private Instance(
-        boolean createIfAbsent,
-        KeysetRepository repository,
-        long maxOperations,
-        Duration propagation) {
+        boolean createIfAbsent, TestKeysets repository, long maxOperations, Duration propagation) {
       rotator =
-          new Rotator(
-              new KeysetDefinition(
+          repository.owner(
+              TestKeysets.own(
                   ORDERS,
                   template,
                   RotationPolicy.of("rotation.", null, propagation, Duration.ZERO, false)
                       .withMaxOperations(maxOperations),
                   createIfAbsent,
                   Duration.ofHours(12)),
-              repository,
               registry,
               clock,
               events::add);

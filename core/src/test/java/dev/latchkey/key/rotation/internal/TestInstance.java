@@ -8,13 +8,13 @@ import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.PrimitiveFamily;
-import dev.latchkey.key.document.internal.KeysetRepository;
 import dev.latchkey.key.internal.KeysetSnapshot;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.RotationEvent;
 import dev.latchkey.key.rotation.RotationPolicy;
+import dev.latchkey.test.internal.TestKeysets;
 import java.security.GeneralSecurityException;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -30,17 +30,16 @@ final class TestInstance {
   private static final byte[] TEXT = "text".getBytes(UTF_8);
 
   final List<RotationEvent> events = new ArrayList<>();
-  final Rotator rotator;
+  final KeysetOwner rotator;
   private final KeysetRegistry registry;
   private final Aead aead;
 
-  TestInstance(KeysetRepository repository, RotationPolicy policy, Clock clock) {
+  TestInstance(TestKeysets repository, RotationPolicy policy, Clock clock) {
     this.registry = new KeysetRegistry(Map.of("orders", PrimitiveFamily.AEAD));
     this.aead = registry.primitive("orders", Aead.class);
     this.rotator =
-        new Rotator(
-            new KeysetDefinition(ORDERS, KeysetTemplate.of("AES256_GCM"), policy, true, null),
-            repository,
+        repository.owner(
+            TestKeysets.own(ORDERS, KeysetTemplate.of("AES256_GCM"), policy, true, null),
             registry,
             clock,
             events::add);

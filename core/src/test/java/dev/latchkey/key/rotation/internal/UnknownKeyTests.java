@@ -14,13 +14,13 @@ import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.StoredDocument;
-import dev.latchkey.key.document.internal.KeysetRepository;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.RotationPolicy;
 import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
 import dev.latchkey.memory.internal.MemoryKeysetStore;
 import dev.latchkey.test.MutableClock;
+import dev.latchkey.test.internal.TestKeysets;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -55,8 +55,7 @@ class UnknownKeyTests {
 
   private final MutableClock clock = new MutableClock(Instant.parse("2026-01-01T00:00:00Z"));
   private final CountingStore store = new CountingStore(new MemoryKeysetStore(clock));
-  private final KeysetRepository repository =
-      new KeysetRepository(store, new MemoryKeyEncryptionKeys());
+  private final TestKeysets repository = new TestKeysets(store, new MemoryKeyEncryptionKeys());
   private final Instance one = new Instance("orders", "AES256_GCM");
   private final Instance other = new Instance("orders", "AES256_GCM");
 
@@ -209,16 +208,15 @@ class UnknownKeyTests {
     }
   }
 
-  private Rotator rotator(KeysetTemplate template, String name, KeysetRegistry registry) {
-    Rotator rotator =
-        new Rotator(
-            new KeysetDefinition(
+  private KeysetOwner rotator(KeysetTemplate template, String name, KeysetRegistry registry) {
+    KeysetOwner rotator =
+        repository.owner(
+            TestKeysets.own(
                 new KeysetId("shop", name),
                 template,
                 RotationPolicy.of("rotation.", null, Duration.ZERO, Duration.ZERO, false),
                 true,
                 Duration.ofHours(12)),
-            repository,
             registry,
             clock,
             event -> {});
@@ -317,8 +315,8 @@ class UnknownKeyTests {
 
   /** Two rotations: the first promotes the spare that the other knows. */
   private byte[] encryptedByAKeyThatOtherDoesNotKnow() throws GeneralSecurityException {
-    one.rotator.perform(KeyAction.ROTATE, null, false);
-    one.rotator.perform(KeyAction.ROTATE, null, false);
+    one.rotator.perform(KeyAction.ROTATE, null, false, "unknown");
+    one.rotator.perform(KeyAction.ROTATE, null, false, "unknown");
     return one.aead().encrypt(TEXT, NONE);
   }
 
@@ -326,7 +324,7 @@ class UnknownKeyTests {
 
     private final String name;
     private final KeysetRegistry registry;
-    private final Rotator rotator;
+    private final KeysetOwner rotator;
     private Executor refreshThread = Runnable::run;
     private Runnable queued = () -> {};
 

@@ -6,12 +6,11 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.document.KeyEncryptionKeys;
-import dev.latchkey.key.document.internal.KeysetRepository;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.RotationPolicy;
-import dev.latchkey.key.rotation.internal.KeysetDefinition;
-import dev.latchkey.key.rotation.internal.Rotator;
+import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
+import dev.latchkey.test.internal.TestKeysets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -50,23 +49,23 @@ class RaceIntegrationTests {
     ExecutorService threads = Executors.newFixedThreadPool(count);
     List<HikariDataSource> pools = new ArrayList<>();
     try {
-      List<List<Rotator>> instances = new ArrayList<>();
+      List<List<KeysetOwner>> instances = new ArrayList<>();
       for (int i = 0; i < count; i++) {
         pools.add(pool(database.equals("postgres") ? Databases.postgres() : Databases.mariaDb()));
         instances.add(instance(owner, pools.get(i)));
       }
-      each(threads, instances, Rotator::open);
+      each(threads, instances, KeysetOwner::open);
       List<Set<Long>> known = instances.get(0).stream().map(RaceIntegrationTests::keyIds).toList();
 
       for (int rotation = 1; rotation <= ROTATIONS; rotation++) {
         time.advance(PERIOD);
-        each(threads, instances, Rotator::refresh);
-        each(threads, instances, Rotator::refresh);
+        each(threads, instances, KeysetOwner::refresh);
+        each(threads, instances, KeysetOwner::refresh);
 
         for (int i = 0; i < KEYSETS; i++) {
           Set<Long> now = keyIds(instances.get(0).get(i));
           assertThat(now).hasSize(known.get(i).size() + 1).containsAll(known.get(i));
-          for (List<Rotator> instance : instances) {
+          for (List<KeysetOwner> instance : instances) {
             assertThat(keyIds(instance.get(i))).isEqualTo(now);
             assertThat(instance.get(i).status().generation()).isEqualTo(1 + rotation);
             assertThat(instance.get(i).status().problem()).isNull();
@@ -87,24 +86,22 @@ class RaceIntegrationTests {
     return pool;
   }
 
-  private List<Rotator> instance(String owner, HikariDataSource pool) {
+  private List<KeysetOwner> instance(String owner, HikariDataSource pool) {
     Database database = new Database(null, "latchkey_keysets", DatabaseInitializationMode.ALWAYS);
     database.open(pool);
-    KeysetRepository repository =
-        new KeysetRepository(time.on(new JdbcKeysetStore(database)), keys);
+    TestKeysets repository = new TestKeysets(time.on(new JdbcKeysetStore(database)), keys);
     return IntStream.range(0, KEYSETS)
         .mapToObj(
             i -> {
               KeysetTemplate template = KeysetTemplate.of("AES256_GCM");
               KeysetId id = new KeysetId(owner, "keyset-" + i);
-              return new Rotator(
-                  new KeysetDefinition(
+              return repository.owner(
+                  TestKeysets.own(
                       id,
                       template,
                       RotationPolicy.of("", PERIOD, Duration.ofDays(1), Duration.ZERO, false),
                       true,
                       null),
-                  repository,
                   new KeysetRegistry(Map.of(id.name(), template.family())),
                   time,
                   event -> {});
@@ -114,10 +111,10 @@ class RaceIntegrationTests {
 
   /** Lets all instances do the same at the same time. */
   private static void each(
-      ExecutorService threads, List<List<Rotator>> instances, Consumer<Rotator> action)
+      ExecutorService threads, List<List<KeysetOwner>> instances, Consumer<KeysetOwner> action)
       throws Exception {
     List<Callable<Void>> tasks = new ArrayList<>();
-    for (List<Rotator> instance : instances) {
+    for (List<KeysetOwner> instance : instances) {
       tasks.add(
           () -> {
             instance.forEach(action);
@@ -129,7 +126,7 @@ class RaceIntegrationTests {
     }
   }
 
-  private static Set<Long> keyIds(Rotator rotator) {
+  private static Set<Long> keyIds(KeysetOwner rotator) {
     Set<Long> ids = new HashSet<>();
     rotator.status().metadata().keys().forEach(key -> ids.add(key.id()));
     return ids;

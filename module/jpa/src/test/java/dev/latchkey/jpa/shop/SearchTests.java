@@ -53,7 +53,7 @@ class SearchTests {
   void findsRowsFromBeforeARotation() {
     members.saveAndFlush(new Member(1, "alice@example.com"));
     Rotator rotator = keysets.find("customers-index").orElseThrow();
-    rotator.perform(KeyAction.ROTATE, null, true);
+    rotator.perform(KeyAction.ROTATE, null, true, "unknown");
     members.saveAndFlush(new Member(2, "alice@example.com"));
 
     assertThat(members.findByEmailIndexIn(index.of("alice@example.com"))).hasSize(2);

@@ -116,12 +116,12 @@ final class QuickstartScriptIntegrationTests {
                   .getBean(RotationService.class)
                   .find("orders")
                   .orElseThrow()
-                  .perform(KeyAction.ROTATE, null, true);
+                  .perform(KeyAction.ROTATE, null, true, "unknown");
               context
                   .getBean(RotationService.class)
                   .find("receipts")
                   .orElseThrow()
-                  .perform(KeyAction.ROTATE, null, true);
+                  .perform(KeyAction.ROTATE, null, true, "unknown");
             });
   }
 

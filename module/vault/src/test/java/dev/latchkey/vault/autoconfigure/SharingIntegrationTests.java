@@ -187,7 +187,7 @@ final class SharingIntegrationTests {
   private static void assertRefused(ConfigurableApplicationContext context, String owner) {
     Rotator rotator = context.getBean(RotationService.class).find("invoices").orElseThrow();
     assertThatExceptionOfType(RotationRefusedException.class)
-        .isThrownBy(() -> rotator.perform(KeyAction.ROTATE, null, true))
+        .isThrownBy(() -> rotator.perform(KeyAction.ROTATE, null, true, "unknown"))
         .withMessageContaining("belongs to " + owner);
   }
 
@@ -198,7 +198,7 @@ final class SharingIntegrationTests {
     await(
         () -> {
           try {
-            rotator.perform(KeyAction.ROTATE, null, false);
+            rotator.perform(KeyAction.ROTATE, null, false, "unknown");
           } catch (RotationRefusedException ex) {
             assertThat(ex.allowedFrom()).isNotNull();
           }

@@ -18,11 +18,10 @@ import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.StoredDocument;
 import dev.latchkey.key.document.internal.DestructionReceipts;
-import dev.latchkey.key.document.internal.KeysetRepository;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.KeyAction;
+import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.key.rotation.internal.RotationService;
-import dev.latchkey.key.rotation.internal.Rotator;
 import dev.latchkey.key.rotation.internal.data.ReferenceSource;
 import dev.latchkey.store.Backend;
 import dev.latchkey.store.StorePolicies;
@@ -424,24 +423,25 @@ final class VaultPolicyIntegrationTests {
       context.getBean(Backend.class).secrets().read(mount + "/orders-db", null).orElseThrow();
       verifyAll(context);
       sign(context);
-      Rotator receipts = context.getBean(RotationService.class).find("receipts").orElseThrow();
-      receipts.perform(KeyAction.ROTATE, null, true);
+      KeysetOwner receipts = context.getBean(RotationService.class).owned("receipts").orElseThrow();
+      receipts.perform(KeyAction.ROTATE, null, true, "unknown");
       assertThat(receipts.status().problem()).isNull();
       assertThatPollsShowTheLastWrite(context.getBean(Backend.class).keysets());
       sign(context);
-      assertThat(receipts.shareUsage()).isTrue();
+      assertThat(receipts.usage().share()).isTrue();
       fileReceipt(context.getBean(Backend.class));
-      receipts.addReferences(
-          new ReferenceSource((keyset, key) -> 0, "bean" + signatures.size(), true, null));
-      receipts.followReferences();
+      receipts
+          .data()
+          .add(new ReferenceSource((keyset, key) -> 0, "bean" + signatures.size(), true, null));
+      receipts.data().follow();
       assertThat(receipts.status().dataProblems()).noneMatch(text -> text.contains("denied"));
     }
 
     /** Rotates under a policy without the rule for the names of data. */
     private void rotateWithoutNames(AssertableApplicationContext context) {
-      Rotator receipts = context.getBean(RotationService.class).find("receipts").orElseThrow();
+      KeysetOwner receipts = context.getBean(RotationService.class).owned("receipts").orElseThrow();
       long old = receipts.status().metadata().active().id();
-      receipts.perform(KeyAction.ROTATE, null, true);
+      receipts.perform(KeyAction.ROTATE, null, true, "unknown");
       receipts.refresh();
       assertThat(receipts.status().problem()).isNull();
       assertThat(receipts.status().dataProblems())
@@ -450,7 +450,7 @@ final class VaultPolicyIntegrationTests {
           .contains(
               "path \"%s/data/latchkey/shop/receipts.references\" { capabilities = [\"create\", \"read\", \"update\"] }"
                   .formatted(mount));
-      assertThatThrownBy(() -> receipts.perform(KeyAction.DISABLE, old, false))
+      assertThatThrownBy(() -> receipts.perform(KeyAction.DISABLE, old, false, "unknown"))
           .hasMessageContaining("it is unknown which data");
     }
 
@@ -473,10 +473,7 @@ final class VaultPolicyIntegrationTests {
               1,
               Map.of(),
               new KeyDestruction("an operator", null, receipt));
-      new KeysetRepository(backend.keysets(), backend.keyEncryptionKeys())
-          .filingIn(DestructionReceipts.nextTo(backend.keysets()))
-          .fileReceipts(RECEIPTS, List.of(key), true)
-          .orElseThrow();
+      DestructionReceipts.nextTo(backend.keysets()).add(RECEIPTS, List.of(key), true).orElseThrow();
     }
 
     private void sign(AssertableApplicationContext context) throws Exception {

@@ -9,8 +9,8 @@ import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.internal.KeysetEditor;
 import dev.latchkey.key.internal.KeysetOrigin;
 import dev.latchkey.key.rotation.internal.KeysetDefinition;
+import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.key.rotation.internal.RotationService;
-import dev.latchkey.key.rotation.internal.Rotator;
 import dev.latchkey.store.StoreContext;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -72,7 +72,7 @@ public final class KeysetImports implements AutoCloseable {
 
   /** Takes along the names of the data of each keyset that has just moved out of another store. */
   public void moveReferences(RotationService rotation) {
-    origins.forEach((name, origin) -> origin.moveReferences(rotation.find(name).orElseThrow()));
+    origins.forEach((name, origin) -> origin.moveReferences(rotation.owned(name).orElseThrow()));
   }
 
   @Override
@@ -152,12 +152,12 @@ public final class KeysetImports implements AutoCloseable {
       }
     }
 
-    void moveReferences(Rotator moved) {
+    void moveReferences(KeysetOwner moved) {
       if (store == null || started == null) {
         return;
       }
       try {
-        moved.inheritReferences(store.references(moved.definition().id()));
+        moved.data().inherit(store.references(moved.definition().id()));
       } catch (LatchkeyException ex) {
         logger.warn(
             "Keyset {}: could not read which data was registered in {}: {}. Start every variant of"

@@ -18,11 +18,6 @@ public record ReferenceSource(
     boolean listed,
     @Nullable BooleanSupplier unique) {
 
-  /** Data that is only counted. */
-  public static ReferenceSource of(KeyReferences counter) {
-    return new ReferenceSource(counter, null, true, null);
-  }
-
   /** The same after every restart. The bean tells lambdas apart, which all say "references". */
   public String name() {
     return bean == null ? counter.what() : "%s (bean %s)".formatted(counter.what(), bean);

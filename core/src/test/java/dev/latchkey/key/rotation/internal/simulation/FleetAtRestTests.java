@@ -13,17 +13,17 @@ import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.StoredDocument;
 import dev.latchkey.key.document.internal.ChangeMarks;
-import dev.latchkey.key.document.internal.KeysetRepository;
 import dev.latchkey.key.document.internal.ListingStore;
 import dev.latchkey.key.document.internal.PolledKeysetStore;
 import dev.latchkey.key.document.internal.UsageTotals;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.RotationPolicy;
 import dev.latchkey.key.rotation.internal.KeysetDefinition;
+import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.key.rotation.internal.RotationService;
-import dev.latchkey.key.rotation.internal.Rotator;
 import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
 import dev.latchkey.test.MutableClock;
+import dev.latchkey.test.internal.TestKeysets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -91,14 +91,14 @@ class FleetAtRestTests {
                 .collect(Collectors.toMap(Function.identity(), name -> PrimitiveFamily.AEAD)));
     PolledKeysetStore documents =
         new PolledKeysetStore(server, clock, random, Duration.ofHours(12));
-    KeysetRepository repository =
-        new KeysetRepository(documents, keys)
+    TestKeysets repository =
+        new TestKeysets(documents, keys)
             .countingIn(UsageTotals.nextTo(documents.readingOnlyChanges()));
-    List<Rotator> rotators = new ArrayList<>();
+    List<KeysetOwner> rotators = new ArrayList<>();
     for (String name : names) {
-      Rotator rotator = new Rotator(definition(name), repository, registry, clock, event -> {});
+      KeysetOwner rotator = repository.owner(definition(name), registry, clock, event -> {});
       rotator.open();
-      rotator.shareUsage();
+      rotator.usage().share();
       rotators.add(rotator);
     }
     RotationService rotation = new RotationService(registry, rotators, () -> null, documents::poll);
@@ -112,7 +112,7 @@ class FleetAtRestTests {
       int sent = store.requests().size() + keys.requests;
       keys.requests = 0;
       if (!clock.instant().isBefore(usage)) {
-        rotators.forEach(Rotator::shareUsage);
+        rotators.forEach(rotator -> rotator.usage().share());
         sent += store.requests().size();
         usage = usage.plus(Duration.ofHours(1));
       }
@@ -127,7 +127,7 @@ class FleetAtRestTests {
 
   private static KeysetDefinition definition(String name) {
     KeysetTemplate template = KeysetTemplate.of("AES256_GCM");
-    return new KeysetDefinition(
+    return TestKeysets.own(
         new KeysetId("shop", name),
         template,
         RotationPolicy.of("", Duration.ofDays(90), Duration.ofDays(1), Duration.ZERO, false)

@@ -10,7 +10,6 @@ import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.StoredDocument;
-import dev.latchkey.key.document.internal.KeysetRepository;
 import dev.latchkey.key.document.internal.PolledKeysetStore;
 import dev.latchkey.key.document.internal.UsageTotals;
 import dev.latchkey.key.internal.KeysetSnapshot;
@@ -20,12 +19,12 @@ import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.KeysetStatus.Freshness;
 import dev.latchkey.key.rotation.RotationRefusedException;
 import dev.latchkey.key.rotation.internal.KeysetDefinition;
-import dev.latchkey.key.rotation.internal.Rotator;
-import dev.latchkey.key.rotation.internal.RotatorSeam;
+import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.key.rotation.internal.simulation.Cluster.Node;
 import dev.latchkey.key.rotation.internal.simulation.Cluster.Version;
 import dev.latchkey.key.rotation.internal.simulation.Connection.Received;
 import dev.latchkey.key.rotation.internal.simulation.Scenario.Changes;
+import dev.latchkey.test.internal.TestKeysets;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Clock;
@@ -38,6 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,10 +60,11 @@ final class Instance {
   private final Changes changes;
   private final PolledKeysetStore documents;
   private final KeysetRegistry registry;
-  private final Rotator rotator;
+  private final Supplier<KeysetOwner> rotators;
   private final Duration interval;
   private final Instant firstPoll;
 
+  private KeysetOwner rotator;
   private Set<Long> usable = Set.of();
   private @Nullable KeysetSnapshot held;
   private @Nullable Instant plannedPoll;
@@ -100,18 +101,12 @@ final class Instance {
         simulation.broken(DisabledRule.READS_AT_INTERVALS) ? provedByPolls() : documents;
     this.registry = new KeysetRegistry(Map.of("orders", configuration.template().family()));
     registry.addListener("orders", this::activated);
-    this.rotator =
-        RotatorSeam.rotator(
-            configuration,
-            simulation.broken(DisabledRule.SHARED_USAGE)
-                ? new KeysetRepository(store, connection)
-                : new KeysetRepository(store, connection)
-                    .countingIn(new UsageTotals(connection.counters())),
-            registry,
-            clock,
-            simulation.broken(DisabledRule.SUCCESSOR_RULE)
-                ? (next, before) -> true
-                : KeysetSnapshot::succeeds);
+    TestKeysets keysets =
+        simulation.broken(DisabledRule.SHARED_USAGE)
+            ? new TestKeysets(store, connection)
+            : new TestKeysets(store, connection).countingIn(new UsageTotals(connection.counters()));
+    this.rotators = () -> keysets.owner(configuration, registry, clock, event -> {});
+    this.rotator = rotators.get();
     this.interval = simulation.random().between(Duration.ofSeconds(48), Duration.ofSeconds(60));
     this.firstPoll = simulation.now().plus(simulation.random().upTo(interval));
   }
@@ -231,6 +226,11 @@ final class Instance {
           () -> {
             documents.poll(Scenario.ORDERS.owner());
             rotator.refresh();
+            if (simulation.broken(DisabledRule.SUCCESSOR_RULE) && rotator.status().frozen()) {
+              KeysetOwner forgetful = rotators.get();
+              forgetful.open();
+              rotator = forgetful;
+            }
           });
     }
   }
@@ -246,7 +246,7 @@ final class Instance {
     act(
         action.text(),
         () -> {
-          rotator.perform(action, key, force);
+          rotator.perform(action, key, force, "unknown");
           done[0] = true;
         });
     forcing = false;
@@ -259,7 +259,7 @@ final class Instance {
       simulation.invariants().protect(this);
     }
     simulation.invariants().used(this, held.metadata().active().id(), times);
-    act("share its counts", rotator::shareUsage);
+    act("share its counts", rotator.usage()::share);
   }
 
   private void act(String what, Runnable action) {

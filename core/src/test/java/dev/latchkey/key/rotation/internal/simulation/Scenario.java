@@ -6,6 +6,7 @@ import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.rotation.RotationPolicy;
 import dev.latchkey.key.rotation.internal.KeysetDefinition;
 import dev.latchkey.key.rotation.internal.PropagationRule;
+import dev.latchkey.test.internal.TestKeysets;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -116,7 +117,7 @@ record Scenario(
     if (broken.promotesTooEarly()) {
       propagation = broken.least(rule);
     }
-    return new KeysetDefinition(
+    return TestKeysets.own(
         ORDERS,
         template,
         RotationPolicy.of(

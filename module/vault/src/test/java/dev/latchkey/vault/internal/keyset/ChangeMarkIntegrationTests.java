@@ -217,7 +217,7 @@ final class ChangeMarkIntegrationTests extends KeysetStoreContract {
                   policy,
                   Duration.ofHours(12))
               .opened()) {
-        instance.rotator().perform(KeyAction.COMPROMISE, null, false);
+        instance.rotator().perform(KeyAction.COMPROMISE, null, false, "unknown");
 
         NextStep next = instance.rotator().status().next();
         Duration wait =
@@ -228,7 +228,7 @@ final class ChangeMarkIntegrationTests extends KeysetStoreContract {
             .isBetween(
                 marked ? Duration.ofMinutes(12) : Duration.ofHours(1),
                 marked ? Duration.ofMinutes(13) : Duration.ofHours(1));
-        instance.rotator().perform(KeyAction.ROTATE, null, true);
+        instance.rotator().perform(KeyAction.ROTATE, null, true, "unknown");
       }
     }
   }

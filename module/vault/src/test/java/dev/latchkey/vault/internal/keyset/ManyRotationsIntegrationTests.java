@@ -6,19 +6,18 @@ import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.internal.DestructionReceipts;
-import dev.latchkey.key.document.internal.KeysetRepository;
 import dev.latchkey.key.document.internal.PublicHalves;
 import dev.latchkey.key.document.internal.UsageTotals;
 import dev.latchkey.key.internal.KeysetEditor;
 import dev.latchkey.key.internal.KeysetSnapshot;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.RotationPolicy;
-import dev.latchkey.key.rotation.internal.KeysetDefinition;
-import dev.latchkey.key.rotation.internal.Rotator;
+import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
 import dev.latchkey.memory.internal.MemoryKeysetStore;
 import dev.latchkey.test.BaoServer;
 import dev.latchkey.test.MutableClock;
+import dev.latchkey.test.internal.TestKeysets;
 import dev.latchkey.vault.internal.client.VaultConnection;
 import dev.latchkey.vault.internal.client.VaultTestConnection;
 import java.time.Duration;
@@ -47,27 +46,27 @@ final class ManyRotationsIntegrationTests {
     KeysetRegistry registry =
         new KeysetRegistry(Map.of(VaultInstance.ORDERS.name(), template.family()));
     MemoryKeysetStore store = new MemoryKeysetStore(clock);
-    Rotator rotator =
-        new Rotator(
-            new KeysetDefinition(
-                VaultInstance.ORDERS,
-                template,
-                RotationPolicy.of("rotation.", DAY, Duration.ZERO, Duration.ZERO, false)
-                    .withMaxOperations(RotationPolicy.defaultMaxOperations(template))
-                    .withEnd("rotation.", DAY, DAY),
-                true,
-                null),
-            repository(store, new MemoryKeyEncryptionKeys()),
-            registry,
-            clock,
-            event -> {});
+    KeysetOwner rotator =
+        repository(store, new MemoryKeyEncryptionKeys())
+            .owner(
+                TestKeysets.own(
+                    VaultInstance.ORDERS,
+                    template,
+                    RotationPolicy.of("rotation.", DAY, Duration.ZERO, Duration.ZERO, false)
+                        .withMaxOperations(RotationPolicy.defaultMaxOperations(template))
+                        .withEnd("rotation.", DAY, DAY),
+                    true,
+                    null),
+                registry,
+                clock,
+                event -> {});
     rotator.open();
     for (int days = 0; days < ROTATIONS; days++) {
       clock.advance(DAY);
       for (int steps = 0; steps < 4; steps++) {
         rotator.refresh();
       }
-      rotator.shareUsage();
+      rotator.usage().share();
     }
     KeysetSnapshot keys = registry.snapshot(VaultInstance.ORDERS.name());
     assertThat(keys.metadata().destroyed().count()).isBetween(ROTATIONS - 5, ROTATIONS);
@@ -83,6 +82,7 @@ final class ManyRotationsIntegrationTests {
     try (VaultConnection connection = VaultTestConnection.root(server)) {
       KeysetStore store = new VaultKeysetStore(connection, server.mountKv(2), "latchkey");
       repository(store, new TransitKeyEncryptionKeys(connection, server.mountTransit()))
+          .repository()
           .create(
               VaultInstance.ORDERS,
               KeysetEditor.move(VaultInstance.ORDERS, keys, Duration.ZERO).draft(false));
@@ -90,8 +90,8 @@ final class ManyRotationsIntegrationTests {
     }
   }
 
-  private static KeysetRepository repository(KeysetStore store, KeyEncryptionKeys keys) {
-    return new KeysetRepository(store, keys)
+  private static TestKeysets repository(KeysetStore store, KeyEncryptionKeys keys) {
+    return new TestKeysets(store, keys)
         .countingIn(UsageTotals.nextTo(store))
         .publishingIn(PublicHalves.nextTo(store))
         .filingIn(DestructionReceipts.nextTo(store));

@@ -202,7 +202,7 @@ final class VaultClusterIntegrationTests {
       assertThat(behind.rotator().status().next().blockedBy()).contains("not proven");
       assertThat(behind.rotator().status().freshness().lastProvedRead())
           .isEqualTo(before.lastProvedRead());
-      assertThatThrownBy(() -> behind.rotator().perform(KeyAction.ROTATE, null, true))
+      assertThatThrownBy(() -> behind.rotator().perform(KeyAction.ROTATE, null, true, "unknown"))
           .isInstanceOf(StoreUnavailableException.class)
           .hasMessageContaining("not proven");
       assertThat(behind.aead().decrypt(behind.aead().encrypt(TEXT, NONE), NONE)).isEqualTo(TEXT);

@@ -130,7 +130,7 @@ final class VaultErasureIntegrationTests {
       instance.rotate();
       byte[] ciphertext = instance.aead().encrypt(TEXT, TEXT);
 
-      instance.rotator().perform(KeyAction.COMPROMISE, null, true);
+      instance.rotator().perform(KeyAction.COMPROMISE, null, true, "unknown");
       List<String> oldVersions = wrappedVersions();
       String rotate = "vault write -f " + transitKey + "/rotate";
       assertThat(closingCommands(instance))
@@ -337,7 +337,9 @@ final class VaultErasureIntegrationTests {
 
   private static void scheduleFirstKey(VaultInstance instance) {
     instance.rotate();
-    instance.rotator().perform(KeyAction.SCHEDULE_DESTROY, firstKey(instance).id(), false);
+    instance
+        .rotator()
+        .perform(KeyAction.SCHEDULE_DESTROY, firstKey(instance).id(), false, "unknown");
   }
 
   /** The ciphertexts of the document so far, as they may have been copied. */

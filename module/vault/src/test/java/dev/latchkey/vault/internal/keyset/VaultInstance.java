@@ -5,12 +5,11 @@ import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.document.KeysetStore;
-import dev.latchkey.key.document.internal.KeysetRepository;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.RotationPolicy;
-import dev.latchkey.key.rotation.internal.KeysetDefinition;
-import dev.latchkey.key.rotation.internal.Rotator;
+import dev.latchkey.key.rotation.internal.KeysetOwner;
+import dev.latchkey.test.internal.TestKeysets;
 import dev.latchkey.vault.internal.client.VaultConnection;
 import dev.latchkey.vault.internal.client.VaultTestConnection;
 import java.time.Clock;
@@ -33,10 +32,10 @@ public final class VaultInstance implements AutoCloseable {
       RotationPolicy.of("rotation.", null, Duration.ZERO, Duration.ZERO, false);
 
   private final VaultConnection connection;
-  private final Rotator rotator;
+  private final KeysetOwner rotator;
   private final Aead aead;
 
-  private VaultInstance(VaultConnection connection, Rotator rotator, Aead aead) {
+  private VaultInstance(VaultConnection connection, KeysetOwner rotator, Aead aead) {
     this.connection = connection;
     this.rotator = rotator;
     this.aead = aead;
@@ -81,14 +80,14 @@ public final class VaultInstance implements AutoCloseable {
       RotationPolicy policy,
       @Nullable Duration maxStaleness) {
     KeysetRegistry registry = new KeysetRegistry(Map.of(ORDERS.name(), PrimitiveFamily.AEAD));
-    Rotator rotator =
-        new Rotator(
-            new KeysetDefinition(
-                ORDERS, KeysetTemplate.of("AES256_GCM"), policy, true, maxStaleness),
-            new KeysetRepository(store, new TransitKeyEncryptionKeys(connection, transit)),
-            registry,
-            Clock.systemUTC(),
-            event -> {});
+    KeysetOwner rotator =
+        new TestKeysets(store, new TransitKeyEncryptionKeys(connection, transit))
+            .owner(
+                TestKeysets.own(
+                    ORDERS, KeysetTemplate.of("AES256_GCM"), policy, true, maxStaleness),
+                registry,
+                Clock.systemUTC(),
+                event -> {});
     return new VaultInstance(connection, rotator, registry.primitive(ORDERS.name(), Aead.class));
   }
 
@@ -97,7 +96,7 @@ public final class VaultInstance implements AutoCloseable {
     return this;
   }
 
-  public Rotator rotator() {
+  public KeysetOwner rotator() {
     return rotator;
   }
 
@@ -114,7 +113,7 @@ public final class VaultInstance implements AutoCloseable {
   }
 
   public void rotate() {
-    rotator.perform(KeyAction.ROTATE, null, false);
+    rotator.perform(KeyAction.ROTATE, null, false, "unknown");
   }
 
   public static void await(BooleanSupplier condition) {

@@ -25,13 +25,13 @@ import dev.latchkey.key.internal.KeysetSnapshot;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.RotationEvent.KeysetRotated;
 import dev.latchkey.key.rotation.RotationPolicy;
-import dev.latchkey.key.rotation.internal.KeysetDefinition;
-import dev.latchkey.key.rotation.internal.Rotator;
+import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
 import dev.latchkey.memory.internal.MemoryKeysetStore;
 import dev.latchkey.test.BaoServer;
 import dev.latchkey.test.KeysetStoreContract;
 import dev.latchkey.test.MutableClock;
+import dev.latchkey.test.internal.TestKeysets;
 import dev.latchkey.vault.internal.client.VaultConnection;
 import dev.latchkey.vault.internal.client.VaultSettings;
 import dev.latchkey.vault.internal.client.VaultTestConnection;
@@ -125,21 +125,21 @@ final class VaultKeysetStoreIntegrationTests extends KeysetStoreContract {
     MemoryKeysetStore memory = new MemoryKeysetStore(clock);
     KeysetRegistry registry = new KeysetRegistry(Map.of("orders", PrimitiveFamily.AEAD));
     AtomicInteger rotations = new AtomicInteger();
-    Rotator rotator =
-        new Rotator(
-            new KeysetDefinition(
-                    ORDERS,
-                    KeysetTemplate.of("AES256_GCM"),
-                    RotationPolicy.of("", day, Duration.ZERO, Duration.ZERO, false)
-                        .withEnd("", day.multipliedBy(3), day),
-                    true,
-                    null)
-                .startingFrom(VaultKeysetStoreIntegrationTests::afterManyRotations),
-            new KeysetRepository(memory, new MemoryKeyEncryptionKeys())
-                .filingIn(DestructionReceipts.nextTo(memory)),
-            registry,
-            clock,
-            event -> rotations.addAndGet(event instanceof KeysetRotated ? 1 : 0));
+    KeysetOwner rotator =
+        new TestKeysets(memory, new MemoryKeyEncryptionKeys())
+            .filingIn(DestructionReceipts.nextTo(memory))
+            .owner(
+                TestKeysets.own(
+                        ORDERS,
+                        KeysetTemplate.of("AES256_GCM"),
+                        RotationPolicy.of("", day, Duration.ZERO, Duration.ZERO, false)
+                            .withEnd("", day.multipliedBy(3), day),
+                        true,
+                        null)
+                    .startingFrom(VaultKeysetStoreIntegrationTests::afterManyRotations),
+                registry,
+                clock,
+                event -> rotations.addAndGet(event instanceof KeysetRotated ? 1 : 0));
     rotator.open();
     while (rotations.get() < 200) {
       clock.advance(Duration.ofHours(8));
@@ -219,15 +219,15 @@ final class VaultKeysetStoreIntegrationTests extends KeysetStoreContract {
 
     for (Map.Entry<String, Runnable> happening : happenings.entrySet()) {
       happening.getValue().run();
-      fails(() -> halves.load(ORDERS, null), happening.getKey(), command);
+      fails(() -> halves.storedState(ORDERS, null), happening.getKey(), command);
 
       operator.paste(List.of(command));
 
-      StoredState now = halves.load(ORDERS, standing.half()).orElseThrow();
+      StoredState now = halves.storedState(ORDERS, standing.half()).orElseThrow();
       assertThat(now.half()).isNull();
       assertThat(now.generation()).isGreaterThan(standing.generation());
       standing = halves.save(ORDERS, owned, now);
-      assertThat(halves.load(ORDERS, null)).get().extracting(StoredState::half).isNotNull();
+      assertThat(halves.storedState(ORDERS, null)).get().extracting(StoredState::half).isNotNull();
     }
   }
 

@@ -57,9 +57,9 @@ final class VaultRestoreIntegrationTests {
           rotate(first, second, load);
         }
         server.post("transit/keys/latchkey.shop.orders/rotate", Map.of());
-        first.rotator().perform(KeyAction.COMPROMISE, compromised, false);
+        first.rotator().perform(KeyAction.COMPROMISE, compromised, false, "unknown");
         load.gives(destroyed);
-        first.rotator().perform(KeyAction.SCHEDULE_DESTROY, destroyed, true);
+        first.rotator().perform(KeyAction.SCHEDULE_DESTROY, destroyed, true, "unknown");
         destroy(server, destroyed);
         rotate(first, second, load);
         assertThat(find(first, destroyed).destruction().receipt()).isNotNull();
@@ -68,7 +68,7 @@ final class VaultRestoreIntegrationTests {
         VaultInstance.await(() -> frozen(first));
         VaultInstance.await(() -> frozen(second));
         assertThat(first.rotator().status().problem()).contains("DO NOT RESTART");
-        assertThat(first.rotator().perform(KeyAction.RESTORE, null, false))
+        assertThat(first.rotator().perform(KeyAction.RESTORE, null, false, "unknown"))
             .hasValueSatisfying(
                 note -> assertThat(note).contains("key " + destroyed + " was destroyed"));
         VaultInstance.await(() -> !frozen(second));
@@ -86,7 +86,8 @@ final class VaultRestoreIntegrationTests {
             assertThat(find(each, compromised).state()).isEqualTo(KeyState.COMPROMISED);
           }
           assertThatExceptionOfType(RotationRefusedException.class)
-              .isThrownBy(() -> restarted.rotator().perform(KeyAction.RESTORE, null, false))
+              .isThrownBy(
+                  () -> restarted.rotator().perform(KeyAction.RESTORE, null, false, "unknown"))
               .withMessageContaining("nothing in memory is newer");
 
           destroy(server, destroyed);
@@ -121,7 +122,7 @@ final class VaultRestoreIntegrationTests {
       server.delete(key);
 
       assertThatExceptionOfType(LatchkeyException.class)
-          .isThrownBy(() -> instance.rotator().perform(action, null, true))
+          .isThrownBy(() -> instance.rotator().perform(action, null, true, "unknown"))
           .withMessageContaining("no longer exists")
           .satisfies(ex -> assertThat(ex.action()).startsWith("DO NOT RESTART"));
       assertThat(instance.rotator().status().problem()).contains("DO NOT RESTART");
@@ -129,7 +130,7 @@ final class VaultRestoreIntegrationTests {
       assertThat(instance.rotator().status().problem()).contains("DO NOT RESTART");
 
       server.post(key, Map.of());
-      instance.rotator().perform(KeyAction.REWRAP, null, false);
+      instance.rotator().perform(KeyAction.REWRAP, null, false, "unknown");
       assertThat(instance.rotator().status().problem()).isNull();
     }
   }
@@ -151,7 +152,7 @@ final class VaultRestoreIntegrationTests {
   /** Uses the operator's policy. */
   private static void destroy(BaoServer server, long key) {
     try (VaultInstance operator = instance(server, server.rootToken())) {
-      operator.rotator().perform(KeyAction.DESTROY, key, false);
+      operator.rotator().perform(KeyAction.DESTROY, key, false, "unknown");
     }
   }
 

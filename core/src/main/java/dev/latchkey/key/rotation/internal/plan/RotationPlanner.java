@@ -1,4 +1,4 @@
-package dev.latchkey.key.rotation.internal;
+package dev.latchkey.key.rotation.internal.plan;
 
 import static dev.latchkey.key.KeyState.ACTIVE;
 import static dev.latchkey.key.KeyState.COMPROMISED;
@@ -12,12 +12,12 @@ import dev.latchkey.internal.DurationText;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetMetadata;
+import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.internal.KeysetEditor;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus.NextStep.Action;
 import dev.latchkey.key.rotation.RotationPolicy;
-import dev.latchkey.key.rotation.internal.Step.Block;
-import java.time.Duration;
+import dev.latchkey.key.rotation.internal.plan.Step.Block;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -25,48 +25,30 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what happens to a keyset next, and what a request does to it. Pure: the same definition,
+ * Decides what happens to a keyset next, and what a request does to it. Pure: the same settings,
  * keys and time give the same step on every instance.
+ *
+ * @param template the template of new keys
+ * @param breaksOutputs whether a rotation breaks what relies on equal outputs
+ * @param metadata the keys, with every time completed
+ * @param size the size of their document
+ * @param storeNow the store's clock, never the instance's own
+ * @param trust whether that time may end the use of a key
  */
-final class RotationPlanner {
-
-  private final KeysetDefinition definition;
-  private final RotationPolicy policy;
-  private final KeysetMetadata metadata;
-  private final DocumentSize size;
-  private final Instant storeNow;
-  private final ClockTrust trust;
-  private final Function<KeyMetadata, Optional<Instant>> noticeableSince;
-
-  /**
-   * @param metadata the keys, with every time completed
-   * @param size the size of their document
-   * @param storeNow the store's clock, never the instance's own
-   * @param trust whether that time may end the use of a key
-   * @param noticeableSince since when instances notice a key without reading the keyset; empty if
-   *     that is unknown
-   */
-  RotationPlanner(
-      KeysetDefinition definition,
-      KeysetMetadata metadata,
-      DocumentSize size,
-      Instant storeNow,
-      ClockTrust trust,
-      Function<KeyMetadata, Optional<Instant>> noticeableSince) {
-    this.definition = definition;
-    this.policy = definition.policy();
-    this.metadata = metadata;
-    this.size = size;
-    this.storeNow = storeNow;
-    this.trust = trust;
-    this.noticeableSince = noticeableSince;
-  }
+public record RotationPlanner(
+    KeysetTemplate template,
+    RotationPolicy policy,
+    boolean breaksOutputs,
+    PromotionRule rule,
+    KeysetMetadata metadata,
+    DocumentSize size,
+    Instant storeNow,
+    ClockTrust trust) {
 
   /**
    * The step that is due first. A promotion that is due precedes the end of another key, which may
@@ -75,10 +57,7 @@ final class RotationPlanner {
    * @param operations how often the active key has protected something
    * @param referenced ids of keys with which data is still encrypted: their life does not end
    */
-  Step next(long operations, Set<Long> referenced) {
-    if (!definition.access().owns()) {
-      return Step.NONE;
-    }
+  public Step next(long operations, Set<Long> referenced) {
     if (trust.doubt() == null && metadata.keys().stream().anyMatch(this::isFromTheFuture)) {
       return new Step(
           Action.CORRECT_TIMES,
@@ -103,17 +82,15 @@ final class RotationPlanner {
         .orElse(promotion);
   }
 
-  /**
-   * A clock that was ahead for a while has left it: without a correction, it would never be due.
-   */
+  /** Whether the key has a time in the future, written while the store's clock was ahead. */
   private boolean isFromTheFuture(KeyMetadata key) {
     return key.times().values().stream().anyMatch(time -> trust.isInFuture(time, storeNow));
   }
 
   private Step promotion(KeyMetadata spare, long operations) {
     KeyMetadata active = metadata.active();
-    boolean outputsChange = definition.breaksOutputs();
-    if (active.compromised() && outputsChange) {
+
+    if (active.compromised() && breaksOutputs) {
       return new Step(
           Action.NONE,
           spare.id(),
@@ -127,7 +104,7 @@ final class RotationPlanner {
     Instant due;
     if (active.compromised()) {
       due = require(active.times().get(COMPROMISED));
-    } else if (policy.approachesLimit(operations) && !outputsChange) {
+    } else if (policy.approachesLimit(operations) && !breaksOutputs) {
       due = storeNow;
     } else if (policy.period() != null) {
       due = require(active.since()).plus(policy.period());
@@ -137,62 +114,17 @@ final class RotationPlanner {
     if (isRefusedForSize()) { // the end of other keys makes room, so that it comes first
       return new Step(Action.PROMOTE, spare.id(), null, size.block(), this::promote);
     }
-    Instant promotable = promotableFrom(spare);
+    Instant promotable = rule.promotableFrom(spare, metadata.active());
     return new Step(
         Action.PROMOTE,
         spare.id(),
         due.isBefore(promotable) ? promotable : due,
-        storeNow.isBefore(due) ? null : tooEarly(spare, promotable),
+        storeNow.isBefore(due) ? null : rule.tooEarly(spare, active, storeNow),
         this::promote);
   }
 
   private boolean isRefusedForSize() {
     return size.isFull() && !metadata.active().compromised();
-  }
-
-  /**
-   * The promotion rule: a spare may be promoted once it has been published for its propagation,
-   * both times by the store's clock. If the active key is compromised, a shorter time is enough. A
-   * time in which instances need not have read the keyset counts from when they notice the spare by
-   * their polls. If that is unknown, it ends when all of them have read it.
-   */
-  private Instant promotableFrom(KeyMetadata spare) {
-    Instant publishedAt = require(spare.publishedAt());
-    Instant promotable = require(spare.promotableFrom());
-    if (metadata.active().compromised()) {
-      promotable = earlier(promotable, publishedAt.plus(policy.emergencyPropagation()));
-    }
-    Instant readByAll = publishedAt.plus(definition.readByAllWithin());
-    if (!promotable.isBefore(readByAll)) {
-      return promotable;
-    }
-    Duration propagation = Duration.between(publishedAt, promotable);
-    return noticeableSince
-        .apply(spare)
-        .map(since -> earlier(since.plus(propagation), readByAll))
-        .orElse(readByAll);
-  }
-
-  private static Instant earlier(Instant one, Instant other) {
-    return one.isBefore(other) ? one : other;
-  }
-
-  private @Nullable Block tooEarly(KeyMetadata spare, Instant promotable) {
-    return storeNow.isBefore(promotable)
-        ? new Block(
-            "key %s was published at %s and can be promoted from %s on, when every instance %s"
-                .formatted(
-                    spare.id(),
-                    spare.publishedAt(),
-                    promotable,
-                    noticeableSince.apply(spare).isPresent()
-                        ? "knows it"
-                        : "has read the keyset: this one did not write a change mark for it"),
-            "Wait, or use \"force\": true. An instance that has not read the keyset since %s then fails to process what other instances protect, until its next refresh."
-                .formatted(spare.publishedAt()),
-            promotable,
-            true)
-        : null;
   }
 
   private Optional<Step> end(KeyMetadata key) {
@@ -238,7 +170,7 @@ final class RotationPlanner {
    * @param references counts what is still encrypted with a key
    * @param recentUse what prevents the end of a key that this instance recently used
    */
-  Step requested(
+  public Step requested(
       KeyAction action,
       @Nullable Long id,
       boolean force,
@@ -290,14 +222,14 @@ final class RotationPlanner {
       return Step.refused(size.block());
     }
     Block block =
-        definition.breaksOutputs()
+        breaksOutputs
             ? new Block(
                 "outputs of %s change with the key: what was stored or indexed by them is no longer found"
-                    .formatted(definition.template().name()),
+                    .formatted(template.name()),
                 "Rotate with \"force\": true if nothing relies on equal outputs.",
                 null,
                 true)
-            : tooEarly(spare, promotableFrom(spare));
+            : rule.tooEarly(spare, metadata.active(), storeNow);
     return new Step(Action.PROMOTE, spare.id(), storeNow, block, this::promote);
   }
 
@@ -330,9 +262,7 @@ final class RotationPlanner {
     switch (key.state()) {
       case ACTIVE, DESTROY_SCHEDULED -> editor.markCompromised(key.id(), storeNow);
       case PENDING ->
-          editor
-              .bring(key.id(), COMPROMISED)
-              .addSpare(definition.template(), policy.emergencyPropagation());
+          editor.bring(key.id(), COMPROMISED).addSpare(template, policy.emergencyPropagation());
       default -> editor.bring(key.id(), COMPROMISED);
     }
   }
@@ -361,7 +291,7 @@ final class RotationPlanner {
             .orElse(step);
   }
 
-  /** Allowed once the waiting time is over. {@link KeyDestroyer} makes the change. */
+  /** Allowed once the waiting time is over. The change takes several writes. */
   private Step destroy(KeyMetadata key) {
     if (key.erased()) {
       return gone(key.id());
@@ -429,7 +359,7 @@ final class RotationPlanner {
   }
 
   private void addSpare(KeysetEditor editor) {
-    editor.addSpare(definition.template(), policy.propagation());
+    editor.addSpare(template, policy.propagation());
   }
 
   private String ids() {

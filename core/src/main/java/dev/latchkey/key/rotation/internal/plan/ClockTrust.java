@@ -1,7 +1,9 @@
-package dev.latchkey.key.rotation.internal;
+package dev.latchkey.key.rotation.internal.plan;
 
 import dev.latchkey.internal.DurationText;
 import dev.latchkey.internal.Durations;
+import dev.latchkey.key.KeysetMetadata;
+import dev.latchkey.key.document.KeysetStore;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * agree: the store's and this instance's. Where both are one, as in an embedded store, that clock
  * must not have jumped: a clock that measures only durations shows that it did.
  */
-final class ClockTrust {
+public final class ClockTrust {
 
   /** How long nothing ends after a jump, so that a person can notice it. */
   private static final Duration QUIET = Duration.ofHours(24);
@@ -33,28 +35,24 @@ final class ClockTrust {
    * @param clock this instance's clock
    * @param nanoTime measures durations, as {@link System#nanoTime()} does
    * @param maxDifference how far clocks may differ, and how far one may jump
-   * @param onlyClock whether the store has no clock of its own
+   * @param shared whether other processes use the store: an embedded one has no clock of its own
    */
-  ClockTrust(Clock clock, LongSupplier nanoTime, Duration maxDifference, boolean onlyClock) {
+  public ClockTrust(
+      Clock clock,
+      LongSupplier nanoTime,
+      Duration maxDifference,
+      KeysetStore store,
+      boolean shared) {
     this.clock = clock;
     this.nanoTime = nanoTime;
     this.maxDifference = maxDifference;
-    this.onlyClock = onlyClock;
+    this.onlyClock = !shared || !store.hasOwnClock();
     this.lastTime = clock.instant();
     this.lastNanos = nanoTime.getAsLong();
   }
 
-  /** Trusts a clock that is also the only one, unless it differs from the store's by an hour. */
-  static ClockTrust ofOne(Clock clock) {
-    return new ClockTrust(
-        clock,
-        () -> Duration.between(Instant.EPOCH, clock.instant()).toNanos(),
-        Duration.ofHours(1),
-        false);
-  }
-
   /** Compares the clocks at each response of the store. */
-  synchronized void observe(Instant storeTime) {
+  public synchronized void observe(Instant storeTime) {
     Instant time = clock.instant();
     long nanos = nanoTime.getAsLong();
     notice(Duration.between(lastTime, time).minusNanos(nanos - lastNanos), Duration.ZERO);
@@ -69,10 +67,11 @@ final class ClockTrust {
    * time. A clock long after it may be ahead. So may a clock whose jump an earlier process has
    * already stored, since it promotes keys regardless: the pause that began then continues.
    *
-   * @param stored the times in ascending order; at least one
    * @param longestGap how long a running application stores no time at most, or null
    */
-  synchronized void observeEarlier(List<Instant> stored, @Nullable Duration longestGap) {
+  public synchronized void observeEarlier(KeysetMetadata keyset, @Nullable Duration longestGap) {
+    List<Instant> stored =
+        keyset.keys().stream().flatMap(key -> key.times().values().stream()).sorted().toList();
     Instant now = clock.instant();
     for (int i = 1; longestGap != null && i < stored.size(); i++) {
       Instant later = stored.get(i);
@@ -96,7 +95,7 @@ final class ClockTrust {
   }
 
   /** Why no key's use may end now, or null. */
-  synchronized @Nullable String doubt() {
+  public synchronized @Nullable String doubt() {
     if (exceeds(difference)) {
       return "the store's clock is %s %s this instance's"
           .formatted(

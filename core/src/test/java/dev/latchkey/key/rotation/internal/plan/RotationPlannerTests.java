@@ -1,4 +1,4 @@
-package dev.latchkey.key.rotation.internal;
+package dev.latchkey.key.rotation.internal.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,8 +8,13 @@ import dev.latchkey.key.KeysetAccess;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.KeysetTemplate;
+import dev.latchkey.key.document.KeysetStore;
+import dev.latchkey.key.document.StoredDocument;
 import dev.latchkey.key.rotation.KeysetStatus.NextStep;
 import dev.latchkey.key.rotation.RotationPolicy;
+import dev.latchkey.key.rotation.internal.KeysetDefinition;
+import dev.latchkey.key.rotation.internal.PropagationRule;
+import dev.latchkey.test.internal.TestKeysets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -301,7 +306,7 @@ class RotationPlannerTests {
       long operations,
       Function<KeyMetadata, Optional<Instant>> noticeableSince) {
     KeysetDefinition definition =
-        new KeysetDefinition(
+        TestKeysets.own(
             new KeysetId("shop", "orders"),
             KeysetTemplate.of(keys.active().template()),
             policy,
@@ -316,10 +321,49 @@ class RotationPlannerTests {
       Instant storeNow,
       long operations,
       Function<KeyMetadata, Optional<Instant>> noticeableSince) {
+    KeysetStore store =
+        new KeysetStore() {
+          @Override
+          public Optional<Instant> noticeableSince(
+              KeysetId id, long generation, Instant writtenAt) {
+            return noticeableSince.apply(keys.spare().orElseThrow());
+          }
+
+          @Override
+          public Optional<StoredDocument> load(KeysetId id) {
+            throw new AssertionError("The planner sends no request");
+          }
+
+          @Override
+          public StoredDocument save(KeysetId id, String content, long expectedGeneration) {
+            throw new AssertionError("The planner sends no request");
+          }
+
+          @Override
+          public String location(KeysetId id) {
+            return id.toString();
+          }
+        };
     ClockTrust trust =
-        new ClockTrust(Clock.fixed(storeNow, ZoneOffset.UTC), () -> 0, Duration.ofHours(1), false);
+        new ClockTrust(
+            Clock.fixed(storeNow, ZoneOffset.UTC), () -> 0, Duration.ofHours(1), store, true);
+    RotationPolicy policy = definition.policy();
+    PromotionRule rule =
+        new PromotionRule(
+            definition.id(),
+            store,
+            policy.emergencyPropagation(),
+            definition.maxStaleness(),
+            definition.reach().drain());
     return new RotationPlanner(
-            definition, keys, new DocumentSize(100, 1000), storeNow, trust, noticeableSince)
+            definition.template(),
+            policy,
+            definition.template().family().outputsChange(),
+            rule,
+            keys,
+            new DocumentSize(100, 1000),
+            storeNow,
+            trust)
         .next(operations, Set.of())
         .shown();
   }

@@ -1,7 +1,9 @@
-package dev.latchkey.key.rotation.internal;
+package dev.latchkey.key.rotation.internal.plan;
 
+import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.internal.KeysetEditor;
 import dev.latchkey.key.rotation.KeysetStatus.NextStep;
+import dev.latchkey.key.rotation.RotationRefusedException;
 import java.time.Instant;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param block what prevents it, or null
  * @param change what it does to the keyset
  */
-record Step(
+public record Step(
     NextStep.Action action,
     @Nullable Long key,
     @Nullable Instant at,
@@ -33,27 +35,27 @@ record Step(
     return requested(editor -> {}).blocked(block);
   }
 
-  Step blocked(Block by) {
+  public Step blocked(Block by) {
     return new Step(action, key, at, by, change);
   }
 
-  boolean isDue(Instant storeNow) {
+  public boolean isDue(Instant storeNow) {
     return shown().isDue(storeNow);
   }
 
   /** Whether its key can do less afterwards, so that what it still protects must be counted. */
-  boolean endsUse() {
+  public boolean endsUse() {
     return switch (action) {
       case DISABLE, SCHEDULE_DESTROY, DESTROY -> true;
       case PROMOTE, ADD_SPARE, CORRECT_TIMES, NONE -> false;
     };
   }
 
-  boolean promotes() {
+  public boolean promotes() {
     return action == NextStep.Action.PROMOTE;
   }
 
-  NextStep shown() {
+  public NextStep shown() {
     return new NextStep(action, key, at, block == null ? null : block.reason());
   }
 
@@ -64,11 +66,17 @@ record Step(
    * @param until when it ends, by the store's clock; null if it does not
    * @param overridable whether force overrides it: no data can be lost
    */
-  record Block(String reason, String fix, @Nullable Instant until, boolean overridable) {
+  public record Block(String reason, String fix, @Nullable Instant until, boolean overridable) {
 
     /** A block that only a change of the keyset removes. */
-    Block(String reason, String fix) {
+    public Block(String reason, String fix) {
       this(reason, fix, null, false);
+    }
+
+    /** The response to a request that it prevents. */
+    public RotationRefusedException refusal(KeysetId keyset) {
+      return new RotationRefusedException(
+          "Keyset %s: %s".formatted(keyset.name(), reason), fix, until);
     }
   }
 }

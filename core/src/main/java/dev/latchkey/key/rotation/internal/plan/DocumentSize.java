@@ -1,4 +1,4 @@
-package dev.latchkey.key.rotation.internal;
+package dev.latchkey.key.rotation.internal.plan;
 
 import org.jspecify.annotations.Nullable;
 
@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * @param bytes its size as stored
  * @param limit the size that the store accepts
  */
-record DocumentSize(long bytes, long limit) {
+public record DocumentSize(long bytes, long limit) {
 
   private static final String FIX =
       "Destroy keys that nothing needs anymore, or set decrypt-for and destroy-after."
@@ -29,7 +29,7 @@ record DocumentSize(long bytes, long limit) {
   }
 
   /** What an operator should know from half of the limit on, or null. */
-  @Nullable String warning() {
+  public @Nullable String warning() {
     if (bytes < limit / 2) {
       return null;
     }

@@ -1,0 +1,90 @@
+package dev.latchkey.key.document.internal;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.key.KeyDestruction;
+import dev.latchkey.key.KeysetId;
+import dev.latchkey.key.document.Closing;
+import dev.latchkey.key.document.Erased;
+import dev.latchkey.key.document.KeyEncryptionKeys;
+import dev.latchkey.key.document.KeysetStore;
+import dev.latchkey.key.document.OperatorNeededException;
+import dev.latchkey.key.document.StoredDocument;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Makes the older generations of a keyset unusable, in the store and in its KMS. */
+public record KeysetErasure(KeysetStore store, KeyEncryptionKeys keyEncryptionKeys) {
+
+  /**
+   * Ensures that the next generation is wrapped by a newer version of the key-encryption key than
+   * all generations in the store.
+   *
+   * @return see {@link KeyEncryptionKeys#fence}
+   * @throws OperatorNeededException if an operator must do a part of it
+   */
+  public String fence(KeysetId keyset) {
+    return keyEncryptionKeys.fence(keyset, wrapped(keyset, stored(keyset)));
+  }
+
+  /**
+   * Erases every generation before the fence, and what could unwrap a copy of it.
+   *
+   * @param onTrust whether to assume done what the application may not verify
+   * @return empty if the newest generation is not beyond the fence and must be written again
+   * @throws OperatorNeededException if an operator must do a part of it
+   * @throws LatchkeyException if it cannot be done or verified
+   */
+  public Optional<Erased> erase(KeysetId keyset, KeyDestruction.Fence fence, boolean onTrust) {
+    StoredDocument newest = stored(keyset);
+    if (newest.generation() < fence.generation() // the store was restored from backup
+        || !keyEncryptionKeys.isBeyond(fence.retained(), wrapped(keyset, newest))) {
+      return Optional.empty();
+    }
+    Erased stored;
+    try {
+      stored = store.erase(keyset, fence.generation());
+    } catch (OperatorNeededException ex) {
+      try {
+        keyEncryptionKeys.end(keyset, fence.retained(), onTrust);
+      } catch (OperatorNeededException more) {
+        throw ex.and(more);
+      }
+      throw ex;
+    }
+    return Optional.of(
+        stored.and(keyEncryptionKeys.end(keyset, fence.retained(), onTrust)).and(fromMemory()));
+  }
+
+  private static Erased fromMemory() {
+    return new Erased(
+        List.of(),
+        List.of(
+            "the memory of processes that had the key, until it is used for something else or they"
+                + " end; their heap dumps and core dumps",
+            "swap space, and images of suspended machines"));
+  }
+
+  /**
+   * Whether a generation from before a time could still be restored.
+   *
+   * @see KeyEncryptionKeys#closing
+   */
+  public Closing closing(KeysetId keyset, Instant before) {
+    return keyEncryptionKeys.closing(keyset, before, wrapped(keyset, stored(keyset)));
+  }
+
+  private byte[] wrapped(KeysetId keyset, StoredDocument stored) {
+    return KeysetRepository.document(store, keyEncryptionKeys, keyset).wrapped(stored);
+  }
+
+  private StoredDocument stored(KeysetId keyset) {
+    return store.load(keyset).orElseThrow(() -> gone(keyset));
+  }
+
+  private LatchkeyException gone(KeysetId keyset) {
+    return new LatchkeyException(
+        "Keyset %s is gone from %s".formatted(keyset.name(), store.location(keyset)),
+        "DO NOT RESTART: restore it from the memory of this instance.");
+  }
+}

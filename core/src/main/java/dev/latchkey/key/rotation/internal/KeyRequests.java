@@ -1,0 +1,180 @@
+package dev.latchkey.key.rotation.internal;
+
+import dev.latchkey.WriteConflictException;
+import dev.latchkey.internal.DurationText;
+import dev.latchkey.key.KeyState;
+import dev.latchkey.key.KeyUsage;
+import dev.latchkey.key.live.internal.KeysetRegistry;
+import dev.latchkey.key.rotation.KeyAction;
+import dev.latchkey.key.rotation.internal.DataChecks.Findings;
+import dev.latchkey.key.rotation.internal.plan.Step;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Performs what an operator requests for the keys of one keyset, or refuses it. */
+final class KeyRequests {
+
+  /** How often one request is tried if other instances write at the same time. */
+  private static final int ATTEMPTS = 5;
+
+  private static final Set<KeyAction> ENDS_USE =
+      Set.of(KeyAction.DISABLE, KeyAction.SCHEDULE_DESTROY, KeyAction.DESTROY);
+
+  private final FollowedKeyset keyset;
+  private final KeysetSteps steps;
+  private final DataChecks data;
+  private final KeyDestroyer destroyer;
+  private final KeysetRegistry registry;
+  private final Duration recentUse;
+  private final RotationEvents events;
+  private final Clock clock;
+
+  /**
+   * @param recentUse how long after its last use a key is not disabled or scheduled without force
+   */
+  KeyRequests(
+      FollowedKeyset keyset,
+      KeysetSteps steps,
+      DataChecks data,
+      KeyDestroyer destroyer,
+      KeysetRegistry registry,
+      Duration recentUse,
+      RotationEvents events,
+      Clock clock) {
+    this.keyset = keyset;
+    this.steps = steps;
+    this.data = data;
+    this.destroyer = destroyer;
+    this.registry = registry;
+    this.recentUse = recentUse;
+    this.events = events;
+    this.clock = clock;
+  }
+
+  /** Asks the databases what a request depends on. Needs no lock, and writes nothing. */
+  Findings prepare(KeyAction action, @Nullable Long key, boolean force) {
+
+    if (action == KeyAction.ROTATE && !force) {
+      return data.askForUniqueness().orAsk();
+    }
+    if (key != null && ENDS_USE.contains(action)) {
+      Step dryRun =
+          steps
+              .planner(keyset.storeTime())
+              .requested(action, key, force, id -> Optional.empty(), id -> Optional.empty());
+      if (dryRun.block() == null
+          && keyset.metadata().state(key).orElse(null) != KeyState.DESTROYED) {
+        return data.count(key).orAsk();
+      }
+    }
+    return Findings.ASK;
+  }
+
+  /** Performs a request on the generation in use, which is proven to be the newest. */
+  Optional<String> perform(
+      KeyAction action, @Nullable Long key, boolean force, String by, Findings findings) {
+    if (action == KeyAction.ROTATE && !force) {
+      boolean ignored = data.allowsRotation(findings); // the planner sees the result
+    }
+    long active = keyset.metadata().active().id();
+    for (int attempt = 1; ; attempt++) {
+      Step step =
+          steps
+              .planner(keyset.held().reading().readAt())
+              .requested(action, key, force, id -> data.needFor(id, findings), this::recentUse);
+      Step.Block block =
+          step.promotes() ? data.uniqueness().obstacle().orElse(step.block()) : step.block();
+      if (block != null && !(force && block.overridable())) {
+        throw block.refusal(keyset.id());
+      }
+      try {
+        if (action == KeyAction.DESTROY) {
+          if (force && attempt == 1) {
+            events.destructionForced(Objects.requireNonNull(key));
+          }
+          destroyer.destroy(Objects.requireNonNull(key), by, force, findings); // logs itself
+        } else {
+          steps.take(step);
+          events.performed(action, key, force);
+        }
+        return Optional.ofNullable(block)
+            .map(it -> it.refusal(keyset.id()).getMessage())
+            .or(() -> risk(action, key));
+      } catch (WriteConflictException ex) {
+        if (attempt == ATTEMPTS) {
+          throw ex;
+        }
+        keyset.followProved();
+        if (action == KeyAction.ROTATE && keyset.metadata().active().id() != active) {
+          return Optional.empty(); // another instance did what was requested
+        }
+      }
+    }
+  }
+
+  /**
+   * What this instance decrypted or verified with a key, if it did so recently. No count of
+   * references finds what is stored elsewhere, such as a cookie.
+   */
+  private Optional<Step.Block> recentUse(long key) {
+    Instant now = clock.instant();
+    registry.usage(name()).recordLastUses(now);
+    Instant last = used(key).lastProcessed();
+    return last == null || !last.isAfter(now.minus(recentUse))
+        ? Optional.empty()
+        : Optional.of(
+            new Step.Block(
+                uses(key),
+                ("Replace what still needs the key, and wait until it is unused for %s."
+                        + " With \"force\": true, the key ends"
+                        + " anyway, and what needs it fails until you undo the action.")
+                    .formatted(DurationText.of(recentUse)),
+                last.plus(recentUse),
+                true));
+  }
+
+  /** What an operator should know who ended the use of a key: others may still need it. */
+  private Optional<String> risk(KeyAction action, @Nullable Long key) {
+    boolean endsUse = action == KeyAction.DISABLE || action == KeyAction.SCHEDULE_DESTROY;
+    boolean counted = data.references().areCounted();
+    if (key == null || !endsUse || (counted && isKnownToBeUnused(key))) {
+      return Optional.empty();
+    }
+    String found =
+        counted
+            ? "no references to key %s were found, but".formatted(key)
+            : "references to key %s are not counted, and".formatted(key);
+    return Optional.of(
+        "Keyset %s: %s other instances may use it; %s".formatted(name(), found, uses(key)));
+  }
+
+  private boolean isKnownToBeUnused(long key) {
+    return registry.countsUsesOf(name(), key) && used(key).lastProcessed() == null;
+  }
+
+  private String uses(long key) {
+    if (!registry.countsUsesOf(name(), key)) {
+      return "its uses on this instance are not counted, since its output carries no key ID";
+    }
+    KeyUsage used = used(key);
+    return used.lastProcessed() == null
+        ? "this instance has not decrypted or verified with it since startup"
+        : "this instance has decrypted or verified %s times with key %s, the last time at about %s"
+            .formatted(
+                used.processedCount(), key, used.lastProcessed().truncatedTo(ChronoUnit.SECONDS));
+  }
+
+  private KeyUsage used(long key) {
+    return registry.usage(name()).usage().getOrDefault(key, KeyUsage.NONE);
+  }
+
+  private String name() {
+    return keyset.id().name();
+  }
+}

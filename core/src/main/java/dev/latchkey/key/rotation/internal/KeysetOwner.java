@@ -1,0 +1,343 @@
+package dev.latchkey.key.rotation.internal;
+
+import com.google.crypto.tink.Parameters;
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.key.document.KeyEncryptionKeys;
+import dev.latchkey.key.document.internal.KeysetErasure;
+import dev.latchkey.key.document.internal.KeysetRepository;
+import dev.latchkey.key.document.internal.OwnedDocuments;
+import dev.latchkey.key.internal.KeysetEditor;
+import dev.latchkey.key.internal.KeysetSnapshot;
+import dev.latchkey.key.internal.TinkKeys;
+import dev.latchkey.key.live.internal.KeysetRegistry;
+import dev.latchkey.key.rotation.KeyAction;
+import dev.latchkey.key.rotation.KeysetStatus;
+import dev.latchkey.key.rotation.RotationEvent;
+import dev.latchkey.key.rotation.internal.DataChecks.Findings;
+import dev.latchkey.key.rotation.internal.plan.ClockTrust;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps a keyset that this application owns: creates it, follows what other instances write, and
+ * takes the steps that are due or requested. Whatever writes the keyset holds this object's lock.
+ */
+public final class KeysetOwner implements Rotator {
+
+  private final KeysetDefinition definition;
+  private final KeyEncryptionKeys keyEncryptionKeys;
+  private final ClockTrust trust;
+  private final RotationEvents events;
+  private final FollowedKeyset keyset;
+  private final Receipts receipts;
+  private final KeysetWriter writer;
+  private final PublicHalfPublisher publicHalf;
+  private final SharedUsage usage;
+  private final DataChecks data;
+  private final KeyDestroyer destroyer;
+  private final OldGenerations oldGenerations;
+  private final Rewrapper rewrapper;
+  private final Restorer restorer;
+  private final KeysetSteps steps;
+  private final KeyRequests requests;
+  private @Nullable KeysetEditor first;
+
+  /**
+   * @param clock this instance's clock
+   * @param trust compares it with the store's
+   * @param recentUse how long after its last use a key is not disabled or scheduled for destruction
+   *     without force
+   * @param listener called with each event, on the thread on which it happens
+   */
+  public KeysetOwner(
+      KeysetDefinition definition,
+      OwnedDocuments documents,
+      KeysetRegistry registry,
+      Clock clock,
+      ClockTrust trust,
+      Duration recentUse,
+      Consumer<? super RotationEvent> listener) {
+    this.definition = definition;
+    this.keyEncryptionKeys = documents.keyEncryptionKeys();
+    this.trust = trust;
+    KeysetRepository repository = new KeysetRepository(documents.keysets(), keyEncryptionKeys);
+    KeysetErasure erasure = new KeysetErasure(documents.keysets(), keyEncryptionKeys);
+    events = new RotationEvents(definition.id(), listener);
+    keyset = new FollowedKeyset(definition, repository, registry, clock, events, trust::observe);
+    receipts = new Receipts(definition, documents.receipts(), events);
+    writer =
+        new KeysetWriter(
+            keyset,
+            repository,
+            receipts,
+            definition.policy().rejectCompromised(),
+            documents.maxDocumentSize(),
+            clock);
+    publicHalf =
+        new PublicHalfPublisher(definition, keyset, documents.publicHalves(), events, clock);
+    usage =
+        new SharedUsage(
+            definition, keyset, documents.usage(), registry.usage(definition.id().name()), events);
+    data = new DataChecks(definition, keyset, documents.references(), clock);
+    destroyer = new KeyDestroyer(keyset, writer, erasure, data, events, clock);
+    oldGenerations = new OldGenerations(keyset, writer, erasure);
+    rewrapper = new Rewrapper(keyset, writer, repository, keyEncryptionKeys, events, clock);
+    restorer = new Restorer(keyset, writer, repository, receipts, events);
+    steps =
+        new KeysetSteps(
+            definition,
+            keyset,
+            writer,
+            documents.keysets(),
+            publicHalf,
+            usage,
+            data,
+            trust,
+            events);
+    requests = new KeyRequests(keyset, steps, data, destroyer, registry, recentUse, events, clock);
+  }
+
+  @Override
+  public KeysetDefinition definition() {
+    return definition;
+  }
+
+  /**
+   * Opens the keyset, or creates it if the store says that it never existed.
+   *
+   * @throws LatchkeyException if it cannot be read, opened or created
+   */
+  public synchronized void open() {
+    if (!openExisting()) {
+      writer.create(Objects.requireNonNull(first), keys -> events.created(keys, keyset.location()));
+      opened();
+    }
+    publish();
+  }
+
+  @Override
+  public synchronized boolean openExisting() {
+    Parameters ignored =
+        TinkKeys.parameters(definition.template()); // fails before anything is read
+    if (keyset.open() || isCreatedMeanwhile()) {
+      opened();
+      return true;
+    }
+    if (first == null) {
+      definition.requireMayCreate(keyset.location(), keyEncryptionKeys::commandsToCreate);
+      first =
+          definition
+              .origin()
+              .start(definition.id(), definition.template(), definition.policy().propagation());
+    }
+    return false;
+  }
+
+  /**
+   * Looks again if the keyset was used: another instance has just created it, or it was deleted. A
+   * new one would not decrypt what the lost one encrypted.
+   */
+  private boolean isCreatedMeanwhile() {
+    Optional<String> counter = usage.counterThatShowsUses();
+    if (counter.isPresent() && !keyset.open()) {
+      throw new LatchkeyException(
+          "Keyset %s is gone from %s, although it was used".formatted(name(), keyset.location()),
+          "DO NOT RESTART instances that still run: the action 'restore' of their"
+              + " endpoint 'rotation' writes it back. If there is none, restore it"
+              + " from a backup. To create a new keyset, which decrypts no existing"
+              + " data, delete its usage counter at %s.".formatted(counter.get()));
+    }
+    return counter.isPresent();
+  }
+
+  private void opened() {
+    first = null;
+    trust.observeEarlier(keyset.metadata(), definition.longestGap(keyset.metadata()));
+    receipts.follow(keyset.metadata());
+  }
+
+  /** Publishes the public half, if the keyset has one. */
+  synchronized void publish() {
+    publicHalf.follow();
+  }
+
+  @Override
+  public void refresh() {
+    refresh(Findings.ASK);
+  }
+
+  @Override
+  public void refreshKeys() {
+    refresh(Findings.NONE);
+  }
+
+  private synchronized void refresh(Findings findings) {
+    List<Runnable> chores =
+        List.of(
+            () -> data.follow(findings),
+            () -> steps.takeDue(findings),
+            () -> {
+              if (trust.doubt() == null) {
+                destroyer.resume(findings);
+              }
+            },
+            rewrapper::follow,
+            () -> receipts.follow(keyset.metadata()),
+            oldGenerations::follow, // may fail for a long time, and nothing else waits for it
+            publicHalf::requireFollowed);
+    if (!keyset.refresh(chores)) {
+      rewrapper.checkIfWriteWasRefused();
+    }
+  }
+
+  @Override
+  public boolean isIdleFor(Duration time) {
+    return keyset.isIdleFor(time);
+  }
+
+  /** Whether a step is due according to the generation in use. Does not access the store. */
+  public boolean isStepDue() {
+    return steps.isDue(keyset.storeTime());
+  }
+
+  /** Whether there is work for {@link #takePostponedSteps()} since the last call. */
+  public boolean hasPostponedSteps() {
+    return data.takePostponed();
+  }
+
+  /** Asks the databases, and takes the steps that they allow. Refreshes continue meanwhile. */
+  public void takePostponedSteps() {
+    for (int round = 2 * keyset.metadata().keys().size(); round > 0; round--) {
+      Findings findings = steps.prepare(destroyer::uncounted).orElse(null);
+      if (findings == null) {
+        return;
+      }
+      refresh(findings);
+      if (keyset.generation() == findings.generation()) {
+        return;
+      }
+    }
+  }
+
+  @Override
+  public Optional<String> perform(KeyAction action, @Nullable Long key, boolean force, String by) {
+    Findings findings = requests.prepare(action, key, force);
+    synchronized (this) {
+      try {
+        Optional<String> note = Optional.empty();
+        switch (action) {
+          case FORGET -> forget(null, by);
+          case REENCRYPT -> data.reencrypt(by);
+          case RESTORE -> {
+            note = restorer.restore(force);
+            data.registered().exchange(); // the backup may lack names, too
+            besideRequest(publicHalf::follow);
+          }
+          default -> note = change(action, key, force, by, findings);
+        }
+        receipts.follow(keyset.metadata());
+        rewrapper.checkIfFailing(); // the write may have resolved it
+        return note;
+      } catch (LatchkeyException ex) {
+        if (RotationEvents.text(ex).equals(keyset.divergence())) {
+          events.failed(ex);
+        }
+        rewrapper.checkIfWriteWasRefused();
+        throw ex;
+      }
+    }
+  }
+
+  private Optional<String> change(
+      KeyAction action, @Nullable Long key, boolean force, String by, Findings findings) {
+    keyset.followProved();
+    besideRequest(publicHalf::follow);
+    if (action == KeyAction.REWRAP) {
+      rewrapper.lookForOperator();
+    }
+    Optional<String> note = requests.perform(action, key, force, by, findings);
+    if (action == KeyAction.REWRAP) {
+      rewrapper.rewrappedByOperator();
+    }
+    besideRequest(publicHalf::follow);
+    if (action == KeyAction.COMPROMISE) {
+      besideRequest(oldGenerations::follow);
+    }
+    return note;
+  }
+
+  /**
+   * A request does not fail because of a chore: that is shown, and the next refresh tries again.
+   */
+  private void besideRequest(Runnable chore) {
+    try {
+      chore.run();
+    } catch (LatchkeyException ex) {
+      events.failed(ex);
+    }
+  }
+
+  /**
+   * Removes the stored name of data, so that keys end without a count of it.
+   *
+   * @throws dev.latchkey.key.rotation.RotationRefusedException unless the name is stored, and this
+   *     instance lacks the data
+   */
+  public void forget(@Nullable String name, String by) {
+    data.registered().forget(name, by);
+  }
+
+  /** The data that is encrypted with the keyset. */
+  public DataChecks data() {
+    return data;
+  }
+
+  /** The uses of its keys on all instances. */
+  public SharedUsage usage() {
+    return usage;
+  }
+
+  @Override
+  public KeysetStatus status() {
+    KeysetSnapshot held = keyset.held().snapshot();
+    String divergence = keyset.divergence();
+    return new KeysetStatus(
+        definition.id(),
+        definition.access(),
+        definition.template(),
+        steps.policy(),
+        definition.createIfAbsent(),
+        held.generation(),
+        receipts.in(held.metadata()),
+        steps.shown(),
+        keyset.freshness(),
+        divergence != null,
+        divergence != null ? divergence : problem(),
+        events.counts(),
+        usage.counters().usage(),
+        usage.total(held.metadata().active().id()),
+        destroyer.open(),
+        oldGenerations.commands(),
+        rewrapper.wrapping(),
+        data.reencryptionStatus(),
+        data.attention());
+  }
+
+  private @Nullable String problem() {
+    String failures = rewrapper.problemBeside(events.problem());
+    if (failures != null) {
+      return failures;
+    }
+    String doubt = trust.doubt();
+    String attention =
+        doubt == null
+            ? writer.size().warning()
+            : doubt + ". No key is disabled or destroyed automatically until that is over";
+    return attention == null ? null : "Keyset %s: %s".formatted(name(), attention);
+  }
+}

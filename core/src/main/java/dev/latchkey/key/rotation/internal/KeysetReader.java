@@ -1,0 +1,125 @@
+package dev.latchkey.key.rotation.internal;
+
+import com.google.crypto.tink.Parameters;
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.key.document.KekVersion;
+import dev.latchkey.key.document.internal.KeysetLoader;
+import dev.latchkey.key.internal.KeysetSnapshot;
+import dev.latchkey.key.internal.TinkKeys;
+import dev.latchkey.key.live.internal.KeysetRegistry;
+import dev.latchkey.key.live.internal.UsageCounters;
+import dev.latchkey.key.rotation.KeyAction;
+import dev.latchkey.key.rotation.KeysetStatus;
+import dev.latchkey.key.rotation.KeysetStatus.NextStep;
+import dev.latchkey.key.rotation.KeysetStatus.Wrapping;
+import dev.latchkey.key.rotation.RotationEvent;
+import dev.latchkey.key.rotation.RotationRefusedException;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Follows a keyset that another application owns, or its public half. It cannot write. */
+public final class KeysetReader implements Rotator {
+
+  private final KeysetDefinition definition;
+  private final RotationEvents events;
+  private final FollowedKeyset keyset;
+  private final UsageCounters counters;
+
+  /**
+   * @param clock this instance's clock: only shows how old a response of the store is
+   * @param listener called with each event, on the thread on which it happens
+   */
+  public KeysetReader(
+      KeysetDefinition definition,
+      KeysetLoader loader,
+      KeysetRegistry registry,
+      Clock clock,
+      Consumer<? super RotationEvent> listener) {
+    this.definition = definition;
+    this.events = new RotationEvents(definition.id(), listener);
+    this.keyset = new FollowedKeyset(definition, loader, registry, clock, events, storeTime -> {});
+    this.counters = registry.usage(definition.id().name());
+  }
+
+  @Override
+  public KeysetDefinition definition() {
+    return definition;
+  }
+
+  @Override
+  public synchronized boolean openExisting() {
+    Parameters ignored =
+        TinkKeys.parameters(definition.template()); // fails before anything is read
+    if (!keyset.open()) {
+      throw new LatchkeyException(
+          "Keyset %s of %s does not exist at %s".formatted(name(), owner(), keyset.location()),
+          "Only its owner creates it: check the owner and the name of the keyset, or start %s first."
+              .formatted(owner()));
+    }
+    reportErasedKeys();
+    return true;
+  }
+
+  @Override
+  public void refresh() {
+    refreshKeys();
+  }
+
+  @Override
+  public synchronized void refreshKeys() {
+    keyset.refresh(List.of(this::reportErasedKeys));
+  }
+
+  private void reportErasedKeys() {
+    events.erased(keyset.metadata(), List.of());
+  }
+
+  @Override
+  public boolean isIdleFor(Duration time) {
+    return keyset.isIdleFor(time);
+  }
+
+  @Override
+  public Optional<String> perform(KeyAction action, @Nullable Long key, boolean force, String by) {
+    throw new RotationRefusedException(
+        "Keyset %s belongs to %s: this application only reads it".formatted(name(), owner()),
+        "Request '%s' at the rotation endpoint of %s.".formatted(action.text(), owner()),
+        null);
+  }
+
+  @Override
+  public KeysetStatus status() {
+    KeysetSnapshot held = keyset.held().snapshot();
+    String divergence = keyset.divergence();
+    KekVersion wrappedBy = keyset.wrappedBy();
+    return new KeysetStatus(
+        definition.id(),
+        definition.access(),
+        definition.template(),
+        definition.policy(),
+        false,
+        held.generation(),
+        held.metadata(),
+        new NextStep(NextStep.Action.NONE, null, null, null),
+        keyset.freshness(),
+        divergence != null,
+        divergence != null ? divergence : events.problem(),
+        events.counts(),
+        counters.usage(),
+        OptionalLong.empty(),
+        Map.of(),
+        List.of(),
+        wrappedBy == null ? null : new Wrapping(wrappedBy, null),
+        null);
+  }
+
+  private String owner() {
+    return definition.id().owner();
+  }
+}

@@ -1,0 +1,84 @@
+package dev.latchkey.key.rotation.internal.plan;
+
+import dev.latchkey.key.KeyMetadata;
+import dev.latchkey.key.KeysetId;
+import dev.latchkey.key.document.KeysetStore;
+import dev.latchkey.key.document.internal.PolledKeysetStore;
+import dev.latchkey.key.rotation.internal.plan.Step.Block;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * When a spare may be promoted: once it has been published for its propagation, or for the
+ * emergency propagation if the active key is compromised. All times are by the store's clock.
+ *
+ * <p>A propagation that ends before every instance has read the keyset relies on polls. It counts
+ * from when polls show the spare: from its write if the store lists versions, and otherwise from
+ * the change mark that this instance wrote for it. Without such a mark, the spare waits until all
+ * have read it.
+ *
+ * @param store knows since when polls show a generation
+ * @param maxStaleness the maximum age of the keys that an instance may use; null if there is only
+ *     one
+ * @param drain the time in which an instance stops, plus the longest request
+ */
+public record PromotionRule(
+    KeysetId keyset,
+    KeysetStore store,
+    Duration emergencyPropagation,
+    @Nullable Duration maxStaleness,
+    Duration drain) {
+
+  /** The default on a shared store: each instance has polled twice, or has stopped. */
+  public static Duration emergencyPropagation(Duration refreshInterval, Duration drain) {
+    return refreshInterval.multipliedBy(2).plus(drain);
+  }
+
+  Instant promotableFrom(KeyMetadata spare, KeyMetadata active) {
+    Instant publishedAt = Objects.requireNonNull(spare.publishedAt());
+    Duration propagation =
+        active.compromised()
+            ? Collections.min(List.of(spare.propagation(), emergencyPropagation))
+            : spare.propagation();
+    Duration readByAll = PolledKeysetStore.readInterval(maxStaleness).multipliedBy(2).plus(drain);
+    if (propagation.compareTo(readByAll) >= 0) {
+      return publishedAt.plus(propagation);
+    }
+    Instant latest = publishedAt.plus(readByAll);
+    return noticeableSince(spare)
+        .map(since -> since.plus(propagation))
+        .filter(latest::isAfter)
+        .orElse(latest);
+  }
+
+  /** What prevents the promotion now, or null. */
+  @Nullable Block tooEarly(KeyMetadata spare, KeyMetadata active, Instant storeNow) {
+    Instant promotable = promotableFrom(spare, active);
+    if (!storeNow.isBefore(promotable)) {
+      return null;
+    }
+    return new Block(
+        "key %s was published at %s and can be promoted from %s on, when every instance %s"
+            .formatted(
+                spare.id(),
+                spare.publishedAt(),
+                promotable,
+                noticeableSince(spare).isPresent()
+                    ? "knows it"
+                    : "has read the keyset: this one did not write a change mark for it"),
+        "Wait, or use \"force\": true. An instance that has not read the keyset since %s then fails to process what other instances protect, until its next refresh."
+            .formatted(spare.publishedAt()),
+        promotable,
+        true);
+  }
+
+  private Optional<Instant> noticeableSince(KeyMetadata spare) {
+    return store.noticeableSince(
+        keyset, spare.firstGeneration(), Objects.requireNonNull(spare.publishedAt()));
+  }
+}
