@@ -31,6 +31,7 @@
     <module>module/aws-kms</module>
     <module>module/aws-secrets-manager</module>
     <module>module/pkcs11</module>
+    <module>module/deprecated</module>
     <module>module/jwks</module>
     <module>module/security</module>
     <module>module/reencryption</module>
@@ -50,6 +51,7 @@
     <module>samples/database</module>
     <module>samples/kotlin</module>
     <module>compatibility</module>
+    <module>compatibility/programs</module>
     <module>compatibility/reactive</module>
     <module>compatibility/releases</module>
     <module>docs</module>

@@ -60,6 +60,18 @@
     </dependency>
     <dependency>
       <groupId>dev.latchkey</groupId>
+      <artifactId>latchkey-jwks</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.latchkey</groupId>
+      <artifactId>latchkey-reencryption</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.latchkey</groupId>
+      <artifactId>latchkey-deprecated</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.latchkey</groupId>
       <artifactId>latchkey-test-support</artifactId>
       <scope>test</scope>
     </dependency>
@@ -95,17 +107,7 @@
     </dependency>
     <dependency>
       <groupId>dev.latchkey</groupId>
-      <artifactId>latchkey-jwks</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.latchkey</groupId>
       <artifactId>latchkey-security</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.latchkey</groupId>
-      <artifactId>latchkey-reencryption</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -68,6 +68,12 @@
     </dependency>
     <dependency>
       <groupId>dev.latchkey</groupId>
+      <artifactId>latchkey-compatibility-programs</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+    </dependency>
+    <dependency>
+      <groupId>dev.latchkey</groupId>
       <artifactId>latchkey-compatibility-reactive</artifactId>
       <version>${project.version}</version>
       <type>pom</type>

@@ -37,6 +37,16 @@ public record SecretStatus(
     Counts counts) {
 
   /**
+   * The former name of {@link #stale}.
+   *
+   * @deprecated use {@link #stale}
+   */
+  @Deprecated(since = "0.1")
+  public boolean withheld() {
+    return stale;
+  }
+
+  /**
    * The status of a lease, by this machine's clock.
    *
    * @param id the store's name for it

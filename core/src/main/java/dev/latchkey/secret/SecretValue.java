@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @since 0.1
  */
-public final class SecretValue {
+@SuppressWarnings("deprecation")
+public final class SecretValue implements SecretVersion {
 
   private final String path;
   private final Map<String, @Nullable Object> values;
@@ -33,6 +34,7 @@ public final class SecretValue {
   private final @Nullable Duration changesIn;
   private final @Nullable Instant deletedAt;
   private final @Nullable String revision;
+  private final @Nullable Instant readAt;
 
   private SecretValue(
       String path,
@@ -44,7 +46,8 @@ public final class SecretValue {
       @Nullable Lease lease,
       @Nullable Duration changesIn,
       @Nullable Instant deletedAt,
-      @Nullable String revision) {
+      @Nullable String revision,
+      @Nullable Instant readAt) {
     this.path = path;
     this.values = Collections.unmodifiableMap(new LinkedHashMap<>(values));
     this.version = version;
@@ -55,6 +58,7 @@ public final class SecretValue {
     this.changesIn = changesIn;
     this.deletedAt = deletedAt;
     this.revision = revision;
+    this.readAt = readAt;
   }
 
   /**
@@ -82,7 +86,7 @@ public final class SecretValue {
       @Nullable Instant changedAt,
       boolean proved) {
     return new SecretValue(
-        path, values, version, Kind.KV, changedAt, proved, null, null, null, null);
+        path, values, version, Kind.KV, changedAt, proved, null, null, null, null, null);
   }
 
   /**
@@ -101,7 +105,7 @@ public final class SecretValue {
   /** Leased credentials. */
   public static SecretValue leased(
       String path, Map<String, ? extends @Nullable Object> values, Lease lease) {
-    return new SecretValue(path, values, 0, Kind.LEASE, null, true, lease, null, null, null);
+    return new SecretValue(path, values, 0, Kind.LEASE, null, true, lease, null, null, null, null);
   }
 
   /**
@@ -118,19 +122,21 @@ public final class SecretValue {
       boolean proved,
       Duration changesIn) {
     return new SecretValue(
-        path, values, 0, Kind.STATIC_ROLE, changedAt, proved, null, changesIn, null, null);
+        path, values, 0, Kind.STATIC_ROLE, changedAt, proved, null, changesIn, null, null, null);
   }
 
   /** The same value under a version number, for a store that keeps none. */
   public SecretValue withVersion(long version) {
     return new SecretValue(
-        path, values, version, kind, changedAt, proved, lease, changesIn, deletedAt, revision);
+        path, values, version, kind, changedAt, proved, lease, changesIn, deletedAt, revision,
+        readAt);
   }
 
   /** The same value, which the store will delete at a given time. */
   public SecretValue withDeletion(Instant deletedAt) {
     return new SecretValue(
-        path, values, version, kind, changedAt, proved, lease, changesIn, deletedAt, revision);
+        path, values, version, kind, changedAt, proved, lease, changesIn, deletedAt, revision,
+        readAt);
   }
 
   /**
@@ -139,7 +145,28 @@ public final class SecretValue {
    */
   public SecretValue withRevision(String revision) {
     return new SecretValue(
-        path, values, version, kind, changedAt, proved, lease, changesIn, deletedAt, revision);
+        path, values, version, kind, changedAt, proved, lease, changesIn, deletedAt, revision,
+        readAt);
+  }
+
+  /** The same value, as a rotating secret read it at a given time. */
+  public SecretValue withReadAt(Instant readAt) {
+    return new SecretValue(
+        path, values, version, kind, changedAt, proved, lease, changesIn, deletedAt, revision,
+        readAt);
+  }
+
+  /**
+   * When a rotating secret read it, by this machine's clock.
+   *
+   * @throws IllegalStateException if the value is not from a {@link RotatingSecret}
+   */
+  @Override
+  public Instant readAt() {
+    if (readAt == null) {
+      throw new IllegalStateException("No rotating secret has read this value of " + path);
+    }
+    return readAt;
   }
 
   /**
@@ -157,6 +184,7 @@ public final class SecretValue {
    *
    * @throws LatchkeyException if there is no such field, or if it has no text
    */
+  @Override
   public String get(String field) {
     Object direct = values.get(field);
     if (direct != null) {
@@ -181,6 +209,7 @@ public final class SecretValue {
   }
 
   /** The names of its fields, in the store's order. */
+  @Override
   public Set<String> fields() {
     if (!values.containsKey("")) {
       return values.keySet();
@@ -219,6 +248,7 @@ public final class SecretValue {
    * The store's version number if the store keeps versions. Otherwise a rotating secret counts the
    * versions that this instance has seen, from 1; a value fresh from such a store has 0.
    */
+  @Override
   public long version() {
     return version;
   }
@@ -239,6 +269,7 @@ public final class SecretValue {
   }
 
   /** The lease as it was granted; empty unless the credentials are leased. */
+  @Override
   public Optional<Lease> lease() {
     return Optional.ofNullable(lease);
   }
@@ -265,7 +296,7 @@ public final class SecretValue {
   }
 
   /** How a secret changes. Latchkey detects the kind from the store's response. */
-  public enum Kind {
+  public enum Kind implements SecretKind {
 
     /** An operator or a program writes new versions; Latchkey polls the store for them. */
     KV,

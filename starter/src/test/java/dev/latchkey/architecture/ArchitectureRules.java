@@ -82,10 +82,15 @@ record ArchitectureRules(String root) {
     for (String client : CLIENTS) {
       house = room(house, client, "client", "secret", "autoconfigure", "internal", "property");
     }
+    house = room(house, "keyset", "key");
+    house = room(house, "rotation", "key", "keyset");
+    house = room(house, "deprecated", "key", "keyset", "rotation");
     house =
         room(
             house,
             "reencryption",
+            "keyset",
+            "rotation",
             "key",
             "follow",
             "internal",

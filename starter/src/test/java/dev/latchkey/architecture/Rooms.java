@@ -30,10 +30,11 @@ record Rooms(List<JavaClass> types) {
     return sorted.get((int) Math.ceil(sorted.size() * part) - 1);
   }
 
-  /** Public types outside of packages marked internal. */
+  /** Public types outside of packages marked internal, without former names of other types. */
   List<JavaClass> nameable() {
     return types.stream()
         .filter(each -> each.getModifiers().contains(JavaModifier.PUBLIC))
+        .filter(each -> !each.isAnnotatedWith(Deprecated.class))
         .filter(each -> !List.of(each.getPackageName().split("\\.")).contains("internal"))
         .toList();
   }

@@ -95,7 +95,7 @@ record KeysetBean(String keyset, KeysetBeanType created) {
   /** Returns whether a type is Latchkey's or Tink's, so that no other library requests it. */
   static boolean isOwn(Class<?> type) {
     return ConfiguredNames.SECRET_TYPES.contains(type)
-        || type == Reencryptor.class
+        || Reencryptor.class.isAssignableFrom(type)
         || type.getName().startsWith("com.google.crypto.tink.");
   }
 

@@ -1,12 +1,15 @@
 package dev.latchkey.rabbitmq;
 
 import com.rabbitmq.client.ConnectionFactory;
+import com.rabbitmq.client.DefaultSaslConfig;
 import com.rabbitmq.client.LongString;
 import com.rabbitmq.client.SaslConfig;
 import com.rabbitmq.client.SaslMechanism;
 import com.rabbitmq.client.impl.CredentialsProvider;
 import dev.latchkey.client.RotatingCredentials;
 import dev.latchkey.client.UsernamePassword;
+import dev.latchkey.secret.LoginFields;
+import dev.latchkey.secret.RotatingSecret;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @since 0.1
  */
-public final class RotatingRabbitCredentials implements SaslConfig {
+public final class RotatingRabbitCredentials implements SaslConfig, CredentialsProvider {
 
   private final RotatingCredentials credentials;
   private final SaslConfig mechanisms;
@@ -26,10 +29,36 @@ public final class RotatingRabbitCredentials implements SaslConfig {
     this.mechanisms = mechanisms;
   }
 
+  /**
+   * Credentials for {@link ConnectionFactory#setCredentialsProvider}.
+   *
+   * @param username the username if the secret has none
+   * @deprecated use {@link #applyTo}, which reads username and password from one version
+   */
+  @Deprecated(since = "0.1")
+  public RotatingRabbitCredentials(RotatingSecret secret, LoginFields fields, String username) {
+    this(
+        RotatingCredentials.of(secret, fields.usernameField(), fields.passwordField())
+            .withDefaultUsername(username),
+        DefaultSaslConfig.PLAIN);
+  }
+
   /** Lets a factory, and its clones, log in with these credentials. Keeps its SASL mechanism. */
   public static void applyTo(ConnectionFactory factory, RotatingCredentials credentials) {
-    factory.setSaslConfig(new RotatingRabbitCredentials(credentials, factory.getSaslConfig()));
-    factory.setCredentialsProvider(new Current(credentials));
+    RotatingRabbitCredentials rotating =
+        new RotatingRabbitCredentials(credentials, factory.getSaslConfig());
+    factory.setSaslConfig(rotating);
+    factory.setCredentialsProvider(rotating);
+  }
+
+  @Override
+  public String getUsername() {
+    return credentials.current().username();
+  }
+
+  @Override
+  public String getPassword() {
+    return credentials.current().password();
   }
 
   @Override
@@ -49,20 +78,6 @@ public final class RotatingRabbitCredentials implements SaslConfig {
     @Override
     public LongString handleChallenge(LongString challenge, String username, String password) {
       return mechanism.handleChallenge(challenge, credentials.username(), credentials.password());
-    }
-  }
-
-  /** For those that ask which user the factory logs in as. */
-  private record Current(RotatingCredentials credentials) implements CredentialsProvider {
-
-    @Override
-    public String getUsername() {
-      return credentials.current().username();
-    }
-
-    @Override
-    public String getPassword() {
-      return credentials.current().password();
     }
   }
 }

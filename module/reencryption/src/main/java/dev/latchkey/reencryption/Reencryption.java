@@ -5,6 +5,7 @@ import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.live.Reencryptor;
 import dev.latchkey.key.rotation.KeyReferences;
 import dev.latchkey.reencryption.internal.sql.StoredRow;
+import dev.latchkey.rotation.KeyCensus;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -38,7 +39,8 @@ import org.jspecify.annotations.Nullable;
  * @param <I> type of the ID that identifies a ciphertext
  * @since 0.1
  */
-public final class Reencryption<I> implements KeyReferences {
+@SuppressWarnings("deprecation")
+public final class Reencryption<I> implements KeyReferences, KeyCensus {
 
   private static final int DEFAULT_BATCH = 500;
 
@@ -252,6 +254,28 @@ public final class Reencryption<I> implements KeyReferences {
     return hasId
         ? ciphertexts.countStartingWith(prefix).orElseGet(() -> countByKey().of(keyId))
         : countByKey().unknown();
+  }
+
+  /**
+   * Counts what is encrypted with a key.
+   *
+   * @deprecated use {@link #count(KeysetId, long)}
+   */
+  @Deprecated(since = "0.1")
+  @Override
+  public long count(dev.latchkey.keyset.KeysetId keyset, long keyId) {
+    return count(new KeysetId(keyset.owner(), keyset.name()), keyId);
+  }
+
+  /**
+   * Reads all ciphertexts and counts them by key.
+   *
+   * @deprecated use {@link #countByKey}
+   */
+  @Deprecated(since = "0.1")
+  public Census census() {
+    KeyCounts counted = countByKey();
+    return new Census(counted.counts(), counted.unknown());
   }
 
   @Override

@@ -292,7 +292,8 @@ final class SecretFollower implements Followed {
       leases.endWith(previousLoginEndsAt); // the lease may have been taken with that login
     }
     held = next;
-    live.publish(numbered(next), at, !leaseExpired, next.proved() ? confirmation(at) : null);
+    live.publish(
+        numbered(next).withReadAt(at), at, !leaseExpired, next.proved() ? confirmation(at) : null);
   }
 
   private SecretValue numbered(SecretValue next) {

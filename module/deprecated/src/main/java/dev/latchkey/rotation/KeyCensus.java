@@ -1,0 +1,28 @@
+package dev.latchkey.rotation;
+
+import dev.latchkey.key.rotation.KeyReferences;
+import dev.latchkey.keyset.KeysetId;
+
+/**
+ * Counts the data that is still encrypted with a key. Latchkey uses every bean of this type.
+ *
+ * @deprecated use {@link dev.latchkey.key.rotation.KeyReferences}
+ */
+@Deprecated(since = "0.1")
+@FunctionalInterface
+@SuppressWarnings("FunctionalInterfaceMethodChanged") // the same method, with the former type of ID
+public interface KeyCensus extends KeyReferences {
+
+  /** Counts what is still encrypted with a key; 0 for keysets other than those you count. */
+  long count(KeysetId keyset, long keyId);
+
+  @Override
+  default long count(dev.latchkey.key.KeysetId keyset, long keyId) {
+    return count(new KeysetId(keyset.owner(), keyset.name()), keyId);
+  }
+
+  @Override
+  default String what() {
+    return "things";
+  }
+}

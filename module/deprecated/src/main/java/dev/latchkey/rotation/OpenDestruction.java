@@ -1,0 +1,16 @@
+package dev.latchkey.rotation;
+
+import java.util.List;
+
+/**
+ * What the destruction of a key waits for.
+ *
+ * @deprecated use {@link dev.latchkey.key.rotation.KeysetStatus.OpenDestruction}
+ */
+@Deprecated(since = "0.1")
+public record OpenDestruction(String reason, String fix, List<String> commands) {
+
+  public OpenDestruction {
+    commands = List.copyOf(commands);
+  }
+}
