@@ -40,6 +40,7 @@ final class FileScan {
   static List<Hit> of(TextFile file, List<Setting> settings, SecretRules rules) {
     FileScan scan = new FileScan(file, rules);
     settings.forEach(each -> scan.judge(each, false));
+    file.listedCommands().forEach(each -> scan.judge(each, false));
     file.comments().forEach(each -> scan.judge(each, true));
     scan.searchText(settings);
     return scan.hits.stream()

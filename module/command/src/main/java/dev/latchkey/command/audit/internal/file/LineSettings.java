@@ -38,6 +38,15 @@ final class LineSettings {
   private static final Pattern EXPANSION =
       Pattern.compile("\\$(?:env:)?(?:\\w++|[@*])|%~?\\d|%\\w++%|!\\w++!|(?:\\$\\(|`).*+");
 
+  private static final Pattern LISTED_COMMAND =
+      Pattern.compile("(?i)\\b(?:test|command|cmd|entrypoint|args):? ?\\[");
+
+  private static final Pattern BETWEEN_ARGUMENTS = Pattern.compile("[\"']?(?:, ?[\"']?|]$)");
+
+  /** A note such as {@code # staging password: s3cret}. */
+  private static final Pattern NOTE =
+      Pattern.compile("^ *+(?:\\w++ ){1,4}(\\w++) ?[:=] ?((?=\\S*\\d)\\S++) *+$");
+
   private static final Pattern SHELL = Pattern.compile("#![^\\n]{0,40}sh\\b");
 
   /** Google's passwords for applications are the only common ones with spaces. */
@@ -81,9 +90,17 @@ final class LineSettings {
     return new LineSettings(text).wholeLines().settings;
   }
 
+  /** Reads the commands that are written as lists, such as {@code ["redis-cli", "-a", "…"]}. */
+  static List<Setting> ofListedCommands(String text) {
+    return ofText(text).stream()
+        .filter(each -> LISTED_COMMAND.matcher(each.value()).find())
+        .map(each -> each.withValue(BETWEEN_ARGUMENTS.matcher(each.value()).replaceAll(" ")))
+        .toList();
+  }
+
   /** Reads the settings among sentences, which can also begin with a word and a colon. */
   static List<Setting> ofProse(String text) {
-    LineSettings prose = new LineSettings(text).find(SETTING);
+    LineSettings prose = new LineSettings(text).find(SETTING).find(NOTE);
     prose.settings.removeIf(
         each ->
             !NOT_PROSE.matcher(each.value()).matches()

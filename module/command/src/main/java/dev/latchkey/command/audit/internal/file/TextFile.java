@@ -74,6 +74,13 @@ public record TextFile(Path path, String name, String text, Charset charset) {
     return inContext(LineSettings.ofUnknown(Encoding.withoutMark(text)));
   }
 
+  /** The lines with a command whose arguments are the elements of a list. */
+  public List<Setting> listedCommands() {
+    return kind() == FileKind.YAML || kind() == FileKind.SCRIPT
+        ? LineSettings.ofListedCommands(text)
+        : List.of();
+  }
+
   /** The settings that are commented out, in the form that they would have otherwise. */
   public List<Setting> comments() {
     String content = Encoding.withoutMark(text);

@@ -26,7 +26,7 @@ final class Examples {
       Words.set(
           """
           your yours here changeme changethis replaceme replace insert enter paste fill todo fixme
-          tbd example sample placeholder redacted removed hidden dummy fake xxx xxxx unused sua tu
+          tbd example sample placeholder redacted removed hidden dummy fake mock xxx xxxx unused sua tu
           votre
           """);
 

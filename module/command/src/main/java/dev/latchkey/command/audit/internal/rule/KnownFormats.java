@@ -36,7 +36,8 @@ final class KnownFormats {
               ON_COMMAND_LINE,
               "pass",
               "(?:(?<![\\w-])(?:--(?:[a-z]{1,20}-){0,3}password|-(?:src|dest)?(?:store|key)pass"
-                  + "|(?:--)?requirepass|sshpass -p) ++|-pass(?:in|out|word)? pass:)(?!-)"
+                  + "|(?:--)?requirepass|sshpass -p) ++|-pass(?:in|out|word)? pass:)"
+                  + "(?!-|(?:to|is|or|and|for|option|flag|must)\\s)"
                   + ARGUMENT),
           format(ON_COMMAND_LINE, " -p", "\\b(?:mysql|mariadb)[^|;\\n]{0,200}? -p" + ARGUMENT),
           format(
@@ -70,7 +71,7 @@ final class KnownFormats {
   /** Where a program fills in the value: a variable, a parameter of SQL, or a format. */
   private static final Pattern GAP =
       Pattern.compile(
-          "(?s)\\\\?\\$[\\w(@{].*|[`\\\\({^+].*|\\.[*+].*|%(?:\\d\\$)?[sd]\\W*+|%~?\\w++%.*|%\\d|[:@][A-Za-z_]++\\W*+"
+          "(?s)\\\\?\\${1,2}[\\w(@{].*|[`\\\\({^+].*|\\.[*+].*|%(?:\\d\\$)?[sd]\\W*+|%~?\\w++%.*|%\\d|[:@][A-Za-z_]++\\W*+"
               + "|\\?\\d*+\\W*+|\\W++|(?:\\w++\\.)?\\w++\\(.*|\\s.*");
 
   private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/]{8,}+={0,2}");

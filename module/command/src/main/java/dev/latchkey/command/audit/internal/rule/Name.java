@@ -41,7 +41,7 @@ record Name(String text, List<String> words) {
           """
           api secret private access signing sign signature signer encryption encrypt encryptor
           decrypt decryption crypto cipher server account shared master me hmac jwt aes des rsa
-          write auth license sdk service mch merchant pay v3 security subscription
+          write auth license sdk service mch merchant pay v3 security subscription import
           """);
 
   /** What is random, but public. */
@@ -93,12 +93,13 @@ record Name(String text, List<String> words) {
           email smtp ftp ssh keystore truststore store jwt my app
           """);
 
-  /** Where Kubernetes, Helm, Compose, GitHub and npm expect the name of something. */
+  /** Where Latchkey, Kubernetes, Helm, Compose, GitHub and npm expect the name of something. */
   private static final Pattern REFERENCE =
       Pattern.compile(
           "(?i)(?:existing\\w*secret\\w*|pull-?secrets?(?:\\[\\d+])?|keyref\\.key|remoteref\\.key"
               + "|^(?:services|jobs)\\..*\\.secrets(?:\\[\\d+])?|permissions\\.id-token"
               + "|data\\[\\d+]\\.secretkey|annotations\\..*secret|(?:tls|ssl)[._-]?secret)$"
+              + "|latchkey[._](?:secrets[._]|(?:[\\w-]+[._]){1,2}secret$)|logging[._]level[._]"
               + "|^(?:dev|peer|optional)?dependencies\\.|^spec\\.encrypteddata\\.");
 
   private static final Pattern DOCUMENTATION =
@@ -116,7 +117,9 @@ record Name(String text, List<String> words) {
 
   /** Whether the value is a password, a key or a token. */
   boolean isOfSecret() {
-    return isOfSecret(0) || (last(0).equals("id") && last(1).equals("secret") && has("role", 3));
+    return isOfSecret(0)
+        || tail(3).equals(List.of("store", "file", "key"))
+        || (last(0).equals("id") && last(1).equals("secret") && has("role", 3));
   }
 
   private boolean isOfSecret(int index) {

@@ -61,6 +61,9 @@ public final class Tokens {
               List.of(":AA"),
               Pattern.compile("(?<!\\d)\\d{8,10}:AA[\\w-]{33}")));
 
+  /** Most values are shorter than any token. */
+  private static final int MIN_LENGTH = 15;
+
   private Tokens() {}
 
   private static Format format(String name, String prefixes, String rest) {
@@ -71,6 +74,9 @@ public final class Tokens {
 
   /** All keys and tokens in a text, in their order. */
   public static List<PlaintextSecret> in(String text) {
+    if (text.length() < MIN_LENGTH) {
+      return List.of();
+    }
     List<PlaintextSecret> found = new ArrayList<>(privateKeys(text));
     for (Format format : FORMATS) {
       format.in(text).forEach(found::add);

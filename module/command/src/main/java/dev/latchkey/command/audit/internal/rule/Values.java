@@ -22,7 +22,7 @@ final class Values {
               + "[\\w@-]*+}.+|\\{[A-Za-z0-9+/]{40,}+={0,2}}"
               + "|-----(?:BEGIN|END) [A-Z ]++-----\\s*+|-----BEGIN (?:PUBLIC KEY|CERTIFICATE)-----.*");
 
-  private static final Pattern FLAG = Pattern.compile("(?i)true|false|yes|no|on|off");
+  private static final Pattern FLAG = Pattern.compile("(?i)(?:true|false)\\.?|yes|no|on|off");
 
   private static final Pattern DURATION =
       Pattern.compile("\\d++ ?(?:ms|[smhd])|P(?:\\d++[YMWD]|T[\\dHMS.]++){1,4}");

@@ -33,10 +33,14 @@ enum Verdict {
     return Examples.isLikely(value)
         || Values.isLocation(value)
         || HEADER.matcher(value).matches()
-        || (name.isOfToken() && Values.isDuration(value))
+        || (name.isOfToken() && isLifetime(value))
         || (name.isOfPattern() && value.chars().anyMatch(each -> "[\\^".indexOf(each) >= 0))
         || (name.isOfCiphertext() && RandomText.isIn(value))
         || (name.isOfText() && isText && (Values.isMessage(value) || repeats(name, value)));
+  }
+
+  private static boolean isLifetime(String value) {
+    return Values.isDuration(value) || (Values.isQuantity(value) && value.endsWith("00"));
   }
 
   /** In sources, most constants with words are the names of fields and headers, or messages. */
