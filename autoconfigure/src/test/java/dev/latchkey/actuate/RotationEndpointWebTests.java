@@ -289,7 +289,9 @@ class RotationEndpointWebTests {
   void isReadOnlyByDefault() throws Exception {
     start();
     get("/actuator/rotation", 200);
-    post("/actuator/rotation/orders", "{\"action\":\"rotate\"}", 405);
+    JsonNode refusal = post("/actuator/rotation/orders", "{\"action\":\"rotate\"}", 405);
+    assertThat(refusal.at("/fix").asString())
+        .endsWith("set management.endpoint.rotation.access=unrestricted.");
     assertThat(get("/actuator/rotation/orders", 200).at("/generation").asLong()).isEqualTo(1);
   }
 

@@ -86,6 +86,22 @@ class WebStackTests {
 
   @ParameterizedTest
   @EnumSource(mode = Mode.EXCLUDE, names = "NONE")
+  void namesThePropertiesThatAllowActionsWhenAccessIsLimited(WebApplicationType type)
+      throws Exception {
+    try (ConfigurableApplicationContext context =
+        run(type, "--management.endpoints.access.max-permitted=read-only")) {
+      HttpResponse<String> refused = post(context, "orders", "{\"action\":\"rotate\"}");
+
+      assertThat(refused.statusCode()).isEqualTo(405);
+      assertThat(refused.headers().firstValue("Allow")).contains("GET");
+      assertThat(refused.body())
+          .contains("management.endpoint.rotation.access=unrestricted")
+          .contains("management.endpoints.access.max-permitted=unrestricted");
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(mode = Mode.EXCLUDE, names = "NONE")
   void returnsAPageToBrowsersAndJsonToOthers(WebApplicationType type) throws Exception {
     try (ConfigurableApplicationContext context = run(type)) {
       for (String browser :

@@ -70,7 +70,7 @@ public record PromotionRule(
                 promotable,
                 noticeableSince(spare).isPresent()
                     ? "knows it"
-                    : "has read the keyset: this one did not write a change mark for it"),
+                    : "has read the keyset again and so knows it"),
         "Wait, or use \"force\": true. An instance that has not read the keyset since %s then fails to process what other instances protect, until its next refresh."
             .formatted(spare.publishedAt()),
         promotable,

@@ -133,8 +133,7 @@ class RotationPlannerTests {
 
     assertThat(step.at()).isEqualTo(readByAll);
     assertThat(step.blockedBy())
-        .endsWith(
-            "when every instance has read the keyset: this one did not write a change mark for it");
+        .endsWith("when every instance has read the keyset again and so knows it");
     assertThat(
             plan(emergency(Duration.ofMinutes(12)), readByAll, spare -> Optional.empty())
                 .isDue(readByAll))

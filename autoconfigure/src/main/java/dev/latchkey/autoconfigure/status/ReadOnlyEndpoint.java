@@ -1,0 +1,57 @@
+package dev.latchkey.autoconfigure.status;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.Objects;
+import java.util.Optional;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.actuate.endpoint.Access;
+import org.springframework.boot.actuate.endpoint.EndpointAccessResolver;
+import org.springframework.boot.actuate.endpoint.EndpointId;
+import org.springframework.boot.actuate.endpoint.web.PathMappedEndpoints;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.Environment;
+import org.springframework.util.function.SingletonSupplier;
+
+/** Explains the 405 of an action, for which Spring Boot has no route while access is read-only. */
+final class ReadOnlyEndpoint {
+
+  private static final EndpointId ID = EndpointId.of("rotation");
+
+  private static final String LIMIT = "management.endpoints.access.max-permitted";
+
+  /** Filters are created before the endpoints may be discovered. Empty if actions are allowed. */
+  private final SingletonSupplier<Optional<String>> path;
+
+  private final Environment environment;
+
+  ReadOnlyEndpoint(
+      ObjectProvider<PathMappedEndpoints> paths,
+      ObjectProvider<EndpointAccessResolver> access,
+      Environment environment) {
+    this.environment = environment;
+    this.path =
+        SingletonSupplier.of(
+            () ->
+                access.stream()
+                        .anyMatch(it -> it.accessFor(ID, Access.READ_ONLY) == Access.READ_ONLY)
+                    ? paths.stream().map(it -> it.getPath(ID)).filter(Objects::nonNull).findFirst()
+                    : Optional.empty());
+  }
+
+  boolean refuses(String method, String requested) {
+    return method.equals("POST")
+        && path.obtain().filter(each -> requested.startsWith(each + "/")).isPresent();
+  }
+
+  /** The body of the response, as JSON. */
+  byte[] refusal() {
+    boolean isLimited =
+        Binder.get(environment).bind(LIMIT, Access.class).orElse(Access.UNRESTRICTED)
+            != Access.UNRESTRICTED;
+    return ("{\"error\":\"The rotation endpoint is read-only\",\"fix\":\"To allow actions, secure"
+            + " the endpoint, and set management.endpoint.rotation.access=unrestricted%s.\"}")
+        .formatted(isLimited ? " and " + LIMIT + "=unrestricted" : "")
+        .getBytes(UTF_8);
+  }
+}
