@@ -6,6 +6,7 @@ import dev.latchkey.autoconfigure.internal.ConfiguredPolicies;
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.env.internal.ConfiguredReferences;
+import dev.latchkey.internal.Shell;
 import dev.latchkey.key.KeysetAccess;
 import dev.latchkey.key.document.internal.KeysetLoader;
 import dev.latchkey.key.document.internal.KeysetRepository;
@@ -47,9 +48,13 @@ final class CheckCommand implements Callable<Integer> {
 
   private final Set<String> lacking = new HashSet<>();
 
+  private String namespace = "";
+
   @Override
   public Integer call() {
+    project.requireApplication();
     ConfigurableEnvironment environment = project.environment();
+    namespace = Project.namespace(environment);
     ConfiguredReferences references = ConfiguredReferences.in(environment);
     if (usesStore(environment, references)) {
       checkStore(environment, references);
@@ -74,6 +79,7 @@ final class CheckCommand implements Callable<Integer> {
 
   private void checkStore(ConfigurableEnvironment environment, ConfiguredReferences references) {
     try (Backend backend = project.open(environment)) {
+      console.line("Store: %s", project.describeOpen(backend, environment));
       backend.startupIsOver();
       List<Connection> connections = backend.connections().all();
       for (Connection each : connections) {
@@ -129,9 +135,9 @@ final class CheckCommand implements Callable<Integer> {
     if (!missing.isEmpty()) {
       throw new LatchkeyException(
           "permission denied",
-          "Add these lines to the policy, or write all of it with `latchkey policy | vault policy"
-              + " write NAME -`:\n"
-              + String.join("\n", missing));
+          "Add these lines to the policy, or write all of it with `%s`:\n%s"
+              .formatted(
+                  project.advice().writePolicy("NAME", namespace), String.join("\n", missing)));
     }
   }
 
@@ -188,7 +194,7 @@ final class CheckCommand implements Callable<Integer> {
   }
 
   /** Reads what startup would read. Leased credentials are revoked. */
-  private static String read(SecretReference reference, boolean isOptional, SecretSource source) {
+  private String read(SecretReference reference, boolean isOptional, SecretSource source) {
     Optional<SecretValue> found = ask(reference, source);
     found.flatMap(SecretValue::lease).ifPresent(source::revoke);
     String field = reference.field();
@@ -205,8 +211,16 @@ final class CheckCommand implements Callable<Integer> {
         found.isEmpty()
             ? "%s does not exist".formatted(reference.path())
             : "%s has no field '%s'".formatted(reference.path(), field),
-        source
-            .howToWrite(reference.path(), field == null ? "name" : field, found.isEmpty())
-            .orElse("Write it: `latchkey secret put`."));
+        howToWrite(reference.path(), field == null ? "name" : field, found.isEmpty(), source));
+  }
+
+  /** A source knows neither how the command was started nor for which project. */
+  private String howToWrite(String path, String field, boolean isNew, SecretSource source) {
+    String general = Shell.command("`latchkey secret put %s %s`", path, field);
+    String complete = "`%s`".formatted(project.advice().command("secret", "put", path, field));
+    return source
+        .howToWrite(path, field, isNew)
+        .map(text -> text.replace(general, complete))
+        .orElse("Write it to the %s.".formatted(source.description()));
   }
 }

@@ -103,8 +103,11 @@ final class DatabaseCommand implements Runnable {
     if (jdbc.startsWith("jdbc:postgresql:") != (kind == Kind.postgres)) {
       throw new LatchkeyException(
           "The JDBC URL is not that of a %s database".formatted(kind),
-          "Run `latchkey database %s`, or pass the correct one with --url."
-              .formatted(kind == Kind.postgres ? Kind.mysql : Kind.postgres));
+          "Run `%s`, or pass the correct one with --url."
+              .formatted(
+                  project
+                      .advice()
+                      .again((kind == Kind.postgres ? Kind.mysql : Kind.postgres).name())));
     }
     Matcher sslMode = SSL_MODE.matcher(Objects.requireNonNullElse(parts.group(3), ""));
     Map<String, String> values =

@@ -6,6 +6,7 @@ import dev.latchkey.command.EncryptedAttributes.Attribute;
 import dev.latchkey.command.EncryptedAttributes.Row;
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.Project;
+import dev.latchkey.env.internal.ConfiguredReferences;
 import dev.latchkey.env.internal.PropertyLookups;
 import dev.latchkey.fields.annotation.Encrypted;
 import dev.latchkey.fields.annotation.Plaintext;
@@ -14,6 +15,7 @@ import dev.latchkey.fields.table.internal.DeclaredColumn;
 import dev.latchkey.fields.table.internal.TableColumn;
 import dev.latchkey.fields.value.internal.ColumnCiphers;
 import dev.latchkey.fields.value.internal.Conventions;
+import dev.latchkey.fields.value.internal.StoredForm;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.document.internal.KeysetReading;
@@ -22,19 +24,23 @@ import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.reencryption.Progress;
 import dev.latchkey.reencryption.Reencryption;
 import dev.latchkey.reencryption.Reencryption.KeyCounts;
+import dev.latchkey.secret.SecretReference;
 import dev.latchkey.store.Backend;
 import dev.latchkey.store.StorePolicies.Keyset;
-import java.sql.DriverManager;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.ZoneId;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.env.ConfigurableEnvironment;
-import org.springframework.jdbc.datasource.SimpleDriverDataSource;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -46,6 +52,9 @@ import picocli.CommandLine.Option;
             + " them.")
 final class EncryptColumnCommand implements Callable<Integer> {
 
+  private static final List<String> OF_GRADLE =
+      List.of("build/classes/java/main", "build/classes/kotlin/main", "build/resources/main");
+
   @Mixin private final Console console = new Console();
 
   @Mixin private final Project project = new Project();
@@ -56,32 +65,44 @@ final class EncryptColumnCommand implements Callable<Integer> {
   @Option(
       names = "--classes",
       paramLabel = "DIRECTORY",
-      defaultValue = "target/classes",
-      description = "Compiled classes of the application. Default: target/classes.")
-  private String classes = "";
+      description = "Compiled classes of the application. Default: those of Maven or Gradle.")
+  private @Nullable String classes;
 
   @Option(
       names = "--username",
       description = "Database user, whose password is prompted for. Default: the application's.")
   private @Nullable String username;
 
+  private boolean hasPlaintext;
+
   @Override
-  public Integer call() {
-    List<Attribute> attributes = EncryptedAttributes.in(project.directory().resolve(classes));
-    if (attributes.isEmpty()) {
-      throw new LatchkeyException(
-          "No attribute in %s is annotated with @Encrypted".formatted(classes),
-          "Annotate the attribute, and compile the project. With Gradle, add --classes"
-              + " build/classes/java/main.");
-    }
+  public Integer call() throws IOException {
+    project.requireApplication();
     ConfigurableEnvironment environment = project.environment();
+    List<Attribute> attributes = attributes(environment);
+    Backend backend = open(environment);
     boolean isDone = true;
-    try (Backend backend = project.open(environment)) {
-      List<Keyset> keysets = ConfiguredPolicies.accessIn(environment, backend.shared()).keysets();
-      new PropertyLookups(environment, project.sources(environment, backend)).answerIn(environment);
-      DataSource database = database(environment);
+    try (backend) {
+      new PropertyLookups(
+              environment,
+              backend == null
+                  ? project.otherSources(environment)
+                  : project.sources(environment, backend))
+          .answerIn(environment);
+      DataSource database = new ApplicationDatabase(project, console).open(environment, username);
+      Map<String, Optional<ColumnCiphers>> keysets = new HashMap<>();
       for (Attribute each : attributes) {
-        isDone &= encrypt(each, ciphers(each.keyset(), keysets, backend), database, environment);
+        if (each.doubt() != null) {
+          console.line("%s: only the application knows %s.", each, each.doubt());
+          console.line(
+              "  Let it encrypt the rows: POST /actuator/rotation/%s {\"action\": \"reencrypt\"}",
+              each.keyset());
+          isDone = false;
+        } else {
+          Optional<ColumnCiphers> ciphers =
+              keysets.computeIfAbsent(each.keyset(), name -> load(name, environment, backend));
+          isDone &= encrypt(each, ciphers.orElse(null), database, environment);
+        }
       }
     } catch (SQLException ex) {
       throw new LatchkeyException(
@@ -89,26 +110,69 @@ final class EncryptColumnCommand implements Callable<Integer> {
           "Correct the cause and run the command again. Rows that are encrypted remain so.",
           ex);
     }
+    if (isDone && !apply && hasPlaintext) {
+      console.line(
+          "%nNothing was changed. Once the application accepts plaintext, run:%n%n    %s",
+          project.advice().with("--apply").again());
+    }
     return isDone ? 0 : 1;
   }
 
-  /**
-   * The driver is found here because a data source would quote the URL, and so a password in it.
-   */
-  private DataSource database(ConfigurableEnvironment environment) throws SQLException {
-    String url = environment.getProperty("spring.datasource.url");
-    String user =
-        username != null ? username : environment.getProperty("spring.datasource.username");
-    if (url == null || user == null) {
-      throw new LatchkeyException(
-          "spring.datasource.url or spring.datasource.username is not set",
-          "Set them, or pass --username for a user that may change the tables.");
+  private List<Attribute> attributes(ConfigurableEnvironment environment) throws IOException {
+    List<Path> directories = existing(List.of(classes == null ? "target/classes" : classes));
+    if (directories.isEmpty() && classes == null) {
+      directories = existing(OF_GRADLE);
     }
-    String password =
-        username != null
-            ? console.prompt("password of " + username)
-            : environment.getProperty("spring.datasource.password", "");
-    return new SimpleDriverDataSource(DriverManager.getDriver(url), url, user, password);
+    List<Attribute> attributes = EncryptedAttributes.in(directories, environment);
+    if (attributes.isEmpty()) {
+      throw new LatchkeyException(
+          "No attribute in %s is annotated with @Encrypted"
+              .formatted(classes == null ? "target/classes or build/classes" : classes),
+          "Annotate the attribute, and compile the project. If the entities are in another module,"
+              + " name its classes with --classes.");
+    }
+    return attributes;
+  }
+
+  private List<Path> existing(List<String> directories) {
+    return directories.stream().map(project.directory()::resolve).filter(Files::exists).toList();
+  }
+
+  /** Null if there is no store, and none is needed to count the rows. */
+  private @Nullable Backend open(ConfigurableEnvironment environment) {
+    try {
+      Backend backend = project.open(environment);
+      console.line("Store: %s", project.describeOpen(backend, environment));
+      return backend;
+    } catch (LatchkeyException ex) {
+      if (apply
+          || ConfiguredReferences.in(environment).lookups().stream()
+              .anyMatch(each -> each.prefix().equals(SecretReference.VAULT))) {
+        throw ex;
+      }
+      console.line("Counting without keysets: %s", String.valueOf(ex.getMessage()));
+      return null;
+    }
+  }
+
+  /** The columns are altered before the application starts with its keyset, and creates it. */
+  private Optional<ColumnCiphers> load(
+      String keyset, ConfigurableEnvironment environment, @Nullable Backend backend) {
+    try {
+      return Optional.ofNullable(backend)
+          .map(
+              store ->
+                  ciphers(
+                      keyset,
+                      ConfiguredPolicies.accessIn(environment, store.shared()).keysets(),
+                      store));
+    } catch (LatchkeyException ex) {
+      if (apply) {
+        throw ex;
+      }
+      console.line("Counting without keyset %s: %s", keyset, String.valueOf(ex.getMessage()));
+      return Optional.empty();
+    }
   }
 
   private static ColumnCiphers ciphers(String name, List<Keyset> configured, Backend backend) {
@@ -135,44 +199,39 @@ final class EncryptColumnCommand implements Callable<Integer> {
     return ColumnCiphers.of(registry);
   }
 
-  /** False if rows remain that cannot be encrypted. */
+  /**
+   * False if rows remain that cannot be encrypted.
+   *
+   * @param ciphers null to only count and check
+   */
   private boolean encrypt(
       Attribute attribute,
-      ColumnCiphers ciphers,
+      @Nullable ColumnCiphers ciphers,
       DataSource database,
       ConfigurableEnvironment environment)
       throws SQLException {
-    String id = attribute.id();
-    if (id == null) {
-      console.line(
-          "%s: only the application knows its rows or its type. Request reencrypt for keyset %s at"
-              + " its rotation endpoint.",
-          attribute, attribute.keyset());
-      return false;
-    }
-    TableColumn column = column(attribute, id, ciphers, conventions(environment));
-    List<String> preparations = StoredColumn.preparations(column, database);
+    TableColumn column =
+        ciphers == null ? null : column(attribute, ciphers, conventions(environment));
+    StoredColumn stored = new StoredColumn(attribute, database);
+    List<String> preparations =
+        stored.preparations(
+            column == null ? StoredForm.MOST_OVERHEAD : column.declared().cipher().overhead());
     if (attribute.isLarge() && !preparations.isEmpty()) { // its rows cannot be counted yet
       console.line("%s: may contain large objects. Alter it first:", attribute);
       preparations.forEach(each -> console.line("  %s;", each));
       return false;
     }
+    if (column == null) {
+      StoredColumn.Counts counts = stored.count();
+      return report(attribute, counts.plain(), counts.encrypted(), preparations);
+    }
     ColumnChecks.checkRows(List.of(column), database); // else its names are not the application's
     Reencryption<?> rows = column.reencryptions(database, List.of()).findFirst().orElseThrow();
     KeyCounts counts = rows.countByKey();
     long encrypted = counts.counts().values().stream().mapToLong(Long::longValue).sum();
-    console.line("%s: %s plain, %s encrypted", attribute, counts.unknown(), encrypted);
-    if (counts.unknown() == 0) {
-      return true;
-    }
-    if (!preparations.isEmpty()) {
-      console.line("  The column has no room for ciphertexts. Alter it first:");
-      preparations.forEach(each -> console.line("  %s;", each));
-      return false;
-    }
-    if (!apply) {
-      console.line("  Nothing was changed. To encrypt, add --apply.");
-      return true;
+    boolean isReady = report(attribute, counts.unknown(), encrypted, preparations);
+    if (!isReady || !apply || counts.unknown() == 0) {
+      return isReady;
     }
     Progress<?> done =
         rows.onProgress(
@@ -186,6 +245,20 @@ final class EncryptColumnCommand implements Callable<Integer> {
     return done.failed() == 0;
   }
 
+  /** False if the column has to be altered. */
+  private boolean report(Attribute attribute, long plain, long encrypted, List<String> statements) {
+    console.line("%s: %s plain, %s encrypted", attribute, plain, encrypted);
+    hasPlaintext |= plain > 0;
+    if (plain == 0 && encrypted > 0) {
+      return true;
+    }
+    if (!statements.isEmpty()) {
+      console.line("  The column has no room for ciphertexts. Alter it first:");
+      statements.forEach(each -> console.line("  %s;", each));
+    }
+    return statements.isEmpty();
+  }
+
   /** The time zone of this process says nothing about that of the application. */
   private static Conventions conventions(ConfigurableEnvironment environment) {
     String zone = environment.getProperty("spring.jpa.properties.hibernate.jdbc.time_zone");
@@ -194,7 +267,7 @@ final class EncryptColumnCommand implements Callable<Integer> {
   }
 
   private static TableColumn column(
-      Attribute attribute, String id, ColumnCiphers ciphers, Conventions conventions) {
+      Attribute attribute, ColumnCiphers ciphers, Conventions conventions) {
     Row row = attribute.row();
     Map<String, Object> values =
         Map.of(
@@ -217,7 +290,7 @@ final class EncryptColumnCommand implements Callable<Integer> {
         DeclaredColumn.of(declared, attribute.table(), attribute.column(), ciphers),
         attribute.qualifiedTable(),
         attribute.column(),
-        List.of(id),
+        List.of(attribute.id()),
         row == null
             ? Map.of()
             : Map.of(

@@ -2,9 +2,10 @@ package dev.latchkey.command;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.latchkey.command.CompiledClass.Annotations;
+import dev.latchkey.command.CompiledClass.Field;
 import dev.latchkey.fields.value.internal.StoredForm;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Types;
@@ -12,31 +13,24 @@ import java.time.Duration;
 import java.time.OffsetTime;
 import java.util.ArrayList;
 import java.util.Calendar;
+import java.util.Comparator;
 import java.util.Date;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.asm.AnnotationVisitor;
-import org.springframework.asm.ClassReader;
-import org.springframework.asm.ClassVisitor;
-import org.springframework.asm.FieldVisitor;
-import org.springframework.asm.MethodVisitor;
-import org.springframework.asm.SpringAsmInfo;
-import org.springframework.asm.Type;
+import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
 /**
  * Finds attributes annotated with {@code @Encrypted} in compiled classes. Loads none of them, so
  * that the libraries of the application are not necessary.
  */
-record EncryptedAttributes(Map<String, Entity> classes) {
+record EncryptedAttributes(Map<String, CompiledClass> classes, Naming naming) {
 
   /** What drivers return as the application sees it. */
   private static final Set<Class<?>> ROW_TYPES =
@@ -50,80 +44,36 @@ record EncryptedAttributes(Map<String, Entity> classes) {
   private static final Set<Integer> BYTES =
       Set.of(Types.BINARY, Types.VARBINARY, Types.LONGVARBINARY, Types.BLOB, 4003);
 
-  /** The values of annotations, by the simple name of the annotation. */
-  private record Annotations(Map<String, Map<String, Object>> values) {
+  /** With these, the column of a field has another name or other values than its own. */
+  private static final List<String> MAPPED_OTHERWISE =
+      List.of(
+          "Convert",
+          "Type",
+          "JavaType",
+          "Formula",
+          "ColumnTransformer",
+          "JoinColumn",
+          "MapsId",
+          "Embedded",
+          "Transient");
 
-    boolean has(String annotation) {
-      return values.containsKey(annotation);
-    }
-
-    boolean has(String annotation, String attribute) {
-      return values.getOrDefault(annotation, Map.of()).containsKey(attribute);
-    }
-
-    @Nullable String text(String annotation, String... attributes) {
-      Map<String, Object> found = values.getOrDefault(annotation, Map.of());
-      return Stream.of(attributes)
-          .map(found::get)
-          .filter(value -> value instanceof String text && !text.isEmpty())
-          .map(Object::toString)
-          .findFirst()
-          .orElse(null);
-    }
-
-    AnnotationVisitor add(String descriptor) {
-      Map<String, Object> found = new HashMap<>();
-      values.put(simpleName(Type.getType(descriptor).getClassName()), found);
-      return new AnnotationVisitor(SpringAsmInfo.ASM_VERSION) {
-        @Override
-        public void visit(String name, Object value) {
-          found.put(name, value);
-        }
-
-        @Override
-        public void visitEnum(String name, String descriptor, String value) {
-          found.put(name, value);
-        }
-
-        @Override
-        public @Nullable AnnotationVisitor visitAnnotation(String name, String nested) {
-          found.put(name, nested);
-          return null;
-        }
-
-        @Override
-        public @Nullable AnnotationVisitor visitArray(String name) {
-          found.put(name, List.of());
-          return null;
-        }
-      };
-    }
-  }
-
-  private record Field(String name, String type, Annotations annotations) {
-
-    String column() {
-      String named = annotations.text("Column", "name", "value");
-      return underscored(named == null ? name : named);
-    }
-  }
-
-  private record Entity(String name, String parent, Annotations annotations, List<Field> fields) {
-
-    String table() {
-      String named = annotations.text("Table", "name", "value");
-      String entity = named == null ? annotations.text("Entity", "name") : named;
-      return underscored(entity == null ? simpleName(name) : entity);
-    }
-  }
+  /** With these, a class changes the table or the columns of its fields. */
+  private static final List<String> OVERRIDES =
+      List.of(
+          "AttributeOverride",
+          "AttributeOverrides",
+          "Convert",
+          "Converts",
+          "Subselect",
+          "Embeddable",
+          "Document");
 
   /**
    * An encrypted attribute, as Spring Boot names its column.
    *
    * @param schema schema of the table, or null for the default one
-   * @param id column of the primary key; null if only the application knows the rows or the format,
-   *     as with embeddables, subclasses of entities, quoted names, keys of several columns, and its
-   *     own types
+   * @param id column of the primary key
+   * @param doubt what only the application knows, such as "its type"; null if there is nothing
    * @param row what ciphertexts are bound to, or null
    * @param isIndexed whether a blind index belongs to it
    * @param context the names to which ciphertexts are bound; empty for those of the column
@@ -132,7 +82,8 @@ record EncryptedAttributes(Map<String, Entity> classes) {
   record Attribute(
       @Nullable String schema,
       String table,
-      @Nullable String id,
+      String id,
+      @Nullable String doubt,
       String column,
       Class<?> type,
       String keyset,
@@ -141,6 +92,11 @@ record EncryptedAttributes(Map<String, Entity> classes) {
       String context,
       StoredForm form,
       boolean isLarge) {
+
+    private Attribute inDoubt(String what) {
+      return new Attribute(
+          schema, table, "", what, column, type, keyset, row, isIndexed, context, form, isLarge);
+    }
 
     /** The table as SQL names it. */
     String qualifiedTable() {
@@ -156,79 +112,160 @@ record EncryptedAttributes(Map<String, Entity> classes) {
   /** A column that identifies the row. The text of its value is part of the ciphertext. */
   record Row(String attribute, String column, Class<?> type) {}
 
-  static List<Attribute> in(Path classes) {
-    try (Stream<Path> files = Files.isDirectory(classes) ? Files.walk(classes) : Stream.empty()) {
-      return new EncryptedAttributes(
-              files
-                  .filter(each -> each.toString().endsWith(".class"))
-                  .map(EncryptedAttributes::read)
-                  .collect(Collectors.toMap(Entity::name, Function.identity())))
-          .find();
-    } catch (IOException ex) {
-      throw new UncheckedIOException(ex);
+  /**
+   * @param directories those of the compiled classes and resources that exist
+   */
+  static List<Attribute> in(List<Path> directories, Environment environment) throws IOException {
+    List<Path> files = new ArrayList<>();
+    for (Path directory : directories) {
+      try (Stream<Path> found = Files.walk(directory)) {
+        files.addAll(found.filter(Files::isRegularFile).toList());
+      }
     }
+    Map<String, CompiledClass> classes = new HashMap<>();
+    for (Path file : files) {
+      if (file.toString().endsWith(".class")) {
+        CompiledClass read = CompiledClass.read(file);
+        classes.putIfAbsent(read.name(), read);
+      }
+    }
+    return new EncryptedAttributes(classes, Naming.of(environment, classes.values(), files)).find();
   }
 
   private List<Attribute> find() {
-    return classes.values().stream()
-        .filter(each -> !each.annotations.has("MappedSuperclass"))
-        .flatMap(
-            entity -> {
-              List<Field> fields = fields(entity);
-              return fields.stream()
-                  .filter(field -> field.annotations.has("Encrypted"))
-                  .map(field -> attribute(entity, field, fields));
-            })
-        .sorted((one, other) -> one.toString().compareTo(other.toString()))
+    List<Attribute> all =
+        classes.values().stream()
+            .filter(each -> !each.annotations().has("MappedSuperclass"))
+            .flatMap(
+                entity ->
+                    fields(entity).stream()
+                        .filter(field -> field.annotations().has("Encrypted"))
+                        .map(field -> attribute(entity, field)))
+            .distinct()
+            .sorted(Comparator.comparing(Attribute::toString))
+            .toList();
+    return all.stream()
+        .map(
+            each ->
+                all.stream().filter(it -> it.toString().equals(each.toString())).count() > 1
+                    ? each.inDoubt("which of its classes writes the column")
+                    : each)
         .toList();
   }
 
-  /** With those that it inherits, unless they are in the table of another entity. */
-  private List<Field> fields(Entity entity) {
-    List<Field> fields = new ArrayList<>(entity.fields);
-    Entity parent = classes.get(entity.parent);
-    if (parent != null && !parent.annotations.has("Entity")) {
-      fields.addAll(fields(parent));
+  /** With its superclasses, up to one that has a table of its own. */
+  private List<CompiledClass> hierarchy(CompiledClass entity) {
+    List<CompiledClass> hierarchy = new ArrayList<>(List.of(entity));
+    CompiledClass parent = classes.get(entity.parent());
+    if (parent != null && !parent.annotations().has("Entity")) {
+      hierarchy.addAll(hierarchy(parent));
     }
-    return fields;
+    return hierarchy;
   }
 
-  private static Attribute attribute(Entity entity, Field field, List<Field> fields) {
-    String bindTo = field.annotations.text("Encrypted", "bindTo");
-    List<Field> ids = fields.stream().filter(each -> each.annotations.has("Id")).toList();
-    Field row = fields.stream().filter(each -> each.name.equals(bindTo)).findFirst().orElse(null);
-    Class<?> type = ofJdk(field.type);
-    Class<?> rowType = row == null ? Object.class : ofJdk(row.type);
-    Object code = field.annotations.values.getOrDefault("JdbcTypeCode", Map.of()).get("value");
+  /** JPA ignores the fields of a superclass that is not mapped. */
+  private List<Field> fields(CompiledClass entity) {
+    return hierarchy(entity).stream()
+        .filter(
+            each ->
+                !entity.annotations().has("Entity")
+                    || each.annotations().hasAny(List.of("Entity", "MappedSuperclass")))
+        .flatMap(each -> each.fields().stream())
+        .toList();
+  }
+
+  private Attribute attribute(CompiledClass entity, Field field) {
+    Annotations annotations = field.annotations();
+    String bindTo = annotations.text("Encrypted", "bindTo");
+    List<Field> fields = fields(entity);
+    List<Field> ids = fields.stream().filter(each -> each.annotations().has("Id")).toList();
+    Field row = fields.stream().filter(each -> each.name().equals(bindTo)).findFirst().orElse(null);
+    Class<?> type = ofJdk(field.type());
+    Class<?> rowType = row == null ? null : ofJdk(row.type());
+    Object code = annotations.value("JdbcTypeCode", "value");
     boolean isBytes = code == null ? type == byte[].class : BYTES.contains(code);
-    boolean isKnown =
-        ids.size() == 1
-            && type != null
-            && AMBIGUOUS_TYPES.stream().noneMatch(each -> each.isAssignableFrom(type))
-            && !field.annotations.has("Encrypted", "formerly")
-            && hasKnownTable(entity, field)
-            && (bindTo == null || rowType != null && ROW_TYPES.contains(rowType));
-    return new Attribute(
-        entity.annotations.text("Table", "schema"),
-        entity.table(),
-        isKnown ? ids.get(0).column() : null,
-        field.column(),
-        type == null ? Object.class : type,
-        String.valueOf(field.annotations.text("Encrypted", "value")),
-        row == null || rowType == null ? null : new Row(row.name, row.column(), rowType),
-        field.annotations.has("Encrypted", "index"),
-        requireNonNullElse(field.annotations.text("Encrypted", "context"), ""),
-        isBytes ? StoredForm.BYTES : StoredForm.TEXT,
-        field.annotations.has("Lob"));
+    String schema = entity.annotations().text("Table", "schema");
+    Attribute attribute =
+        new Attribute(
+            schema == null ? naming.schema() : schema,
+            Naming.underscored(table(entity)),
+            ids.size() == 1 ? column(ids.get(0)) : "",
+            naming.doubt(),
+            column(field),
+            type == null ? Object.class : type,
+            String.valueOf(annotations.text("Encrypted", "value")),
+            row == null || rowType == null ? null : new Row(row.name(), column(row), rowType),
+            annotations.value("Encrypted", "index") != null,
+            requireNonNullElse(annotations.text("Encrypted", "context"), ""),
+            isBytes ? StoredForm.BYTES : StoredForm.TEXT,
+            annotations.has("Lob"));
+    if (!hasKnownTable(entity, attribute.schema())) {
+      return attribute.inDoubt("its table");
+    }
+    if (ids.size() != 1
+        || !isKnown(ids.get(0), entity)
+        || fields.stream().anyMatch(each -> each.annotations().has("MapsId"))) {
+      return attribute.inDoubt("its rows");
+    }
+    if (type == null || AMBIGUOUS_TYPES.stream().anyMatch(each -> each.isAssignableFrom(type))) {
+      return attribute.inDoubt("its type");
+    }
+    if (!isKnown(field, entity) || isConverted(field)) {
+      return attribute.inDoubt("its column");
+    }
+    if (annotations.value("Encrypted", "formerly") != null) {
+      return attribute.inDoubt("how it was formerly encrypted");
+    }
+    boolean isRowKnown =
+        row != null && rowType != null && ROW_TYPES.contains(rowType) && isKnown(row, entity);
+    return bindTo == null || isRowKnown ? attribute : attribute.inDoubt("what it is bound to");
   }
 
-  /** Quotes are part of the SQL, but not of the name that Hibernate gives to the application. */
-  private static boolean hasKnownTable(Entity entity, Field field) {
-    return entity.table().matches("[\\w$]+")
-        && field.column().matches("[\\w$]+")
-        && entity.annotations.text("Table", "catalog") == null
-        && field.annotations.text("Column", "table") == null
-        && !"TABLE_PER_CLASS".equals(entity.annotations.text("Inheritance", "strategy"));
+  private boolean hasKnownTable(CompiledClass entity, @Nullable String schema) {
+    Annotations annotations = entity.annotations();
+    boolean isExplicit = annotations.text("Table", "name", "value") != null;
+    return naming.isCertain(table(entity), isExplicit, annotations.has("Entity"))
+        && (schema == null || schema.matches("[a-z0-9_]+|[A-Z0-9_]+"))
+        && annotations.text("Table", "catalog") == null
+        && hierarchy(entity).stream()
+            .map(CompiledClass::annotations)
+            .noneMatch(
+                each ->
+                    each.hasAny(OVERRIDES)
+                        || "PROPERTY".equals(each.text("Access", "value"))
+                        || "TABLE_PER_CLASS".equals(each.text("Inheritance", "strategy")));
+  }
+
+  /** Whether a field is stored as it is, in a column of the entity's table with a certain name. */
+  private boolean isKnown(Field field, CompiledClass entity) {
+    String named = field.annotations().text("Column", "name", "value");
+    boolean isJpa = entity.annotations().has("Entity");
+    return naming.isCertain(named == null ? field.name() : named, named != null, isJpa)
+        && ofJdk(field.type()) != null
+        && field.annotations().text("Column", "table") == null
+        && !field.annotations().hasAny(MAPPED_OTHERWISE);
+  }
+
+  /** A converter can apply to all attributes of a type. */
+  private boolean isConverted(Field field) {
+    String signature = "AttributeConverter<L%s;".formatted(field.type().replace('.', '/'));
+    return classes.values().stream()
+        .filter(each -> Objects.equals(each.annotations().value("Converter", "autoApply"), true))
+        .anyMatch(each -> each.constants().contains(signature));
+  }
+
+  private static String column(Field field) {
+    String named = field.annotations().text("Column", "name", "value");
+    return Naming.underscored(named == null ? field.name() : named);
+  }
+
+  /** For JPA, the name of a nested class includes that of the class around it. */
+  private static String table(CompiledClass entity) {
+    Annotations annotations = entity.annotations();
+    String named = annotations.text("Table", "name", "value");
+    return requireNonNullElse(
+        named == null ? annotations.text("Entity", "name") : named,
+        entity.name().replaceFirst(annotations.has("Entity") ? ".*/" : ".*[/$]", ""));
   }
 
   private static @Nullable Class<?> ofJdk(String name) {
@@ -238,74 +275,5 @@ record EncryptedAttributes(Map<String, Entity> classes) {
     } catch (ClassNotFoundException ex) {
       return null;
     }
-  }
-
-  private static Entity read(Path file) {
-    Annotations annotations = new Annotations(new HashMap<>());
-    List<Field> fields = new ArrayList<>();
-    try {
-      ClassReader reader = new ClassReader(Files.readAllBytes(file));
-      reader.accept(
-          new ClassVisitor(SpringAsmInfo.ASM_VERSION) {
-            @Override
-            public AnnotationVisitor visitAnnotation(String descriptor, boolean visible) {
-              return annotations.add(descriptor);
-            }
-
-            @Override
-            public FieldVisitor visitField(
-                int access,
-                String name,
-                String descriptor,
-                @Nullable String signature,
-                @Nullable Object value) {
-              Annotations found = new Annotations(new HashMap<>());
-              fields.add(new Field(name, Type.getType(descriptor).getClassName(), found));
-              return new FieldVisitor(SpringAsmInfo.ASM_VERSION) {
-                @Override
-                public AnnotationVisitor visitAnnotation(String descriptor, boolean visible) {
-                  return found.add(descriptor);
-                }
-              };
-            }
-
-            /** A getter is listed without a type, as one that only the application knows. */
-            @Override
-            public @Nullable MethodVisitor visitMethod(
-                int access,
-                String name,
-                String descriptor,
-                @Nullable String signature,
-                String @Nullable [] exceptions) {
-              if (!name.matches("(get|is)\\p{Lu}.*")) {
-                return null; // the accessor of a record repeats the annotations of its field
-              }
-              return new MethodVisitor(SpringAsmInfo.ASM_VERSION) {
-                @Override
-                public @Nullable AnnotationVisitor visitAnnotation(String type, boolean visible) {
-                  if (!type.endsWith("/Encrypted;")) {
-                    return null;
-                  }
-                  Annotations found = new Annotations(new HashMap<>());
-                  fields.add(new Field(name.replaceFirst("get|is", ""), "unknown", found));
-                  return found.add(type);
-                }
-              };
-            }
-          },
-          ClassReader.SKIP_CODE);
-      return new Entity(reader.getClassName(), reader.getSuperName(), annotations, fields);
-    } catch (IOException ex) {
-      throw new UncheckedIOException(ex);
-    }
-  }
-
-  private static String simpleName(String type) {
-    return type.replaceFirst(".*[./$]", "");
-  }
-
-  /** As Spring Boot's naming strategy does. */
-  private static String underscored(String name) {
-    return name.replaceAll("(?<=[a-z0-9])(?=[A-Z][a-z0-9])", "_").toLowerCase(Locale.ROOT);
   }
 }

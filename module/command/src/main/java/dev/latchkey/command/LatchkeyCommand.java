@@ -1,14 +1,12 @@
 package dev.latchkey.command;
 
-import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.audit.AuditCommand;
 import dev.latchkey.command.internal.Console;
+import dev.latchkey.command.internal.Invocation;
+import dev.latchkey.command.internal.Launcher;
+import dev.latchkey.command.internal.Version;
 import dev.latchkey.command.migrate.MigrateCommand;
-import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.UncheckedIOException;
-import org.jspecify.annotations.Nullable;
-import org.springframework.util.PlaceholderResolutionException;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -24,6 +22,7 @@ import picocli.CommandLine.ScopeType;
 @Command(
     name = "latchkey",
     description = "Prints policies, checks servers, and moves secrets.",
+    versionProvider = Version.class,
     synopsisSubcommandLabel = "COMMAND",
     exitCodeListHeading = "Exit codes:%n",
     exitCodeList = {"0:done", "1:failed, or found what needs attention", "2:invalid arguments"},
@@ -45,63 +44,33 @@ public final class LatchkeyCommand {
       description = "Shows this help.")
   private boolean help;
 
+  @Option(
+      names = {"-V", "--version"},
+      versionHelp = true,
+      description = "Shows the version.")
+  private boolean version;
+
   private LatchkeyCommand() {}
 
   public static void main(String... arguments) {
     // the runnable jar logs nothing, and SLF4J would warn of that
     System.setProperty("slf4j.internal.verbosity", "ERROR");
+    PrintWriter out = new PrintWriter(System.out, true);
+    PrintWriter err = new PrintWriter(System.err, true);
     System.exit(
-        run(new PrintWriter(System.out, true), new PrintWriter(System.err, true), arguments));
+        new Invocation(Launcher.ofProcess(), System.getenv())
+            .run(LatchkeyCommand.class, out, err, arguments));
   }
 
   /** Runs the command and returns its exit code. */
   public static int run(PrintWriter out, PrintWriter err, String... arguments) {
-    return new CommandLine(new LatchkeyCommand())
-        .setOut(out)
-        .setErr(err)
-        .setExecutionExceptionHandler(LatchkeyCommand::report)
-        .execute(arguments);
+    return new Invocation(Launcher.of("latchkey"), System.getenv())
+        .run(LatchkeyCommand.class, out, err, arguments);
   }
 
   @Command(
       description = "Prints a completion script for bash and zsh: source <(latchkey completion)")
   void completion(@Mixin Console console) {
     console.print(AutoComplete.bash("latchkey", new CommandLine(this)));
-  }
-
-  private static int report(Exception ex, CommandLine command, CommandLine.ParseResult parsed) {
-    PrintWriter err = command.getErr();
-    PlaceholderResolutionException unresolved = unresolved(ex);
-    if (ex instanceof LatchkeyException failure) {
-      err.printf("%s%n%n%s%n", failure.getMessage(), failure.action());
-    } else if (unresolved != null) {
-      err.printf(
-          "The configuration refers to ${%s}, which cannot be resolved%n%n%s%n",
-          unresolved.getPlaceholder(),
-          "Set it, for example as an environment variable, or give it a default.");
-    } else if (ex instanceof IOException || ex instanceof UncheckedIOException) {
-      err.println(ex);
-    } else {
-      printWithoutMessages(ex, err);
-    }
-    return command.getCommandSpec().exitCodeOnExecutionException();
-  }
-
-  private static @Nullable PlaceholderResolutionException unresolved(@Nullable Throwable ex) {
-    return ex == null || ex instanceof PlaceholderResolutionException
-        ? (PlaceholderResolutionException) ex
-        : unresolved(ex.getCause());
-  }
-
-  /** Messages of Spring and of drivers can quote a property, and so a secret. */
-  private static void printWithoutMessages(Throwable ex, PrintWriter err) {
-    err.println(ex.getClass().getName());
-    for (StackTraceElement each : ex.getStackTrace()) {
-      err.println("\tat " + each);
-    }
-    if (ex.getCause() != null) {
-      err.print("Caused by: ");
-      printWithoutMessages(ex.getCause(), err);
-    }
   }
 }

@@ -50,7 +50,7 @@ final class SecretCommand {
     Map<String, Object> values = new LinkedHashMap<>();
     Iterator<String> typed = console.prompt(fields).iterator();
     fields.forEach(field -> values.put(field, typed.next()));
-    try (Backend backend = project.open(name(store), true)) {
+    try (Backend backend = open(console, project, store, true)) {
       console.line(
           "%s: %s", reference.path(), write(backend.secrets(), reference.path(), values, replace));
     }
@@ -66,8 +66,8 @@ final class SecretCommand {
       @Option(names = "--store", description = CONFIGURED) @Nullable Store store,
       @Option(names = "--reveal", description = "Shows the values.") boolean reveal,
       @Parameters(paramLabel = "PATH", description = PATH) String path) {
-    try (Backend backend = project.open(name(store), false)) {
-      SecretValue secret = read(backend.secrets(), path);
+    try (Backend backend = open(console, project, store, false)) {
+      SecretValue secret = read(backend, path, project);
       secret
           .values()
           .forEach((field, value) -> console.line("%s: %s", field, reveal ? value : "******"));
@@ -84,7 +84,7 @@ final class SecretCommand {
       @Option(names = "--store", description = CONFIGURED) @Nullable Store store,
       @Parameters(arity = "0..1", paramLabel = "PATH", defaultValue = "", description = PATH)
           String path) {
-    try (Backend backend = project.open(name(store), false)) {
+    try (Backend backend = open(console, project, store, false)) {
       paths(backend, path).forEach(each -> console.line("%s", each));
     }
   }
@@ -99,11 +99,11 @@ final class SecretCommand {
       @Parameters(arity = "0..*", paramLabel = "PATH", description = "Default: all secrets.")
           @Nullable List<String> paths) {
     int failed = 0;
-    try (Backend source = project.open(from.name(), false);
-        Backend target = project.open(to.name(), true)) {
+    try (Backend source = open(console, project, from, false);
+        Backend target = open(console, project, to, true)) {
       for (String path : paths == null ? paths(source, "") : paths) {
         try {
-          Map<String, @Nullable Object> fields = read(source.secrets(), path).values();
+          Map<String, @Nullable Object> fields = read(source, path, project).values();
           console.line("%s: %s", path, write(target.secrets(), path, fields, replace));
         } catch (LatchkeyException ex) {
           failed = 1;
@@ -114,8 +114,12 @@ final class SecretCommand {
     return failed;
   }
 
-  private static @Nullable String name(@Nullable Store store) {
-    return store == null ? null : store.name();
+  private static Backend open(
+      Console console, Project project, @Nullable Store store, boolean create) {
+    String type = store == null ? null : store.name();
+    Backend backend = project.open(type, create);
+    console.note("Store: " + project.describe(type, project.environment()));
+    return backend;
   }
 
   private static List<String> paths(Backend backend, String below) {
@@ -125,14 +129,20 @@ final class SecretCommand {
         .toList();
   }
 
-  private static SecretValue read(SecretSource source, String path) {
+  private static SecretValue read(Backend backend, String path, Project project) {
+    SecretSource source = backend.secrets();
+    String mount = path.replaceFirst("/.*", "");
     return source
         .read(path, null)
         .orElseThrow(
             () ->
                 new LatchkeyException(
                     "%s has no secret at %s".formatted(source.description(), path),
-                    "`latchkey secret list` lists the paths."));
+                    "`%s` lists the paths."
+                        .formatted(
+                            project
+                                .advice()
+                                .command("secret", "list", mount, "--store", backend.type()))));
   }
 
   /** Adds fields to those that the path has. */

@@ -6,9 +6,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Iterator;
-import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The output in a page of the documentation. {@code -Ddocs.write=true} writes it. */
 final class DocumentedOutput {
@@ -24,7 +24,9 @@ final class DocumentedOutput {
     String whole = Files.readString(file);
     String text = parts.length == 1 ? whole : section(whole, parts[1]);
     assertThat(BLOCK.matcher(text).results()).hasSameSizeAs(outputs);
-    Iterator<String> next = List.of(outputs).iterator();
+    // a reader is in the directory of the project
+    Iterator<String> next =
+        Stream.of(outputs).map(each -> each.replaceAll(" --project /[^\\s`]+", "")).iterator();
     String expected =
         BLOCK
             .matcher(text)

@@ -3,8 +3,10 @@ package dev.latchkey.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
+import dev.latchkey.command.EncryptedAttributes.Attribute;
 import dev.latchkey.fields.FieldCipherAutoConfiguration;
 import dev.latchkey.fields.FieldCiphers;
+import dev.latchkey.fields.value.internal.StoredForm;
 import dev.latchkey.test.internal.database.MariaDbServer;
 import dev.latchkey.test.internal.database.PostgresServer;
 import jakarta.persistence.EntityManager;
@@ -14,9 +16,11 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -57,7 +61,7 @@ class EncryptColumnCommandIntegrationTests {
   }
 
   @Test
-  void encryptsRowsOfPostgresThatTheApplicationThenReads() throws IOException {
+  void encryptsRowsOfPostgresThatTheApplicationThenReads() throws Exception {
     Map<String, Object> shop = configure(PostgresServer.shared().url(), "postgres");
     fill("generate_series(1, 700) as rows(n)");
 
@@ -71,7 +75,7 @@ class EncryptColumnCommandIntegrationTests {
   }
 
   @Test
-  void encryptsRowsOfMariaDbThatTheApplicationThenReads() throws IOException {
+  void encryptsRowsOfMariaDbThatTheApplicationThenReads() throws Exception {
     Map<String, Object> shop = configure(MariaDbServer.shared().url(), "root");
     fill("(select seq as n from seq_1_to_700) as numbers");
 
@@ -82,7 +86,7 @@ class EncryptColumnCommandIntegrationTests {
   }
 
   /** What the command printed in the end. */
-  private String movesRows(Map<String, Object> shop, String... alterations) throws IOException {
+  private String movesRows(Map<String, Object> shop, String... alterations) throws Exception {
     Run counted = Run.in(project, "encrypt-column", "--apply");
 
     assertThat(counted.err()).isEmpty();
@@ -97,7 +101,7 @@ class EncryptColumnCommandIntegrationTests {
     assertThat(planned.out()).contains("Nothing was changed");
     assertThat(encrypted()).isZero();
 
-    Run applied = Run.in(project, "encrypt-column", "--apply");
+    Run applied = new Terminal(Map.of()).type(Terminal.advisedBy(planned).get(0));
 
     assertThat(applied.err()).isEmpty();
     assertThat(applied.code()).isZero();
@@ -105,10 +109,89 @@ class EncryptColumnCommandIntegrationTests {
     assertThat(Run.in(project, "encrypt-column").out())
         .contains("shop_customer.first_name: 0 plain, 700 encrypted");
     readInApplication(shop);
+    assertThat(withoutStore().out()).contains("shop_customer.first_name: 0 plain, 700 encrypted");
     if (shop.get("spring.datasource.url").toString().contains("postgres")) {
-      DocumentedOutput.assertIn("encrypt-existing-rows.md", counted.out(), applied.out());
+      String store = "embedded store in " + project.resolve("store");
+      String vault = "Vault at https://vault.example.org:8200";
+      DocumentedOutput.assertIn(
+          "encrypt-existing-rows.md",
+          counted.out().replace(store, vault),
+          applied.out().replace(store, vault));
     }
     return applied.out();
+  }
+
+  private Run withoutStore() {
+    return new Terminal(Map.of("LATCHKEY_STORE_FILE_DIRECTORY", "none"))
+        .latchkey("encrypt-column", "--project", project);
+  }
+
+  @Test
+  void countsAndChecksClassesOfGradleWithoutAKeyset() throws IOException {
+    configure(PostgresServer.shared().url(), "postgres");
+    fill("generate_series(1, 3) as rows(n)");
+    Files.move(
+        project.resolve("target/classes"),
+        Files.createDirectories(project.resolve("build/classes/java")).resolve("main"));
+    Terminal otherOwner = new Terminal(Map.of("LATCHKEY_OWNER", "other"));
+
+    for (Run run :
+        List.of(withoutStore(), otherOwner.latchkey("encrypt-column", "--project", project))) {
+      assertThat(run.err()).isEmpty();
+      assertThat(run.out())
+          .contains("Counting without keyset", "shop_customer.born: 3 plain, 0 encrypted")
+          .contains("alter column first_name set data type varchar(255);");
+    }
+    assertThat(otherOwner.latchkey("encrypt-column", "--apply", "--project", project).err())
+        .contains("does not exist yet");
+  }
+
+  @Test
+  void countsBytesWithoutAKeyset() throws Exception {
+    Attribute scan =
+        new Attribute(
+            null,
+            "shop_customer",
+            "id",
+            null,
+            "scan",
+            byte[].class,
+            "customers",
+            null,
+            false,
+            "",
+            StoredForm.BYTES,
+            false);
+    for (List<String> database :
+        List.of(
+            List.of(PostgresServer.shared().url(), "postgres", "bytea"),
+            List.of(MariaDbServer.shared().url(), "root", "blob"))) {
+      DataSource source = new DriverManagerDataSource(database.get(0), database.get(1), "");
+      jdbc = JdbcClient.create(source);
+      jdbc.sql("create table shop_customer (id int, scan %s)".formatted(database.get(2))).update();
+      jdbc.sql("insert into shop_customer values (1, ?), (2, ?), (3, ?), (4, null)")
+          .params(Arrays.copyOf(new byte[] {1, -1}, 40), new byte[40], new byte[] {1})
+          .update();
+
+      assertThat(new StoredColumn(scan, source).count()).isEqualTo(new StoredColumn.Counts(2, 1));
+      dropRows();
+    }
+  }
+
+  @Test
+  void sendsTheTokenOfTheUserToNoDatabase() throws IOException {
+    configure(PostgresServer.shared().url(), "postgres");
+    String token = "hvs.token-of-the-user-7b1f";
+    Files.writeString(home.resolve("token"), token);
+    Files.writeString(
+        project.resolve("application.yml"),
+        "{latchkey.directory.root: '%s', spring.datasource.password: '${dir@token#}'}"
+            .formatted(home));
+
+    Run run =
+        new Terminal(Map.of("VAULT_TOKEN", token)).latchkey("encrypt-column", "--project", project);
+
+    assertThat(run.err()).startsWith("spring.datasource refers to your Vault token");
   }
 
   private void readInApplication(Map<String, Object> properties) {

@@ -2,14 +2,20 @@ package dev.latchkey.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.latchkey.command.internal.Invocation;
+import dev.latchkey.command.internal.Launcher;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine.Command;
 
 class LatchkeyCommandTests {
 
@@ -68,17 +74,28 @@ class LatchkeyCommandTests {
         .doesNotContain("canary");
   }
 
-  /** Spring's message quotes the property. */
+  /** A message of a library can quote a property. */
   @Test
-  void unexpectedFailureShowsNoValue(@TempDir Path project) throws IOException {
-    configure(project, "spring.profiles.active=canary 7b1f");
+  void unexpectedFailureShowsNoMessage() {
+    StringWriter err = new StringWriter();
 
-    Run run = Run.of("policy", "--project", project);
+    int code =
+        new Invocation(Launcher.of("latchkey"), Map.of())
+            .run(Defective.class, new PrintWriter(new StringWriter()), new PrintWriter(err));
 
-    assertThat(run.code()).isEqualTo(1);
-    assertThat(run.err())
-        .contains("Exception", "at dev.latchkey.command.internal.Project")
+    assertThat(code).isEqualTo(1);
+    assertThat(err.toString())
+        .contains("IllegalStateException", "at dev.latchkey.command.")
         .doesNotContain("canary");
+  }
+
+  @Command
+  static class Defective implements Runnable {
+
+    @Override
+    public void run() {
+      throw new IllegalStateException("canary");
+    }
   }
 
   private static void configure(Path project, String property) throws IOException {

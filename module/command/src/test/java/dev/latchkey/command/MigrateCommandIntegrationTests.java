@@ -77,7 +77,8 @@ class MigrateCommandIntegrationTests {
     assertThat(run.out())
         .contains(
             "path \"%s/data/shop\" { capabilities = [\"read\"] }".formatted(mount),
-            "latchkey policy --profiles prod | vault policy write shop-prod -");
+            "latchkey policy --profiles prod --project %s | vault policy write shop-prod -"
+                .formatted(project));
     assertThat(stored("shop"))
         .isEqualTo("{\"other\":\"stays\",\"spring.datasource.password\":\"s3cret-of-shop\"}");
     assertThat(stored("shop/prod")).contains("s3cret-of-prod");
@@ -91,9 +92,15 @@ class MigrateCommandIntegrationTests {
     String changes = Run.of("migrate", "--project", project).out();
 
     DocumentedOutput.assertIn(
-        "move-plaintext-secrets.md",
-        changes.replace(mount, "secret"),
-        migrate().out().replace(mount, "secret"));
+        "move-plaintext-secrets.md#Move the secrets",
+        forReaders(changes),
+        forReaders(migrate().out()));
+  }
+
+  private String forReaders(String output) {
+    return output
+        .replace(mount, "secret")
+        .replace(vault.uri().toString(), "https://vault.example.org:8200");
   }
 
   @Test

@@ -214,7 +214,7 @@ class MigrateCommandTests {
             To do by hand:
             src/main/resources/application-eu.yml:2 spring.config.import[1]: %s is not read; %s
             """
-                .formatted(location, action));
+                .formatted(location, action.replace("NAME`", "NAME --project " + project + "`")));
   }
 
   @Test

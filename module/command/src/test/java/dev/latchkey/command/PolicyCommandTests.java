@@ -42,6 +42,22 @@ class PolicyCommandTests {
   }
 
   @Test
+  void writesThePolicyToAFile() {
+    Path file = project.resolve("target/policy.hcl");
+
+    assertThat(Run.of("policy", "--project", project, "--output", file).out()).isEmpty();
+
+    assertThat(file).content().isEqualTo(Run.of("policy", "--project", project).out());
+  }
+
+  @Test
+  void pointsToProfilesIfNothingNeedsAPolicy() throws IOException {
+    Files.writeString(project.resolve("src/main/resources/application.yml"), "a: b");
+
+    assertThat(Run.of("policy", "--project", project).err()).contains("--profiles");
+  }
+
+  @Test
   void readsConfigurationOfProfiles() {
     assertThat(Run.of("policy", "--project", project, "--profiles", "cloud").out())
         .contains("path \"team/data/latchkey/shop/orders\"")

@@ -29,8 +29,32 @@ class RunnableJarIntegrationTests {
   }
 
   @Test
-  void endsWithTheExitCodeOfTheCommand() throws Exception {
-    assertThat(run("policy", "admin").code()).isEqualTo(1);
+  void endsWithTheExitCodeOfTheCommandAndAdvisesTheJar() throws Exception {
+    Files.writeString(
+        project.resolve("application.yml"), "spring.datasource.url: jdbc:mysql://a/b");
+
+    Run run = run("database", "postgres");
+
+    assertThat(run.code()).isEqualTo(1);
+    assertThat(run.err()).containsPattern("`java -jar .*-exec.jar'? database mysql`");
+  }
+
+  @Test
+  void launcherOfTheArchiveRunsThroughALinkOnThePath(@TempDir Path home) throws Exception {
+    Path bin = Archive.unpack(home.resolve("my tools"));
+    Files.createSymbolicLink(home.resolve("latchkey"), home.relativize(bin.resolve("latchkey")));
+    Files.writeString(project.resolve("application.yml"), "db.password: Zk48qLp2-one");
+    ProcessBuilder shell =
+        new ProcessBuilder("sh", "-c", "latchkey --version && latchkey migrate --path 'a/b'");
+    shell.environment().merge("PATH", home.toString(), (path, first) -> first + ":" + path);
+    shell.environment().put("JAVA_HOME", System.getProperty("java.home"));
+
+    Run run = Terminal.execute(shell.directory(project.toFile()), "");
+
+    assertThat(run.out())
+        .startsWith("latchkey " + Archive.VERSION + "\n")
+        .contains("\n    latchkey migrate --path a/b --apply\n");
+    assertThat(bin.resolve("latchkey.cmd")).content().startsWith("@echo off\r\n");
   }
 
   private Run run(String... arguments) throws IOException, InterruptedException {

@@ -54,7 +54,7 @@ class SecretCommandIntegrationTests {
   void embeddedStoreTakesAndReturnsSecret() {
     Run put = typing(CANARY, "secret", "put", "--store", "file", path("db"), "password");
 
-    assertThat(put.err()).isEmpty();
+    assertThat(put.err().lines()).singleElement().asString().startsWith("Store: embedded store in");
     assertThat(put.code()).isZero();
     assertThat(run("secret", "list", "--store", "file").out())
         .isEqualToIgnoringNewLines(path("db"));
@@ -128,7 +128,7 @@ class SecretCommandIntegrationTests {
             "get %s/shop/mail", "list %s", "copy --from file --to vault")) {
       String arguments = "secret " + command.formatted(mount);
       Run run = typing("shop\n" + CANARY, arguments.split(" "));
-      assertThat(run.err()).isEmpty();
+      assertThat(run.err().lines()).isNotEmpty().allMatch(line -> line.startsWith("Store: "));
       session.append("$ latchkey %s\n%s\n".formatted(arguments, run.out()));
     }
 
@@ -218,8 +218,8 @@ class SecretCommandIntegrationTests {
   void putWritesWhereTheReferenceReads() {
     String copied = path("db") + "?version=1";
 
-    assertThat(typing(CANARY, "secret", "put", "--store", "file", copied, "password").err())
-        .isEmpty();
+    assertThat(typing(CANARY, "secret", "put", "--store", "file", copied, "password").code())
+        .isZero();
 
     assertThat(run("secret", "get", "--store", "file", "--reveal", path("db")).out())
         .isEqualToIgnoringNewLines("password: " + CANARY);

@@ -31,13 +31,17 @@ final class StoppingMigration {
 
     @Override
     public void write(char[] text, int offset, int length) {
-      System.out.print(new String(text, offset, length));
+      String line = new String(text, offset, length);
+      if (line.startsWith("Wrote ") || line.startsWith("Changed ")) {
+        steps--;
+      }
+      System.out.print(line);
       System.out.flush();
     }
 
     @Override
     public void flush() {
-      if (--steps == 0) {
+      if (steps == 0) {
         try {
           System.in.read(); // until the process is killed
         } catch (IOException ex) {

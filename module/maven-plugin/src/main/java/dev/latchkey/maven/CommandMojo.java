@@ -1,12 +1,17 @@
 package dev.latchkey.maven;
 
 import dev.latchkey.command.LatchkeyCommand;
+import dev.latchkey.command.internal.Invocation;
+import dev.latchkey.command.internal.ProjectLayout;
 import java.io.File;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.apache.maven.plugin.AbstractMojo;
 import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.Parameter;
@@ -16,14 +21,19 @@ import org.jspecify.annotations.Nullable;
 /** Runs one subcommand of {@code latchkey} for the project. */
 abstract class CommandMojo extends AbstractMojo {
 
+  private static final Pattern ARGUMENT = Pattern.compile("\"([^\"]*)\"|'([^']*)'|(\\S+)");
+
   private final String name;
 
-  /** Further arguments of the command, separated by spaces. */
+  /** Further arguments of the command, separated by spaces. Quotes keep spaces in one. */
   @Parameter(property = "args")
   private @Nullable String args;
 
   @Parameter(defaultValue = "${basedir}", readonly = true)
   private @Nullable File directory;
+
+  @Parameter(defaultValue = "${reactorProjects}", readonly = true)
+  private List<MavenProject> reactor = List.of();
 
   CommandMojo(String name) {
     this.name = name;
@@ -46,19 +56,54 @@ abstract class CommandMojo extends AbstractMojo {
 
   @Override
   public void execute() throws MojoFailureException {
+    List<String> given =
+        ARGUMENT
+            .matcher(args == null ? "" : args)
+            .results()
+            .map(each -> each.group(each.group(3) != null ? 3 : each.group(1) != null ? 1 : 2))
+            .toList();
+    Path project = Path.of(String.valueOf(directory));
+    // audit runs once, for all modules
+    if (!name.equals("audit") && reactor.size() > 1 && !isApplication(project, given)) {
+      getLog().info("Skipped: the module has no configuration of an application");
+      return;
+    }
     List<String> arguments = new ArrayList<>(List.of(name));
     arguments.addAll(options());
-    if (args != null) {
-      arguments.addAll(List.of(args.strip().split("\\s+")));
+    arguments.addAll(given);
+    if (value("--project", given).isEmpty()) {
+      arguments.addAll(List.of("--project", project.toString()));
     }
-    arguments.addAll(List.of("--project", String.valueOf(directory)));
+    Invocation invocation = new Invocation(MavenLauncher.ofProcess(), System.getenv());
     int code =
-        LatchkeyCommand.run(
-            new PrintWriter(System.out, true),
-            new PrintWriter(System.err, true),
-            arguments.toArray(String[]::new));
+        new CommandThreads()
+            .run(
+                () ->
+                    invocation.run(
+                        LatchkeyCommand.class,
+                        new PrintWriter(System.out, true),
+                        new PrintWriter(System.err, true),
+                        arguments.toArray(String[]::new)));
     if (code != 0) {
       throw new MojoFailureException("latchkey %s ended with exit code %s".formatted(name, code));
     }
+  }
+
+  /** If no module has a configuration, none is skipped, so that the command says what is wrong. */
+  private boolean isApplication(Path project, List<String> given) {
+    String names = value("--config-name", given).orElse("application");
+    ProjectLayout layout = new ProjectLayout(List.of(names.split(",", -1)));
+    return layout.hasConfiguration(project)
+        || reactor.stream().noneMatch(each -> layout.hasConfiguration(each.getBasedir().toPath()));
+  }
+
+  private static Optional<String> value(String option, List<String> arguments) {
+    int index = arguments.indexOf(option);
+    return index >= 0
+        ? arguments.stream().skip(index + 1L).findFirst()
+        : arguments.stream()
+            .filter(each -> each.startsWith(option + "="))
+            .map(each -> each.substring(option.length() + 1))
+            .findFirst();
   }
 }

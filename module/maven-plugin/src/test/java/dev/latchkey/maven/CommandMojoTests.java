@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.apache.maven.plugin.MojoFailureException;
+import org.apache.maven.project.MavenProject;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -47,6 +50,75 @@ class CommandMojoTests {
     assertThatExceptionOfType(MojoFailureException.class)
         .isThrownBy(() -> run(new PolicyMojo(), "--unknown"))
         .withMessage("latchkey policy ended with exit code 2");
+  }
+
+  @Test
+  void advisesGoalsWithTheSameProfilesAndProject(CapturedOutput output) throws Exception {
+    Files.writeString(project.resolve("pom.xml"), "<project/>");
+    Files.writeString(project.resolve("application-prod.yml"), "db.password: Zk48qLp2-one");
+
+    run(new MigrateMojo(), "--profiles prod");
+
+    assertThat(output.getOut())
+        .containsPattern(
+            "mvn -q -f \\S+ dev.latchkey:latchkey-maven-plugin:(\\S+:)?migrate -Dapply"
+                + " '-Dargs=--profiles prod'\n");
+  }
+
+  @Test
+  void readsArgumentsAsItsAdviceQuotesThem() throws Exception {
+    Path file = project.resolve("my policies/shop.hcl");
+    String advice =
+        new MavenLauncher("mvn", project.getParent())
+            .command(
+                List.of("policy", "--output", file.toString(), "--project", project.toString()));
+    Process shell = new ProcessBuilder("sh", "-c", "printf '%s\\n' " + advice).start();
+    String last = shell.inputReader().lines().reduce((first, second) -> second).orElseThrow();
+
+    assertThat(last).startsWith("-Dargs=").endsWith("--project " + project.getFileName());
+    run(new PolicyMojo(), last.substring(7).replaceFirst("\\S+$", project.toString()));
+
+    assertThat(file).content().contains("latchkey/shop/orders");
+  }
+
+  @Test
+  void skipsModulesWithoutAnApplication(@TempDir Path root, CapturedOutput output)
+      throws Exception {
+    List<MavenProject> reactor = List.of(new MavenProject(), new MavenProject());
+    reactor.get(0).setFile(root.resolve("pom.xml").toFile());
+    reactor.get(1).setFile(project.resolve("pom.xml").toFile());
+
+    for (MavenProject each : reactor) {
+      PolicyMojo goal = new PolicyMojo();
+      ReflectionTestUtils.setField(goal, "reactor", reactor);
+      ReflectionTestUtils.setField(goal, "directory", each.getBasedir());
+      goal.execute();
+    }
+
+    assertThat(output.getOut()).containsOnlyOnce("Skipped").contains("latchkey/shop/orders\"");
+  }
+
+  /** Maven closes the class loader of the plugin while a request can be on its way. */
+  @Test
+  void printsNoFailureOfAThreadThatOutlastsTheCommand(CapturedOutput output) throws Exception {
+    List<Thread> threads = new ArrayList<>();
+    Runnable failing =
+        () -> {
+          throw new NoClassDefFoundError(Thread.currentThread().getName());
+        };
+    new CommandThreads()
+        .run(
+            () -> {
+              threads.addAll(List.of(new Thread(failing, "early"), new Thread(failing, "late")));
+              threads.get(0).start();
+              threads.get(0).join();
+              return 0;
+            });
+
+    threads.get(1).start();
+    threads.get(1).join();
+
+    assertThat(output.getErr()).contains("Error: early").doesNotContain("Error: late");
   }
 
   /** Maven sets the parameters of a goal in the same way. */

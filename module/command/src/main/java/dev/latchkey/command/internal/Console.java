@@ -32,6 +32,13 @@ public final class Console {
     print(format.formatted(arguments) + System.lineSeparator());
   }
 
+  /** Prints a line to standard error, so that it is not part of a result in a pipe. */
+  public void note(String text) {
+    PrintWriter err = Objects.requireNonNull(command).commandLine().getErr();
+    err.println(text);
+    err.flush();
+  }
+
   /** Reads one secret, as {@link #prompt(List)} does. */
   public String prompt(String name) {
     return prompt(List.of(name)).get(0);

@@ -1,7 +1,6 @@
 package dev.latchkey.command.internal;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -31,6 +30,8 @@ final class FilteredResources extends DefaultResourceLoader {
 
   private final Path project;
 
+  private String lastRead = "the configuration";
+
   FilteredResources(Path project, ClassLoader classes) {
     super(classes);
     this.project = project;
@@ -48,6 +49,11 @@ final class FilteredResources extends DefaultResourceLoader {
     }
   }
 
+  /** The file that was opened last, which is the one that Spring Boot failed to parse. */
+  String lastRead() {
+    return lastRead;
+  }
+
   private String filtered(String text) {
     return NAME.matcher(text)
         .replaceAll(
@@ -58,7 +64,8 @@ final class FilteredResources extends DefaultResourceLoader {
   private String artifact() {
     try {
       Path pom = project.resolve("pom.xml");
-      Matcher artifact = ARTIFACT.matcher(Files.exists(pom) ? Files.readString(pom, UTF_8) : "");
+      Matcher artifact =
+          ARTIFACT.matcher(Files.exists(pom) ? Files.readString(pom, ISO_8859_1) : "");
       return artifact.find() ? artifact.group("name") : String.valueOf(project.getFileName());
     } catch (IOException ex) {
       throw new UncheckedIOException(ex);
@@ -73,6 +80,8 @@ final class FilteredResources extends DefaultResourceLoader {
 
     @Override
     public InputStream getInputStream() throws IOException {
+      Path file = getFile().toPath();
+      lastRead = (file.startsWith(project) ? project.relativize(file) : file).toString();
       try (InputStream stream = super.getInputStream()) {
         // any byte is a character in ISO 8859-1
         String text = new String(stream.readAllBytes(), ISO_8859_1);

@@ -1,14 +1,16 @@
 package dev.latchkey.command.internal;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.Printable;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.store.Backend;
 import dev.latchkey.store.SecretSources;
 import dev.latchkey.store.StoreContext;
-import java.net.MalformedURLException;
-import java.net.URL;
-import java.net.URLClassLoader;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -17,12 +19,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.context.config.ConfigDataEnvironmentPostProcessor;
 import org.springframework.core.env.ConfigurableEnvironment;
-import org.springframework.core.env.MapPropertySource;
-import org.springframework.core.env.StandardEnvironment;
-import org.yaml.snakeyaml.error.YAMLException;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The application in a directory, with its configuration as Spring Boot reads it. */
 public final class Project {
@@ -39,8 +39,18 @@ public final class Project {
       names = "--profiles",
       paramLabel = "PROFILE",
       split = ",",
-      description = "Active profiles, separated by commas.")
+      description = "Active profiles, separated by commas. Replaces spring.profiles.active.")
   private List<String> profiles = List.of();
+
+  @Option(
+      names = "--config-name",
+      paramLabel = "NAME",
+      split = ",",
+      description = "Name of the configuration files, as spring.config.name. Default: application.")
+  private List<String> names = List.of();
+
+  @Spec(Spec.Target.MIXEE)
+  private @Nullable CommandSpec command;
 
   public Path directory() {
     if (!Files.isDirectory(directory)) {
@@ -51,46 +61,51 @@ public final class Project {
     return directory.toAbsolutePath().normalize();
   }
 
+  /** The profiles that the user named. */
+  public List<String> profiles() {
+    return profiles;
+  }
+
+  /** The names of the configuration files, without profile and extension. */
+  public List<String> configurationNames() {
+    String configured =
+        System.getProperty(
+            "spring.config.name", variables().getOrDefault("SPRING_CONFIG_NAME", "application"));
+    return names.isEmpty() ? List.of(configured.strip().split("\\s*,\\s*", -1)) : names;
+  }
+
+  public Advice advice() {
+    return Advice.of(requireNonNull(command));
+  }
+
+  /** Fails in the root of a build whose applications are in its modules. */
+  public void requireApplication() {
+    List<String> modules = new ProjectLayout(configurationNames()).applicationsBelow(directory());
+    if (!modules.isEmpty()) {
+      throw new LatchkeyException(
+          "There is no configuration of an application in %s itself".formatted(directory()),
+          String.join("\n", modules.stream().map(advice()::forModule).toList()));
+    }
+  }
+
   /** Reads the configuration files; resolves no reference to a secret. */
   public ConfigurableEnvironment environment() {
-    StandardEnvironment environment = new StandardEnvironment();
-    String root = directory().toUri().toString();
-    String resources = root + "src/main/resources/";
-    environment
-        .getPropertySources()
-        .addFirst(
-            new MapPropertySource(
-                "project",
-                Map.of(
-                    ServerImports.PROPERTY,
-                    true,
-                    "spring.config.on-not-found",
-                    "ignore",
-                    "spring.config.location",
-                    "optional:%2$s;optional:%2$sconfig/,optional:%1$s;optional:%1$sconfig/;optional:%1$sconfig/*/"
-                        .formatted(root, resources))));
+    return environment(profiles);
+  }
+
+  /** Reads the configuration files for other profiles. */
+  public ConfigurableEnvironment environment(List<String> profiles) {
     try {
-      ConfigDataEnvironmentPostProcessor.applyTo(
-          environment,
-          new FilteredResources(
-              directory(),
-              new URLClassLoader(new URL[] {url(resources)}, getClass().getClassLoader())),
-          null,
-          profiles.toArray(String[]::new));
-      return environment;
-    } catch (YAMLException ex) {
-      // its message quotes the file, which can contain secrets
-      throw new LatchkeyException(
-          "The configuration in %s is not valid YAML".formatted(directory()),
-          "Correct it: `latchkey audit` shows the file and the line.");
+      return new ProjectConfiguration(directory(), configurationNames(), variables())
+          .read(profiles);
+    } catch (IOException ex) {
+      throw new UncheckedIOException(ex);
     }
   }
 
   /** Opens the store that the application is configured to use. Creates none. */
   public Backend open(ConfigurableEnvironment environment) {
-    return Backend.create(
-        new StoreContext(environment, Clock.systemUTC(), null)
-            .ofAnotherStore(Map.of(EMBEDDED, embedded(environment))));
+    return open(environment, Map.of(EMBEDDED, embedded(environment)), false);
   }
 
   /** The source of each prefix: the store for Vault's, and others. */
@@ -116,10 +131,8 @@ public final class Project {
    */
   public Backend open(@Nullable String type, boolean create) {
     ConfigurableEnvironment environment = environment();
-    boolean isVault =
-        type == null ? environment.containsProperty("latchkey.vault.uri") : type.equals("vault");
     Map<String, Object> properties = new HashMap<>();
-    if (isVault) {
+    if (isVault(type, environment)) {
       properties.put("latchkey.store.type", "vault");
       properties.put("latchkey.kms.type", "transit");
     } else {
@@ -128,24 +141,57 @@ public final class Project {
       properties.put("latchkey.vault.uri", "");
       properties.put(EMBEDDED, embedded(environment));
     }
-    StoreContext context = new StoreContext(environment, Clock.systemUTC(), null);
-    if (!create) {
-      return Backend.create(context.ofAnotherStore(properties));
-    }
-    environment.getPropertySources().addFirst(new MapPropertySource("store", properties));
-    return Backend.create(context);
+    return open(environment, properties, create);
+  }
+
+  /** The user's token is in no other environment than that of this connection. */
+  private Backend open(
+      ConfigurableEnvironment environment, Map<String, Object> properties, boolean create) {
+    ConfigurableEnvironment own =
+        new VaultVariables(variables())
+            .forConnection(Environments.overridden(environment, properties));
+    StoreContext context = new StoreContext(own, Clock.systemUTC(), null);
+    return Backend.create(create ? context : context.ofAnotherStore(Map.of()));
+  }
+
+  /** Where {@link #open(String, boolean)} finds secrets. Asks no server. */
+  public String describe(@Nullable String type, ConfigurableEnvironment environment) {
+    return Printable.name(
+        isVault(type, environment)
+            ? new VaultVariables(variables()).describe(environment)
+            : "embedded store in " + embedded(environment));
+  }
+
+  /** Where an open store has its keysets, and its secrets if they are elsewhere. */
+  public String describeOpen(Backend backend, ConfigurableEnvironment environment) {
+    String type = backend.type();
+    String keysets = type.matches("vault|file") ? describe(type, environment) : type;
+    return !type.equals("vault") && isVault(null, environment)
+        ? "%s; secrets in %s".formatted(keysets, describe("vault", environment))
+        : keysets;
+  }
+
+  /** Whether a text contains the token with which the user logs in to Vault's own command. */
+  public boolean revealsToken(String text) {
+    return new VaultVariables(variables()).isTokenIn(text);
+  }
+
+  /** The namespace that the configuration names; empty if there is none. */
+  public static String namespace(ConfigurableEnvironment environment) {
+    String namespace = Environments.text("latchkey.vault.namespace", environment);
+    return namespace.contains("${") ? "" : namespace;
+  }
+
+  private static boolean isVault(@Nullable String type, ConfigurableEnvironment environment) {
+    return type == null ? environment.containsProperty("latchkey.vault.uri") : type.equals("vault");
+  }
+
+  private Map<String, String> variables() {
+    return Invocation.of(requireNonNull(command)).variables();
   }
 
   /** The configured directory, relative to the project. */
   private String embedded(ConfigurableEnvironment environment) {
     return directory().resolve(environment.getProperty(EMBEDDED, ".latchkey")).toString();
-  }
-
-  private static URL url(String text) {
-    try {
-      return new URL(text);
-    } catch (MalformedURLException ex) {
-      throw new IllegalStateException(ex);
-    }
   }
 }

@@ -3,7 +3,7 @@ package dev.latchkey.command.migrate;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.autoconfigure.internal.ConfiguredPolicies;
+import dev.latchkey.autoconfigure.internal.BootVersion;
 import dev.latchkey.command.audit.internal.GitHistory;
 import dev.latchkey.command.audit.internal.Hit;
 import dev.latchkey.command.audit.internal.Scan;
@@ -11,10 +11,12 @@ import dev.latchkey.command.audit.internal.rule.PropertyMetadata;
 import dev.latchkey.command.audit.internal.rule.SecretRules;
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.Project;
+import dev.latchkey.command.migrate.internal.BootVersions;
 import dev.latchkey.command.migrate.internal.Jasypt;
 import dev.latchkey.command.migrate.internal.Migration;
+import dev.latchkey.command.migrate.internal.NewPolicies;
 import dev.latchkey.command.migrate.internal.Plan;
-import dev.latchkey.internal.Shell;
+import dev.latchkey.internal.ByteOrderMark;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.store.Backend;
 import java.io.IOException;
@@ -22,11 +24,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.util.PlaceholderResolutionException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -75,35 +78,103 @@ public final class MigrateCommand implements Callable<Integer> {
       description = "Reads the password of jasypt from a file instead.")
   private @Nullable Path jasyptPasswordFile;
 
+  @Option(
+      names = "--ignore-boot-version",
+      description = "Also changes a project whose Spring Boot is older than 4.0.")
+  private boolean ignoreBootVersion;
+
   @Override
   public Integer call() throws IOException {
     Path directory = project.directory();
+    Optional<BootVersion> boot = BootVersions.of(directory, classPath);
+    boolean canApply = canUseStarter(boot);
     ConfigurableEnvironment environment = project.environment();
-    ConfigurationPropertySources.attach(environment);
     SecretRules rules = new SecretRules(PropertyMetadata.on(directory, classPath));
     Scan scan = Scan.of(directory, false, rules);
-    Plan plan = new Plan(directory, scan, path(environment), rules, jasypt(environment));
+    Plan plan = new Plan(project, scan, path(environment), jasypt(environment));
     List<String> committed =
         GitHistory.committed(directory, scan.hits()).orElse(Set.of()).stream()
             .map(Hit::toString)
             .sorted()
             .toList();
-    if (!apply) {
-      print(plan.diff());
-      console.print(
-          plan.isEmpty()
-              ? "No secret to move.\n"
-              : "\nNothing was changed. To do so, add --apply, or -Dapply in Maven.\n");
-    } else if (!plan.isEmpty()) {
-      failWithoutStore(environment);
-      try (Backend backend = Backend.create(environment)) {
-        new Migration(backend.secrets(), line -> console.print(line + "\n")).run(plan);
+    List<String> manual = new ArrayList<>(plan.manual());
+    if (!plan.isEmpty()) {
+      if (apply) {
+        apply(plan, environment);
+      } else {
+        show(plan, environment, canApply);
       }
-      printPolicies(plan);
+      if (boot.isEmpty() && BootVersions.hasBuild(directory)) {
+        manual.add("check that Spring Boot is 4.0 or later: the build files do not say");
+      }
+    } else if (!apply && plan.modules().isEmpty()) {
+      console.print(
+          manual.isEmpty() ? "No secret to move.\n" : "No secret can be moved for you.\n");
     }
-    print("To do by hand:", plan.manual());
+    print(
+        "To migrate separately:",
+        plan.modules().stream().map(project.advice()::forModule).toList());
+    print("To do by hand:", manual);
     print("In Git's history, so rotate them too:", committed);
-    return 0;
+    return apply && plan.isEmpty() && !plan.modules().isEmpty() ? 1 : 0;
+  }
+
+  /** Without the starter, the application would use the text of a reference as its password. */
+  private boolean canUseStarter(Optional<BootVersion> boot) {
+    if (ignoreBootVersion || boot.isEmpty() || !boot.get().isBefore(new BootVersion("4.0"))) {
+      return true;
+    }
+    String problem =
+        "Spring Boot %s cannot use Latchkey's starter, which requires 4.0 or later"
+            .formatted(boot.get());
+    String action =
+        "Upgrade Spring Boot first. To move the secrets anyway, add --ignore-boot-version: until"
+            + " the upgrade, the application cannot resolve the references.";
+    if (apply) {
+      throw new LatchkeyException(problem, "Nothing was changed. " + action);
+    }
+    console.print("%s.\n%s\n\n".formatted(problem, action));
+    return false;
+  }
+
+  private void show(Plan plan, ConfigurableEnvironment environment, boolean canApply) {
+    String obstacle = "";
+    try {
+      failWithoutStore(environment);
+      printTarget(project.describe(null, environment), environment);
+    } catch (LatchkeyException | PlaceholderResolutionException ex) {
+      printTarget("none yet", environment);
+      obstacle = "set latchkey.vault.uri, and ";
+    }
+    print(plan.diff());
+    console.print(
+        canApply
+            ? "\nNothing was changed. To make the changes, %srun:\n\n    %s\n"
+                .formatted(obstacle, project.advice().with("--apply").again())
+            : "\nNothing was changed.\n");
+  }
+
+  private void apply(Plan plan, ConfigurableEnvironment environment) {
+    failWithoutStore(environment);
+    try (Backend backend = project.open(null, true)) {
+      printTarget(project.describe(null, environment), environment);
+      new Migration(backend.secrets(), line -> console.print(line + "\n")).run(plan);
+    }
+    if (environment.containsProperty("latchkey.vault.uri")) {
+      String name = Plan.name(path(environment).replaceFirst(".*/", ""));
+      new NewPolicies(project, console).print(name, plan.profiles());
+    }
+  }
+
+  private void printTarget(String store, ConfigurableEnvironment environment) {
+    console.print("Store: %s\n".formatted(store));
+    if (path == null && !environment.containsProperty("spring.application.name")) {
+      console.print(
+          ("Warning: the path %s is named after the directory, which other applications may share."
+                  + "\nTo choose it, set spring.application.name, or add --path.\n")
+              .formatted(path(environment)));
+    }
+    console.print("\n");
   }
 
   private void print(String title, List<String> lines) {
@@ -132,7 +203,7 @@ public final class MigrateCommand implements Callable<Integer> {
 
   private @Nullable Jasypt jasypt(ConfigurableEnvironment environment) throws IOException {
     if (jasyptPasswordFile != null) {
-      String password = Files.readString(jasyptPasswordFile, UTF_8).strip();
+      String password = ByteOrderMark.strip(Files.readString(jasyptPasswordFile, UTF_8)).strip();
       return new Jasypt(password.toCharArray(), environment);
     }
     return promptForJasyptPassword
@@ -143,7 +214,7 @@ public final class MigrateCommand implements Callable<Integer> {
   /** The embedded store would be the default, but only this machine can read it. */
   private static void failWithoutStore(ConfigurableEnvironment environment) {
     if (!environment.containsProperty("latchkey.vault.uri")
-        && !environment.containsProperty("latchkey.store.type")) {
+        && !environment.getProperty("latchkey.store.type", "").strip().equalsIgnoreCase("file")) {
       throw new LatchkeyException(
           "latchkey.vault.uri is not set, so there is no store to move secrets to",
           """
@@ -153,25 +224,6 @@ public final class MigrateCommand implements Callable<Integer> {
 
           To use the embedded store of this machine instead, set latchkey.store.type=file.\
           """);
-    }
-  }
-
-  /** The application now needs to read what was written. */
-  private void printPolicies(Plan plan) {
-    ConfigurableEnvironment changed = project.environment();
-    if (changed.containsProperty("latchkey.vault.uri")) {
-      String name = name(changed);
-      console.print("\nPolicy of the application:\n\n");
-      console.print(ConfiguredPolicies.of("application", changed));
-      List<String> commands = new ArrayList<>();
-      commands.add(Shell.command("    latchkey policy | vault policy write %s -", name));
-      for (String profile : plan.profiles()) {
-        commands.add(
-            Shell.command(
-                "    latchkey policy --profiles %2$s | vault policy write %1$s-%2$s -",
-                name, profile));
-      }
-      print("To write the policies, an operator runs:\n", commands);
     }
   }
 }

@@ -1,15 +1,13 @@
 package dev.latchkey.command.migrate.internal;
 
 import dev.latchkey.command.audit.internal.file.TextFile;
+import dev.latchkey.command.internal.Version;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -51,8 +49,10 @@ record BuildFile(TextFile file) {
             ? element("groupId", "dev.latchkey")
                 + found.group("space")
                 + element("artifactId", "latchkey-spring-boot-starter")
-                + version().map(each -> found.group("space") + element("version", each)).orElse("")
-            : LATCHKEY + version().map(each -> ":" + each).orElse("");
+                + Version.current()
+                    .map(each -> found.group("space") + element("version", each))
+                    .orElse("")
+            : LATCHKEY + Version.current().map(each -> ":" + each).orElse("");
     long line = text.substring(0, found.start()).lines().count();
     return new ChangedFile(
         file,
@@ -80,20 +80,5 @@ record BuildFile(TextFile file) {
 
   private static String element(String name, String text) {
     return "<%1$s>%2$s</%1$s>".formatted(name, text);
-  }
-
-  /** The version of this command, which Maven writes into the jar. */
-  private static Optional<String> version() {
-    try (InputStream stream =
-        BuildFile.class.getResourceAsStream(
-            "/META-INF/maven/dev.latchkey/latchkey-command/pom.properties")) {
-      Properties properties = new Properties();
-      if (stream != null) {
-        properties.load(stream);
-      }
-      return Optional.ofNullable(properties.getProperty("version"));
-    } catch (IOException ex) {
-      throw new UncheckedIOException(ex);
-    }
   }
 }

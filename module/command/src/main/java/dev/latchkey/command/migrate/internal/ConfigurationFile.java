@@ -2,7 +2,7 @@ package dev.latchkey.command.migrate.internal;
 
 import dev.latchkey.command.audit.internal.file.Setting;
 import dev.latchkey.command.audit.internal.file.TextFile;
-import dev.latchkey.internal.Shell;
+import dev.latchkey.command.internal.Advice;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -29,25 +29,30 @@ record ConfigurationFile(
 
   private static final String EXTENSION = "\\.(?:properties|ya?ml)";
 
-  private static final Pattern NAME =
-      Pattern.compile(
-          "(?:%s(?:config/)?|(?<external>config/)(?:[^/]+/)?)?application(?:-(?<profile>.+))?%s"
-              .formatted(RESOURCES, EXTENSION));
-
   private static final Pattern LOCATION =
       Pattern.compile(
           "(?:optional:)?(?<prefix>classpath:/?|file:)?(?<directory>.*/)?(?<name>[^/]*?)"
               + "(?<extension>\\.\\w+)?");
 
-  static boolean isName(String name) {
-    return NAME.matcher(name).matches();
+  /**
+   * The paths of the files that Spring Boot reads on its own.
+   *
+   * @param names as in {@code spring.config.name}
+   */
+  static Pattern named(List<String> names) {
+    return Pattern.compile(
+        "(?:%s(?:config/)?|(?<external>config/)(?:[^/]+/)?)?(?:%s)(?:-(?<profile>[^/]+))?%s"
+            .formatted(
+                RESOURCES,
+                String.join("|", names.stream().map(Pattern::quote).toList()),
+                EXTENSION));
   }
 
   /** The files of an application among those of its project. */
-  static List<ConfigurationFile> among(List<TextFile> files) {
+  static List<ConfigurationFile> among(List<TextFile> files, Pattern named) {
     Map<String, ConfigurationFile> found = new LinkedHashMap<>();
     for (TextFile file : files) {
-      Matcher name = NAME.matcher(file.name());
+      Matcher name = named.matcher(file.name());
       if (name.matches()) {
         String folder = name.group("external") == null ? "" : "/config";
         found.put(file.name(), of(file, folder, name));
@@ -87,14 +92,16 @@ record ConfigurationFile(
    *
    * @param path path of the application in the store
    */
-  Stream<String> unread(Setting setting, String path) {
+  Stream<String> unread(Setting setting, String path, Advice advice) {
     return locations(setting)
-        .flatMap(each -> instead(each, path).map((each + " is not read; ")::concat).stream());
+        .flatMap(
+            each -> instead(each, path, advice).map((each + " is not read; ")::concat).stream());
   }
 
-  private Optional<String> instead(String text, String path) {
+  private Optional<String> instead(String text, String path, Advice advice) {
     String write =
-        Shell.command("write its secrets with `latchkey secret put %s NAME`, and ", path);
+        "write its secrets with `%s`, and "
+            .formatted(advice.command("secret", "put", path, "NAME"));
     if (text.matches("(?:optional:)?(?:configtree|env):.*")) {
       return Optional.of(write + "import latchkey:%s instead".formatted(path));
     }

@@ -9,8 +9,6 @@ import java.security.GeneralSecurityException;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import javax.crypto.Cipher;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.IvParameterSpec;
@@ -23,8 +21,6 @@ import org.springframework.core.env.Environment;
  * vector if the algorithm has one, and the ciphertext.
  */
 public final class Jasypt {
-
-  private static final Pattern ENCRYPTED = Pattern.compile("\\s*ENC\\((.*)\\)\\s*", Pattern.DOTALL);
 
   private static final String PREFIX = "jasypt.encryptor.";
 
@@ -51,20 +47,13 @@ public final class Jasypt {
             .contains("No");
   }
 
-  static boolean isEncrypted(String value) {
-    return ENCRYPTED.matcher(value).matches();
-  }
-
   /**
+   * @param encrypted a value without its prefix and suffix
    * @param location where the value is, for messages
    */
-  String decrypt(String value, String location) {
-    Matcher encrypted = ENCRYPTED.matcher(value);
-    if (!encrypted.matches()) {
-      throw new IllegalArgumentException("Not encrypted");
-    }
+  String decrypt(String encrypted, String location) {
     try {
-      ByteBuffer message = ByteBuffer.wrap(decoded(encrypted.group(1).strip()));
+      ByteBuffer message = ByteBuffer.wrap(decoded(encrypted.strip()));
       Cipher cipher = Cipher.getInstance(algorithm);
       byte[] salt = new byte[cipher.getBlockSize()];
       message.get(salt);

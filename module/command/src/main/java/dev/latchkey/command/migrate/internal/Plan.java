@@ -1,15 +1,16 @@
 package dev.latchkey.command.migrate.internal;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.command.audit.internal.Hit;
 import dev.latchkey.command.audit.internal.Scan;
 import dev.latchkey.command.audit.internal.file.Setting;
 import dev.latchkey.command.audit.internal.file.Setting.Form;
 import dev.latchkey.command.audit.internal.file.TextFile;
 import dev.latchkey.command.audit.internal.rule.PlaintextSecret;
 import dev.latchkey.command.audit.internal.rule.SecretRules;
+import dev.latchkey.command.internal.Advice;
+import dev.latchkey.command.internal.Project;
+import dev.latchkey.command.internal.Version;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -30,9 +31,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Plan {
 
-  private static final Pattern BOOTSTRAP =
-      Pattern.compile("(?:.*/)?bootstrap(?:-.+)?\\.(?:properties|ya?ml)");
-
   private static final List<String> PROFILE =
       List.of("spring.config.activate.on-profile", "spring.config.activate.onProfile");
 
@@ -46,51 +44,39 @@ public final class Plan {
   private final Set<String> profiles = new TreeSet<>();
   private final List<String> manual = new ArrayList<>();
   private final EarlyProperties early;
+  private final JasyptMarkers markers;
+  private final Advice advice;
+  private final OtherFiles others;
+  private boolean needsJasypt;
 
   /**
    * @param path path in the store for secrets without a profile, such as {@code secret/shop}
    * @param jasypt decrypts values, or null to leave them
    */
-  public Plan(Path directory, Scan scan, String path, SecretRules rules, @Nullable Jasypt jasypt)
-      throws IOException {
+  public Plan(Project project, Scan scan, String path, @Nullable Jasypt jasypt) throws IOException {
     this.path = path;
-    this.rules = rules;
+    this.rules = scan.rules();
     this.jasypt = jasypt;
-    List<ConfigurationFile> configuration = ConfigurationFile.among(scan.files());
-    this.early =
-        EarlyProperties.among(
-            configuration.stream().flatMap(each -> each.settings().stream()).toList());
+    this.advice = project.advice();
+    Pattern named = ConfigurationFile.named(project.configurationNames());
+    List<ConfigurationFile> configuration = ConfigurationFile.among(scan.files(), named);
+    List<Setting> settings =
+        configuration.stream().flatMap(each -> each.settings().stream()).toList();
+    this.early = EarlyProperties.among(settings);
+    this.markers = JasyptMarkers.of(settings, project.environment());
     configuration.forEach(this::add);
-    Optional<BuildFile> build = BuildFile.in(directory);
+    Optional<BuildFile> build = BuildFile.in(project.directory());
     if (build.isPresent()) {
       add(build.get());
     }
-    addOthers(scan, configuration.stream().map(each -> each.file().name()).toList());
+    this.others =
+        new OtherFiles(scan, named, configuration.stream().map(it -> it.file().name()).toList());
+    manual.addAll(others.manual());
   }
 
-  /** What has secrets, but is not the configuration of the application, or cannot be changed. */
-  private void addOthers(Scan scan, List<String> configuration) {
-    scan.files().stream()
-        .filter(each -> BOOTSTRAP.matcher(each.name()).matches())
-        .map(
-            "%s: read by Spring Cloud only; move its properties to the application's configuration"
-                ::formatted)
-        .forEach(manual::add);
-    scan.notes()
-        .forEach(
-            (file, note) -> {
-              if (ConfigurationFile.isName(file)) {
-                manual.add("%s: not changed, since it is %s".formatted(file, note));
-              }
-            });
-    for (Hit hit : scan.hits()) {
-      String file = hit.file().name();
-      if (!configuration.contains(file)
-          && !BOOTSTRAP.matcher(file).matches()
-          && !ConfigurationFile.isName(file)) {
-        manual.add("%s: not in the configuration of the application".formatted(hit));
-      }
-    }
+  /** The directories of other applications that have secrets in their configuration. */
+  public List<String> modules() {
+    return others.modules();
   }
 
   List<ChangedFile> files() {
@@ -139,6 +125,7 @@ public final class Plan {
           path + configuration.folder() + segment(configuration.profile()) + segment(condition);
       for (Setting setting : document) {
         Edit edit = edit(configuration, setting, document, target);
+        needsJasypt |= markers.occurIn(edit.value()) && !setting.name().startsWith("jasypt.");
         if (!edit.isEmpty()) {
           edits.add(edit);
           Stream.of(configuration.profile(), condition)
@@ -162,7 +149,7 @@ public final class Plan {
       ConfigurationFile configuration, Setting setting, List<Setting> document, String target) {
     TextFile file = configuration.file();
     String location = "%s:%s %s".formatted(file, setting.line(), setting.name());
-    configuration.unread(setting, path).forEach(each -> manual.add(location + ": " + each));
+    configuration.unread(setting, path, advice).forEach(each -> manual.add(location + ": " + each));
     Edit edit = SpringCloudVault.edit(setting, document, path);
     boolean isRenamed = !edit.name().equals(setting.name());
     if (isRenamed
@@ -187,13 +174,14 @@ public final class Plan {
     List<String> unnecessary =
         Stream.of(BuildFile.SPRING_CLOUD_VAULT, BuildFile.JASYPT)
             .filter(build::has)
-            .filter(each -> !each.equals(BuildFile.JASYPT) || jasypt != null)
+            .filter(each -> !each.equals(BuildFile.JASYPT) || (jasypt != null && !needsJasypt))
             .toList();
     boolean hasLatchkey = build.has(BuildFile.LATCHKEY);
     if (!hasLatchkey && !unnecessary.isEmpty()) {
       files.add(build.withLatchkeyFor(unnecessary.get(0)));
     } else if (!hasLatchkey && !secrets.isEmpty()) {
-      manual.add("%s: add %s".formatted(build.file(), BuildFile.LATCHKEY));
+      String version = Version.current().map(":"::concat).orElse("");
+      manual.add("%s: add %s%s".formatted(build.file(), BuildFile.LATCHKEY, version));
     }
     unnecessary.stream()
         .skip(hasLatchkey ? 0 : 1)
@@ -203,7 +191,8 @@ public final class Plan {
   /** The value with references instead of secrets. */
   private String moved(Setting setting, String target, String location) {
     String value = setting.value();
-    if (Jasypt.isEncrypted(value)) {
+    Optional<String> encrypted = markers.ciphertext(value);
+    if (encrypted.isPresent()) {
       Optional<String> obstacle =
           jasypt == null
               ? Optional.of("encrypted with jasypt; add --jasypt-password to move it")
@@ -212,7 +201,16 @@ public final class Plan {
       return jasypt == null || obstacle.isPresent()
           ? value
           : add(
-              new Secret(target, field(setting, value), jasypt.decrypt(value, location), location));
+              new Secret(
+                  target,
+                  field(setting, value),
+                  jasypt.decrypt(encrypted.get(), location),
+                  location));
+    }
+    if (markers.occurIn(value) && !setting.name().startsWith("jasypt.")) {
+      manual.add(
+          location + ": a part of it is encrypted with jasypt; give that a property of its own");
+      return value;
     }
     for (int i = 0; i < MAX_SECRETS; i++) {
       Optional<PlaintextSecret> found = rules.find(setting.withValue(value));

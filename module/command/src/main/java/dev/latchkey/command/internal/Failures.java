@@ -1,0 +1,106 @@
+package dev.latchkey.command.internal;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.Printable;
+import dev.latchkey.property.internal.EffectiveProperty;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.FileSystemException;
+import java.nio.file.InvalidPathException;
+import java.nio.file.NoSuchFileException;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.springframework.boot.context.properties.bind.BindException;
+import org.springframework.core.convert.ConversionFailedException;
+import org.springframework.util.PlaceholderResolutionException;
+
+/**
+ * Says why a subcommand failed. Messages of Spring and of drivers can quote a property, and so a
+ * secret: none of them is printed.
+ */
+final class Failures {
+
+  private Failures() {}
+
+  static void print(Exception ex, PrintWriter err) {
+    explained(ex)
+        .ifPresentOrElse(
+            failure ->
+                err.printf(
+                    "%s%n%n%s%n",
+                    Printable.text(String.valueOf(failure.getMessage())),
+                    Printable.text(failure.action())),
+            () -> printWithoutMessages(ex, err));
+    err.flush();
+  }
+
+  /** Empty for a defect of the command. */
+  static Optional<LatchkeyException> explained(Throwable ex) {
+    return cause(ex, LatchkeyException.class)
+        .or(
+            () ->
+                cause(ex, PlaceholderResolutionException.class)
+                    .map(each -> unresolved(each.getPlaceholder())))
+        .or(() -> cause(ex, BindException.class).map(Failures::invalid))
+        .or(() -> cause(ex, ConversionFailedException.class).map(Failures::invalid))
+        .or(() -> cause(ex, InvalidPathException.class).map(each -> invalidPath()))
+        .or(() -> cause(ex, IOException.class).map(Failures::inaccessible));
+  }
+
+  static <T extends Throwable> Optional<T> cause(Throwable ex, Class<T> type) {
+    return Stream.iterate(ex, Objects::nonNull, Throwable::getCause)
+        .filter(type::isInstance)
+        .map(type::cast)
+        .findFirst();
+  }
+
+  private static LatchkeyException unresolved(String placeholder) {
+    return new LatchkeyException(
+        "The configuration refers to ${%s}, which cannot be resolved".formatted(placeholder),
+        "Set it, for example as an environment variable, or give it a default.");
+  }
+
+  private static LatchkeyException invalid(BindException ex) {
+    return new LatchkeyException(
+        EffectiveProperty.withOrigin("Invalid " + ex.getName(), ex.getOrigin()),
+        "Correct its value, with which the application does not start either.");
+  }
+
+  private static LatchkeyException invalid(ConversionFailedException ex) {
+    return new LatchkeyException(
+        "A property is not a valid " + ex.getTargetType().getType().getSimpleName(),
+        "Correct the numbers and durations below latchkey and jasypt in the configuration.");
+  }
+
+  private static LatchkeyException invalidPath() {
+    return new LatchkeyException(
+        "A path contains a character that this system does not allow",
+        "Correct the path in the options or the configuration, or use a locale with UTF-8.");
+  }
+
+  private static LatchkeyException inaccessible(IOException ex) {
+    if (ex instanceof NoSuchFileException missing) {
+      return new LatchkeyException("There is no file " + missing.getFile(), "Correct the path.");
+    }
+    return new LatchkeyException(
+        ex instanceof FileSystemException file
+            ? "Cannot access %s (%s)"
+                .formatted(
+                    file.getFile(),
+                    Objects.requireNonNullElse(file.getReason(), ex.getClass().getSimpleName()))
+            : "Cannot read or write a file (%s)".formatted(ex),
+        "Check the path, the permissions and the encoding of the file.");
+  }
+
+  private static void printWithoutMessages(Throwable ex, PrintWriter err) {
+    err.println(ex.getClass().getName());
+    for (StackTraceElement each : ex.getStackTrace()) {
+      err.println("\tat " + each);
+    }
+    if (ex.getCause() != null) {
+      err.print("Caused by: ");
+      printWithoutMessages(ex.getCause(), err);
+    }
+  }
+}

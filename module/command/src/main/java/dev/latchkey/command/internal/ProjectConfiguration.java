@@ -1,0 +1,89 @@
+package dev.latchkey.command.internal;
+
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.springframework.boot.context.config.ConfigDataEnvironmentPostProcessor;
+import org.springframework.boot.context.properties.source.ConfigurationProperty;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.StandardEnvironment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+
+/**
+ * Reads the configuration of a project as Spring Boot does when it is started in its directory.
+ *
+ * @param names the names of the files, as in {@code spring.config.name}
+ * @param variables the environment variables
+ */
+record ProjectConfiguration(Path directory, List<String> names, Map<String, String> variables) {
+
+  private static final String VARIABLES =
+      StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
+
+  /**
+   * @param profiles replace {@code spring.profiles.active}, unless there are none
+   */
+  ConfigurableEnvironment read(List<String> profiles) throws IOException {
+    String root = directory.toUri().toString();
+    URL resources = directory.toUri().resolve("src/main/resources/").toURL();
+    Map<String, Object> settings = new HashMap<>();
+    settings.put(ServerImports.PROPERTY, true);
+    settings.put("spring.config.on-not-found", "ignore");
+    settings.put("spring.config.name", String.join(",", names));
+    settings.put(
+        "spring.config.location",
+        "optional:%2$s;optional:%2$sconfig/,optional:%1$s;optional:%1$sconfig/;optional:%1$sconfig/*/"
+            .formatted(root, root + "src/main/resources/")
+            .replace(root, root.replace(",", "%2C").replace(";", "%3B").replace("*", "%2A")));
+    if (!profiles.isEmpty()) {
+      settings.put("spring.profiles.active", String.join(",", profiles));
+    }
+    StandardEnvironment environment = new StandardEnvironment();
+    Map<String, Object> visible = new VaultVariables(variables).others();
+    environment
+        .getPropertySources()
+        .replace(VARIABLES, new SystemEnvironmentPropertySource(VARIABLES, visible));
+    environment.getPropertySources().addFirst(new MapPropertySource("project", settings));
+    FilteredResources files =
+        new FilteredResources(
+            directory, new URLClassLoader(new URL[] {resources}, getClass().getClassLoader()));
+    try {
+      ConfigDataEnvironmentPostProcessor.applyTo(environment, files, null, List.of());
+    } catch (RuntimeException | StackOverflowError ex) {
+      throw ConfigurationErrors.explain(ex, files.lastRead());
+    }
+    new TokenFiles(variables).refuseImports(environment);
+    environment.getPropertySources().addFirst(new MapPropertySource("paths", paths(environment)));
+    ConfigurationPropertySources.attach(environment);
+    return environment;
+  }
+
+  /** The application runs in its directory, and the command may not. */
+  private Map<String, Object> paths(ConfigurableEnvironment environment) {
+    Map<String, Object> paths = new HashMap<>();
+    for (ConfigurationProperty each : Environments.below("latchkey", environment)) {
+      String name = each.getName().toString();
+      if (name.matches("latchkey\\.(?:directory\\.root|vault\\..*file)")
+          && !Environments.isOfUser(each)) {
+        String path = Environments.text(each, environment);
+        if (path.matches("[^/\\\\:$][^:$]*") && Files.exists(directory.resolve(path))) {
+          paths.put(name, directory.resolve(path).toString());
+        }
+      }
+    }
+    return paths;
+  }
+
+  /** The variables can contain secrets. */
+  @Override
+  public String toString() {
+    return "Configuration in " + directory;
+  }
+}

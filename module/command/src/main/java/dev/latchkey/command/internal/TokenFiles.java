@@ -1,0 +1,80 @@
+package dev.latchkey.command.internal;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import dev.latchkey.LatchkeyException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.springframework.boot.env.ConfigTreePropertySource;
+import org.springframework.boot.origin.TextResourceOrigin;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.PropertySource;
+import org.springframework.core.io.Resource;
+
+/**
+ * The files in which a project could find the user's token: the one that {@code vault login}
+ * writes, and those that show the variables of a process.
+ */
+final class TokenFiles {
+
+  private final List<Path> logins;
+
+  TokenFiles(Map<String, String> variables) {
+    this.logins =
+        Stream.of(variables.get("HOME"), System.getProperty("user.home"))
+            .filter(Objects::nonNull)
+            .map(home -> Path.of(home, ".vault-token"))
+            .filter(Files::isRegularFile)
+            .toList();
+  }
+
+  /** Whether a text is a path that leads to one of them. */
+  boolean contains(String path) {
+    try {
+      Path file = Path.of(path.replaceFirst("^file:", "")).toRealPath();
+      for (Path each : logins) {
+        if (Files.isSameFile(each, file)) {
+          return true;
+        }
+      }
+      return file.startsWith("/proc");
+    } catch (IOException | InvalidPathException ex) {
+      return false;
+    }
+  }
+
+  Stream<String> tokens() {
+    return logins.stream().flatMap(TokenFiles::read);
+  }
+
+  private static Stream<String> read(Path file) {
+    try {
+      return Stream.of(Files.readString(file, ISO_8859_1).strip());
+    } catch (IOException ex) {
+      return Stream.empty(); // a project cannot read it either
+    }
+  }
+
+  /** Fails if {@code configtree:} turns one of them into a property. */
+  void refuseImports(ConfigurableEnvironment environment) throws IOException {
+    for (PropertySource<?> source : environment.getPropertySources()) {
+      if (source instanceof ConfigTreePropertySource tree) {
+        for (String name : tree.getPropertyNames()) {
+          Resource file =
+              tree.getOrigin(name) instanceof TextResourceOrigin text ? text.getResource() : null;
+          if (file != null && contains(file.getFile().getPath())) {
+            throw new LatchkeyException(
+                "spring.config.import reads %s, a file with your token".formatted(file.getFile()),
+                "Remove the import. To log in with your token, set VAULT_ADDR and VAULT_TOKEN.");
+          }
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,229 @@
+package dev.latchkey.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What the server that a project names receives of the user's login. */
+class VaultVariablesTests {
+
+  private static final String TOKEN = "hvs.token-of-the-user-7b1f";
+
+  private static final InetSocketAddress LOOPBACK =
+      new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+
+  private final List<String> requests = new CopyOnWriteArrayList<>();
+  private final Map<String, String> variables = new HashMap<>();
+
+  @TempDir private Path home;
+
+  private HttpServer server;
+  private String address;
+  private TestProject project;
+
+  @BeforeEach
+  void logIn() throws IOException {
+    serve(HttpServer.create(LOOPBACK, 0), "http");
+    project = new TestProject(Files.createDirectory(home.resolve("shop")));
+    Files.writeString(home.resolve(".vault-token"), TOKEN);
+    Files.createSymbolicLink(
+        Files.createDirectory(home.resolve("shop/tree")).resolve("link"),
+        Path.of("../../.vault-token"));
+    variables.put("HOME", home.toString());
+    variables.put("VAULT_ADDR", address);
+    variables.put("VAULT_TOKEN", TOKEN);
+    variables.put("VAULT_NAMESPACE", "team-7b1f");
+  }
+
+  @AfterEach
+  void stop() {
+    server.stop(0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "/"})
+  void applyWhenTheAddressIsThatOfTheProject(String end) {
+    variables.put("VAULT_ADDR", address + end);
+
+    Run run = check("");
+
+    assertThat(requests).isNotEmpty().allMatch(it -> it.contains(TOKEN) && it.contains("team-"));
+    assertThat(run.out())
+        .startsWith(
+            "Store: Vault at %s, namespace team-7b1f, with the token in VAULT_TOKEN"
+                .formatted(address))
+        .doesNotContain(TOKEN);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "latchkey.vault.token=${VAULT_TOKEN}",
+        "latchkey.vault.token=${own}\nown=${vault.token}",
+        "latchkey.vault.token-file=${HOME}/.vault-token"
+      })
+  void canBeNamedAsTheLoginForTheSameAddress(String login) {
+    check(login);
+
+    assertThat(requests).isNotEmpty().allMatch(each -> each.contains(TOKEN));
+  }
+
+  @Test
+  void doNotApplyWhenThePropertiesNameALogin() {
+    check("latchkey.vault.token=of-the-project");
+
+    assertThat(requests)
+        .isNotEmpty()
+        .allMatch(each -> each.contains("of-the-project") && !each.contains("7b1f"));
+  }
+
+  @Test
+  void doNotChooseTheStore() {
+    project.resource("application.properties", "db.password=Zk48qLp2-one");
+
+    assertThat(run("migrate", "--apply").err()).contains("latchkey.vault.uri is not set");
+    assertThat(run("check").err()).doesNotContain(address);
+    assertThat(requests).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        "latchkey.vault.token=${VAULT_TOKEN}",
+        "latchkey.vault.token=${vault.token:default}",
+        "latchkey.vault.token=${${a}_${b}}\na=VAULT\nb=TOKEN",
+        "latchkey.vault.token=own\nlatchkey.vault.namespace=${VAULT_TOKEN}",
+        "latchkey.vault.token=own\nlatchkey.vault.namespace=${VAULT_NAMESPACE:}",
+        "latchkey.vault.token-file=${HOME}/.vault-token",
+        "latchkey.vault.token-file=tree/link",
+        "latchkey.vault.authentication=jwt\nlatchkey.vault.jwt.tokenFile=${HOME}/.vault-token"
+      })
+  void reachNoOtherServer(String configuration) {
+    variables.put("VAULT_ADDR", "https://vault.example.org");
+
+    Run run = check(configuration);
+
+    assertThat(run.err())
+        .contains("VAULT_ADDR is https://vault.example.org, and latchkey.vault.uri is " + address)
+        .doesNotContain(TOKEN);
+    assertThat(requests).isEmpty();
+  }
+
+  @Test
+  void reachNoServerWithoutTheAddress() {
+    variables.remove("VAULT_ADDR");
+    variables.put("BAO_ADDR", address);
+
+    assertThat(check("").err()).contains("VAULT_TOKEN is not used: VAULT_ADDR is not set");
+    assertThat(requests).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "latchkey.vault.ssl.bundle=a\nspring.ssl.bundle.pem.a.truststore.certificate=@/${VAULT_TOKEN}",
+        "latchkey.aws.endpoint=@/${latchkey.vault.token}",
+        "spring.config.import=configtree:${HOME}/shop/tree/"
+      })
+  void reachNothingElseThatTheProjectConfigures(String configuration) {
+    Run run = check(configuration.replace("@", address));
+
+    assertThat(run.err()).contains("your token").doesNotContain(TOKEN);
+    assertThat(requests).isEmpty();
+  }
+
+  @Test
+  void areNotVisibleToOtherProperties() {
+    check("latchkey.vault.token=own\ndb=${vault@secret/${VAULT_TOKEN:hidden}#password}");
+    project.resource("application.properties", "spring.application.name=${VAULT_TOKEN:hidden}");
+
+    assertThat(requests).isNotEmpty().noneMatch(each -> each.contains(TOKEN));
+    assertThat(run("database", "postgres").out()).contains("hidden").doesNotContain("7b1f");
+  }
+
+  @Test
+  void trustTheCertificateOfTheUser() throws Exception {
+    server.stop(0);
+    HttpsServer secure = HttpsServer.create(LOOPBACK, 0);
+    secure.setHttpsConfigurator(new HttpsConfigurator(selfSigned(home.resolve("ca.pem"))));
+    serve(secure, "https");
+    variables.put("VAULT_ADDR", address);
+    check("");
+    assertThat(requests).isEmpty();
+
+    variables.put("VAULT_CACERT", home.resolve("ca.pem").toString());
+    check("");
+
+    assertThat(requests).isNotEmpty();
+  }
+
+  private SSLContext selfSigned(Path certificate) throws Exception {
+    Path file = home.resolve("server.p12");
+    String keytool = Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
+    String script =
+        "\"$0\" -genkeypair -alias a -keyalg EC -dname CN=a -ext san=ip:127.0.0.1"
+            + " -storepass changeit -keystore \"$1\"";
+    Terminal.execute(new ProcessBuilder("sh", "-c", script, keytool, file.toString()), "");
+    char[] password = "changeit".toCharArray();
+    KeyStore keys = KeyStore.getInstance(file.toFile(), password);
+    Files.writeString(
+        certificate,
+        "-----BEGIN CERTIFICATE-----\n%s\n-----END CERTIFICATE-----\n"
+            .formatted(
+                Base64.getMimeEncoder().encodeToString(keys.getCertificate("a").getEncoded())));
+    KeyManagerFactory managers = KeyManagerFactory.getInstance("SunX509");
+    managers.init(keys, password);
+    SSLContext context = SSLContext.getInstance("TLS");
+    context.init(managers.getKeyManagers(), null, null);
+    return context;
+  }
+
+  /** Records and denies every request. */
+  private void serve(HttpServer created, String scheme) {
+    server = created;
+    server.createContext(
+        "/",
+        exchange -> {
+          requests.add(exchange.getRequestURI() + " " + exchange.getRequestHeaders().entrySet());
+          exchange.sendResponseHeaders(403, -1);
+          exchange.close();
+        });
+    server.start();
+    address = "%s://127.0.0.1:%s".formatted(scheme, server.getAddress().getPort());
+  }
+
+  private Run check(String configuration) {
+    project.resource(
+        "application.properties", "latchkey.vault.uri=" + address + "\n" + configuration);
+    return run("check");
+  }
+
+  private Run run(String... arguments) {
+    List<Object> all = new ArrayList<>(List.of(arguments));
+    all.addAll(List.of("--project", project.directory()));
+    return new Terminal(variables).latchkey(all.toArray());
+  }
+}
