@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Tells whether a test has failed because of something that the machine lacks. */
+/** Determines whether a test has failed because of something that the machine lacks. */
 final class Needs {
 
   private static final Pattern PROGRAM =

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds programs, and runs those that exit by themselves. */
+/** Finds programs, and runs those that are not servers. */
 public final class Programs {
 
   private Programs() {}

@@ -3,7 +3,7 @@ package dev.latchkey.test.internal.process;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** Stops a process when the JVM ends: where there is a shell, even if the JVM is killed. */
+/** Stops a process when the JVM ends. With a POSIX shell, it does so even if the JVM is killed. */
 public final class Watchdog implements AutoCloseable {
 
   /** Waits until standard input ends, which a killed JVM cannot prevent. */
