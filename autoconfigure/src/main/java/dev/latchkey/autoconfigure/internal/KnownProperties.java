@@ -1,92 +1,129 @@
 package dev.latchkey.autoconfigure.internal;
 
+import dev.latchkey.internal.NearestName;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URL;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
-import java.util.regex.Matcher;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
-import tools.jackson.core.JsonParser;
-import tools.jackson.core.JsonToken;
-import tools.jackson.core.ObjectReadContext;
-import tools.jackson.core.TokenStreamContext;
-import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The properties under {@code latchkey.} that there are, from the configuration metadata of the
- * modules on the class path.
+ * The properties under {@code latchkey.} in the configuration metadata of the modules on the class
+ * path. A name is the list of its elements, with {@code *} for that of a keyset or secret.
  */
-final class KnownProperties {
+record KnownProperties(List<List<String>> all) {
+
+  static final String ANY = "*";
 
   private static final String METADATA = "META-INF/spring-configuration-metadata.json";
 
   /** Our own modules, and directories of classes while developing. */
   private static final Pattern OURS = Pattern.compile("file:.*|.*/latchkey-[^/]*\\.jar!/.*");
 
-  private static final Pattern STORE = Pattern.compile("latchkey\\.((kms|store|vault)\\..*)");
+  /** What describes a store can also describe the one that a keyset is imported from. */
+  private static final String OF_STORE = "^latchkey\\.(?=(kms|store|vault)\\.)";
 
-  private KnownProperties() {}
-
-  /** All names, with {@code [*]} for those of keysets and secrets. */
-  static List<ConfigurationPropertyName> in(ClassLoader classLoader) {
-    return classLoader == KnownProperties.class.getClassLoader() ? Own.KNOWN : read(classLoader);
-  }
-
-  /** Read once, for all application contexts of a process. */
-  private static final class Own {
-    private static final List<ConfigurationPropertyName> KNOWN =
-        read(KnownProperties.class.getClassLoader());
-  }
-
-  private static List<ConfigurationPropertyName> read(ClassLoader classLoader) {
-    List<ConfigurationPropertyName> known = new ArrayList<>();
+  static KnownProperties in(ClassLoader classLoader) {
     try {
-      for (URL url : Collections.list(classLoader.getResources(METADATA))) {
-        if (OURS.matcher(url.toString()).matches()) {
-          read(url).stream()
+      return new KnownProperties(
+          Collections.list(classLoader.getResources(METADATA)).stream()
+              .filter(url -> OURS.matcher(url.toString()).matches())
+              .flatMap(KnownProperties::read)
               .filter(name -> name.startsWith("latchkey."))
-              .flatMap(KnownProperties::withImported)
-              .map(name -> ConfigurationPropertyName.of(name.replace(".*", "[*]")))
-              .forEach(known::add);
-        }
-      }
+              .flatMap(name -> Stream.of(name, name.replaceFirst(OF_STORE, "$0keysets.*.import.")))
+              .distinct()
+              .map(name -> List.of(name.split("\\.")))
+              .toList());
     } catch (IOException ex) {
       throw new UncheckedIOException(ex);
     }
-    return List.copyOf(known);
   }
 
-  /** What describes a store can also describe the one that a keyset is imported from. */
-  private static Stream<String> withImported(String name) {
-    Matcher store = STORE.matcher(name);
-    return store.matches()
-        ? Stream.of(name, "latchkey.keysets.*.import." + store.group(1))
-        : Stream.of(name);
+  private static Stream<String> read(URL url) {
+    try (InputStream stream = url.openStream()) {
+      JsonNode properties = JsonMapper.shared().readTree(stream).path("properties");
+      return properties.valueStream().map(each -> each.path("name").asString(""));
+    } catch (IOException ex) {
+      throw new UncheckedIOException(ex);
+    }
   }
 
-  /** Reads tokens only: binding the JSON to a map would add a tenth of a second to startup. */
-  private static List<String> read(URL url) throws IOException {
-    List<String> names = new ArrayList<>();
-    try (InputStream stream = url.openStream();
-        JsonParser json = new JsonFactory().createParser(ObjectReadContext.empty(), stream)) {
-      for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
-        if (token == JsonToken.VALUE_STRING
-            && "name".equals(json.currentName())
-            && isInProperties(json.streamReadContext())) {
-          names.add(json.getString());
+  boolean contains(List<String> name) {
+    return all.stream().anyMatch(each -> each.size() == name.size() && starts(each, name));
+  }
+
+  /** Returns the properties in a group; none if the name is not a group. */
+  List<List<String>> below(List<String> name) {
+    return all.stream().filter(each -> each.size() > name.size() && starts(each, name)).toList();
+  }
+
+  /** Returns a property that differs from a name by typos. */
+  Optional<String> mistyped(List<String> name) {
+    Stream<List<String>> alike = all.stream().filter(each -> each.size() == name.size());
+    return NearestName.of(text(name), alike.map(each -> text(named(each, name))).sorted().toList());
+  }
+
+  /** Returns a property that a name resembles if one of its groups is left out. */
+  Optional<String> shortened(List<String> name) {
+    Map<String, String> whole = new TreeMap<>();
+    for (List<String> each : all) {
+      for (int i = 1; i < name.size() && each.size() == name.size() + 1; i++) {
+        List<String> rest = new ArrayList<>(each);
+        String group = rest.remove(i);
+        if (!group.equals(ANY)) {
+          List<String> meant = named(rest, name);
+          String written = text(meant);
+          meant.add(i, group);
+          whole.putIfAbsent(written, text(meant));
         }
       }
     }
-    return names;
+    return NearestName.of(text(name), whole.keySet()).map(whole::get);
   }
 
-  private static boolean isInProperties(TokenStreamContext object) {
-    return object.getNestingDepth() == 3
-        && "properties".equals(object.getParent().getParent().currentName());
+  /** Returns the group that a name's own is nested in, such as {@code latchkey.vault.ssl}. */
+  Optional<List<String>> nestedGroup(List<String> name) {
+    return all.stream()
+        .filter(each -> each.size() > 3 && letters(each.get(2)).equals(letters(name.get(1))))
+        .map(each -> each.subList(0, 3))
+        .min(Comparator.comparing(KnownProperties::text));
+  }
+
+  /** Returns a property with the keyset or secret that another name has in the same place. */
+  static List<String> named(List<String> property, List<String> name) {
+    return IntStream.range(0, property.size())
+        .mapToObj(
+            i -> property.get(i).equals(ANY) && i < name.size() ? name.get(i) : property.get(i))
+        .collect(Collectors.toCollection(ArrayList::new));
+  }
+
+  static String text(List<String> name) {
+    return String.join(".", name).replace(ANY, "<name>");
+  }
+
+  /** Returns what all spellings of a name have in common. */
+  static String letters(String name) {
+    return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
+  }
+
+  private static boolean starts(List<String> property, List<String> name) {
+    return IntStream.range(0, name.size())
+        .allMatch(
+            i ->
+                property.get(i).equals(ANY)
+                    || letters(property.get(i)).equals(letters(name.get(i))));
   }
 }

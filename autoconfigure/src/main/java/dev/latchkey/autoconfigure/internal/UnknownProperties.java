@@ -1,18 +1,22 @@
 package dev.latchkey.autoconfigure.internal;
 
-import dev.latchkey.LatchkeyException;
+import static dev.latchkey.autoconfigure.internal.KnownProperties.letters;
+import static dev.latchkey.autoconfigure.internal.KnownProperties.named;
+import static dev.latchkey.autoconfigure.internal.KnownProperties.text;
+
+import dev.latchkey.internal.NearestName;
 import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.property.internal.Modules;
 import dev.latchkey.property.internal.UnknownPropertyException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
@@ -30,10 +34,13 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.util.StringUtils;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Refuses properties under {@code latchkey.} that nothing reads: a typo must not leave a protection
- * off.
+ * Fails startup for a property under {@code latchkey.} that nothing reads: a typo must not leave a
+ * protection off. It only warns of one that {@linkplain #isTolerated may be set for a good reason},
+ * and ignores an environment variable that {@linkplain #refuseIfMistyped resembles none}.
  */
 public final class UnknownProperties implements BeanDefinitionRegistryPostProcessor, Ordered {
 
@@ -44,12 +51,16 @@ public final class UnknownProperties implements BeanDefinitionRegistryPostProces
   /** The last elements of the properties that every client has. */
   private static final Set<String> OF_CLIENTS = Set.of("secret", "usernamefield", "passwordfield");
 
+  /** As in {@code LATCHKEY_KEYSETS_ORDERS_ROTATION_PERIOD}, which can be nothing else. */
+  private static final int ELEMENTS_OF_GROUP = 5;
+
   private final Environment environment;
-  private final ClassLoader classLoader;
+
+  private final SingletonSupplier<KnownProperties> known;
 
   public UnknownProperties(Environment environment, ClassLoader classLoader) {
     this.environment = environment;
-    this.classLoader = classLoader;
+    this.known = SingletonSupplier.of(() -> KnownProperties.in(classLoader));
   }
 
   @Override
@@ -59,184 +70,155 @@ public final class UnknownProperties implements BeanDefinitionRegistryPostProces
 
   @Override
   public void postProcessBeanDefinitionRegistry(BeanDefinitionRegistry registry) {
-    refuse();
-  }
-
-  /**
-   * Checks all properties.
-   *
-   * @throws LatchkeyException naming each property that nothing reads, and the nearest name
-   */
-  void refuse() {
-    List<ConfigurationPropertyName> known =
-        EffectiveProperty.existsBelow("latchkey", environment)
-            ? KnownProperties.in(classLoader)
-            : List.of();
-    if (known.isEmpty()) {
+    if (!EffectiveProperty.existsBelow("latchkey", environment) || known.obtain().all().isEmpty()) {
       return; // nothing to check, or repackaged without the metadata
     }
-    PropertyGroups groups = new PropertyGroups(known);
-    MistypedVariables mistyped = new MistypedVariables(known);
-    Map<ConfigurationPropertyName, Boolean> unknown = new LinkedHashMap<>();
+    Map<ConfigurationPropertyName, Boolean> tolerated = new LinkedHashMap<>();
     for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
-      if (source instanceof IterableConfigurationPropertySource names) {
-        names.stream()
-            .filter(ROOT::isAncestorOf)
-            .forEach(name -> refuseValueOfGroup(name, source, groups));
-      }
-      if (source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource variables) {
-        Stream.of(variables.getPropertyNames()).forEach(mistyped::refuse);
-      }
       namesIn(source)
-          .filter(ROOT::isAncestorOf)
-          .filter(name -> known.stream().noneMatch(each -> isFor(each, name)))
-          .forEach(name -> unknown.merge(name, isOfJvm(source), Boolean::logicalAnd));
+          .filter(name -> !known.obtain().contains(withoutIndex(name)))
+          .forEach(name -> tolerated.merge(name, isTolerated(name, source), Boolean::logicalAnd));
     }
-    if (!unknown.isEmpty()) {
-      warnOrRefuse(unknown, groups, new NearestProperty(known));
-    }
-  }
-
-  /** Of environment variables, only those that are spelled like properties. */
-  private static Stream<ConfigurationPropertyName> namesIn(ConfigurationPropertySource source) {
-    if (source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource variables) {
-      return Stream.of(variables.getPropertyNames())
-          .filter(name -> name.startsWith("latchkey."))
-          .map(name -> ConfigurationPropertyName.adapt(name, '.'));
-    }
-    return source instanceof IterableConfigurationPropertySource names
-        ? names.stream()
-        : Stream.empty();
-  }
-
-  private static void refuseValueOfGroup(
-      ConfigurationPropertyName name, ConfigurationPropertySource source, PropertyGroups groups) {
-    ConfigurationProperty property = source.getConfigurationProperty(name);
-    if (property != null) {
-      groups
-          .linesInsteadOf(name, property.getValue())
-          .ifPresent(
-              lines -> {
-                throw new UnknownPropertyException(
-                    withOrigin(name, property.getOrigin())
-                        + " cannot have a value: it groups other properties",
-                    "Write %s".formatted(lines));
-              });
-    }
-  }
-
-  /**
-   * @param unknown for each name, whether it is set as a system property only
-   */
-  private void warnOrRefuse(
-      Map<ConfigurationPropertyName, Boolean> unknown,
-      PropertyGroups groups,
-      NearestProperty nearest) {
-    Set<ConfigurationPropertyName> refused = new LinkedHashSet<>();
-    unknown.forEach(
-        (name, isOfJvm) -> {
-          if (isTolerated(name, isOfJvm, nearest)) {
+    List<ConfigurationPropertyName> refused = new ArrayList<>();
+    tolerated.forEach(
+        (name, isTolerated) -> {
+          if (isTolerated) {
             logger.warn("{} is ignored: no module of Latchkey on the class path has it", name);
           } else {
             refused.add(name);
           }
         });
     if (!refused.isEmpty()) {
-      throw refused(refused, groups, nearest);
+      PropertyHints hints = new PropertyHints(known.obtain());
+      throw new UnknownPropertyException(
+          (refused.size() == 1 ? "There is no property " : "There are no properties ")
+              + refused.stream().map(this::withOrigin).collect(Collectors.joining(", ")),
+          refused.stream()
+              .map(name -> hints.forUnknown(withoutIndex(name), refused.size() == 1))
+              .collect(Collectors.joining(" ")));
     }
-  }
-
-  /** Whether a property is in an unknown group, and may be set for a good reason. */
-  private boolean isTolerated(
-      ConfigurationPropertyName name, boolean isOfJvm, NearestProperty nearest) {
-    String group = name.getElement(1, Form.UNIFORM);
-    return nearest.known().stream()
-            .noneMatch(each -> each.getElement(1, Form.UNIFORM).equals(group))
-        && nearest.mistyped(name).isEmpty()
-        && (mayLackModule(group)
-            || isOfClient(name)
-            || (isOfJvm
-                && nearest.shortened(name).isEmpty()
-                && nearest.nestedGroup(name).isEmpty()));
   }
 
   /**
-   * A shared configuration may have a group without its module: a store, a reference or a client
-   * that needs the module fails startup itself. Nothing would notice that security is missing.
+   * Of environment variables, returns those that are spelled like properties, and checks others.
    */
-  private static boolean mayLackModule(String group) {
-    return !group.equals("security") && Modules.of("latchkey." + group).isPresent();
-  }
-
-  /** A client of the application's own has no metadata. A secret that no client uses is refused. */
-  private boolean isOfClient(ConfigurationPropertyName name) {
-    return OF_CLIENTS.contains(name.getLastElement(Form.UNIFORM))
-        || EffectiveProperty.find(name.chop(2).append("secret"), environment).isPresent();
-  }
-
-  /** Build tools and tests set system properties for purposes of their own. */
-  private static boolean isOfJvm(ConfigurationPropertySource source) {
-    return source.getUnderlyingSource() instanceof PropertySource<?> properties
-        && properties.getName().equals(StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME);
-  }
-
-  private LatchkeyException refused(
-      Set<ConfigurationPropertyName> unknown, PropertyGroups groups, NearestProperty nearest) {
-    List<String> lines = new ArrayList<>();
-    List<String> actions = new ArrayList<>();
-    for (ConfigurationPropertyName name : unknown) {
-      lines.add(
-          withOrigin(
-              name,
-              EffectiveProperty.find(name, environment)
-                  .map(ConfigurationProperty::getOrigin)
-                  .orElse(null)));
-      String question = unknown.size() == 1 ? "Did you mean" : name + ": did you mean";
-      String subject = unknown.size() == 1 ? "it" : name.toString();
-      actions.add(
-          nearest
-              .mistyped(name)
-              .or(() -> nearest.shortened(name))
-              .map(each -> "%s '%s'?".formatted(question, each))
-              .or(() -> groups.valueAbove(name).map("Set %s itself: it takes a value."::formatted))
-              .or(() -> below(name.getParent(), groups))
-              .or(() -> nearest.nestedGroup(name).flatMap(group -> below(group, groups)))
-              .orElseGet(() -> "Remove %s, or add %s.".formatted(subject, moduleOf(name, groups))));
+  private Stream<ConfigurationPropertyName> namesIn(ConfigurationPropertySource source) {
+    if (!(source instanceof IterableConfigurationPropertySource names)) {
+      return Stream.empty();
     }
-    return new UnknownPropertyException(
-        (lines.size() == 1 ? "There is no property %s" : "There are no properties %s")
-            .formatted(String.join(", ", lines)),
-        String.join(" ", actions));
+    names.stream().filter(ROOT::isAncestorOf).forEach(name -> refuseIfGroup(name, source));
+    Stream<ConfigurationPropertyName> written = names.stream();
+    if (source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource variables) {
+      Stream.of(variables.getPropertyNames())
+          .filter(name -> StringUtils.startsWithIgnoreCase(name, "LATCHKEY_"))
+          .forEach(this::refuseIfMistyped);
+      written =
+          Stream.of(variables.getPropertyNames())
+              .filter(name -> name.startsWith("latchkey."))
+              .map(name -> ConfigurationPropertyName.adapt(name, '.'));
+    }
+    return written.filter(ROOT::isAncestorOf);
   }
 
-  private static Optional<String> below(ConfigurationPropertyName group, PropertyGroups groups) {
-    return groups
-        .namesBelow(group)
-        .map(names -> "Below %s, there are: %s.".formatted(group, names));
+  /** Spring's message for the value of a group would be about a missing converter. */
+  private void refuseIfGroup(ConfigurationPropertyName name, ConfigurationPropertySource source) {
+    ConfigurationProperty property = source.getConfigurationProperty(name);
+    if (property != null && !known.obtain().below(elements(name)).isEmpty()) {
+      throw new UnknownPropertyException(
+          withOrigin(name) + " cannot have a value: it groups other properties",
+          "Write "
+              + new PropertyHints(known.obtain())
+                  .forGroup(elements(name), property.getValue().toString()));
+    }
+  }
+
+  /**
+   * Refuses a variable that nearly names a property. Others may have any reason: Kubernetes sets
+   * {@code LATCHKEY_PORT} for a service named {@code latchkey}.
+   */
+  private void refuseIfMistyped(String variable) {
+    String name = variable.toUpperCase(Locale.ROOT).replaceFirst("(_\\d+)+_?$", "");
+    List<String> words = List.of(name.split("_"));
+    List<String> alike = new ArrayList<>();
+    List<String> same = new ArrayList<>();
+    for (List<String> each : known.obtain().all()) {
+      String meant = String.join("_", named(each, words)).replace("-", "").toUpperCase(Locale.ROOT);
+      // Spring Boot accepts an underscore for all dashes of a name or for none, but not for some
+      if (words.size() == each.size() || words.size() == text(each).split("[.-]").length) {
+        alike.add(meant);
+      }
+      if (words.size() >= each.size() && letters(meant).equals(letters(name))) {
+        same.add(meant);
+      }
+    }
+    if (same.stream().anyMatch(alike::contains)) {
+      return;
+    }
+    same.stream()
+        .findFirst()
+        .or(() -> NearestName.of(name, alike))
+        .map("Did you mean %s?"::formatted)
+        .or(
+            () ->
+                alike.stream()
+                    .filter(each -> each.split("_").length >= ELEMENTS_OF_GROUP)
+                    .filter(each -> name.startsWith(each.substring(0, each.lastIndexOf('_') + 1)))
+                    .reduce("%s, %s"::formatted)
+                    .map("Use one of %s."::formatted))
+        .ifPresent(
+            action -> {
+              throw new UnknownPropertyException(
+                  "There is no property for the environment variable " + variable, action);
+            });
+  }
+
+  /** Whether a property is in an unknown group, is not a typo, and has a likely purpose. */
+  private boolean isTolerated(
+      ConfigurationPropertyName property, ConfigurationPropertySource source) {
+    KnownProperties all = known.obtain();
+    List<String> name = withoutIndex(property);
+    List<String> group = name.subList(0, 2);
+    if (all.contains(group) || !all.below(group).isEmpty() || all.mistyped(name).isPresent()) {
+      return false;
+    }
+    // what needs a missing module fails startup itself, but nothing would miss that of security
+    String module = "latchkey." + letters(name.get(1));
+    boolean mayLackModule = !module.equals("latchkey.security") && Modules.of(module).isPresent();
+    // a client of the application's own has no metadata; a secret that no client uses is refused
+    boolean isOfClient =
+        OF_CLIENTS.contains(property.getLastElement(Form.UNIFORM))
+            || EffectiveProperty.find(property.chop(2).append("secret"), environment).isPresent();
+    // build tools and tests set system properties for purposes of their own
+    boolean isOfJvm =
+        source.getUnderlyingSource() instanceof PropertySource<?> properties
+            && properties
+                .getName()
+                .equals(StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME);
+    return mayLackModule
+        || isOfClient
+        || (isOfJvm && all.shortened(name).isEmpty() && all.nestedGroup(name).isEmpty());
   }
 
   /** An origin without a file and a line would repeat the name. */
-  private static String withOrigin(ConfigurationPropertyName name, @Nullable Origin origin) {
+  private String withOrigin(ConfigurationPropertyName name) {
+    Origin origin =
+        EffectiveProperty.find(name, environment)
+            .map(ConfigurationProperty::getOrigin)
+            .orElse(null);
     return origin instanceof PropertySourceOrigin source && source.getOrigin() == null
         ? "%s (from property source \"%s\")".formatted(name, source.getPropertySource().getName())
         : EffectiveProperty.withOrigin(name.toString(), origin);
   }
 
-  /** Names only a module that is missing. */
-  private static String moduleOf(ConfigurationPropertyName name, PropertyGroups groups) {
-    return Stream.of(name.chop(2), name.chop(3))
-        .filter(group -> groups.namesBelow(group).isEmpty())
-        .flatMap(group -> Modules.of(group.toString()).stream())
-        .findFirst()
-        .map("the module "::concat)
-        .orElse("the module that it belongs to");
+  /** Returns the name of a list for one of its elements. */
+  private static List<String> withoutIndex(ConfigurationPropertyName name) {
+    int last = name.getNumberOfElements() - 1;
+    return last > 1 && name.isNumericIndex(last) ? withoutIndex(name.chop(last)) : elements(name);
   }
 
-  private static boolean isFor(ConfigurationPropertyName known, ConfigurationPropertyName name) {
-    int elements = name.getNumberOfElements();
-    while (elements > 1 && name.isNumericIndex(elements - 1)) {
-      elements--; // an element of a list
-    }
-    return known.getNumberOfElements() == elements && PropertyGroups.starts(known, name, elements);
+  private static List<String> elements(ConfigurationPropertyName name) {
+    return IntStream.range(0, name.getNumberOfElements())
+        .mapToObj(i -> name.getElement(i, Form.ORIGINAL))
+        .toList();
   }
 }
