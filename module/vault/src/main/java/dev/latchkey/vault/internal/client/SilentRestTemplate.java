@@ -3,7 +3,6 @@ package dev.latchkey.vault.internal.client;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.lang.reflect.Type;
-import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpEntity;
@@ -13,9 +12,9 @@ import org.springframework.web.client.RequestCallback;
 import org.springframework.web.client.RestTemplate;
 
 /**
- * A {@code RestTemplate} for logins that logs no bodies and reads no endless ones. Spring's logs
- * every request body at DEBUG, secret IDs and passwords included; this one converts the body to
- * bytes first, which are not logged.
+ * A {@code RestTemplate} for logins that logs no bodies. Spring's logs every request body at DEBUG,
+ * secret IDs and passwords included; this one converts the body to bytes first, which are not
+ * logged.
  */
 final class SilentRestTemplate extends RestTemplate {
 
@@ -23,14 +22,10 @@ final class SilentRestTemplate extends RestTemplate {
     super(
         Stream.concat(Stream.of(new LoggedBodyGuard()), template.getMessageConverters().stream())
             .toList());
-    setRequestFactory(template.getRequestFactory());
+    // as a function: RestClient would unwrap the factory, and lose the default headers
+    setRequestFactory(template.getRequestFactory()::createRequest);
     setUriTemplateHandler(template.getUriTemplateHandler());
     setErrorHandler(template.getErrorHandler());
-    setInterceptors(
-        List.of(
-            (request, body, execution) ->
-                new BoundedResponse(
-                    execution.execute(request, body), request.getURI(), ResponseLimit.STATUS)));
   }
 
   @Override

@@ -1,7 +1,6 @@
 package dev.latchkey.vault.internal.client;
 
 import dev.latchkey.StoreUnavailableException;
-import java.io.IOException;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
 import java.net.http.HttpConnectTimeoutException;
@@ -23,7 +22,7 @@ final class Unreachable {
       if (cause instanceof UnresolvedAddressException || cause instanceof UnknownHostException) {
         return unavailable(address, "unknown host", CHECK, failure);
       }
-      if (cause instanceof BoundedResponse.TooLongException tooLong) {
+      if (cause instanceof BoundedBody.TooLongException tooLong) {
         return new StoreUnavailableException(
             "%s sends %s".formatted(address, tooLong.getMessage()),
             "Check that latchkey.vault.uri is the server's own address. " + tooLong.limit().fix(),
@@ -48,7 +47,7 @@ final class Unreachable {
             CHECK + " latchkey.vault.connect-timeout sets the timeout.",
             failure);
       }
-      if (cause instanceof HttpTimeoutException || isClosedByTimeout(cause)) {
+      if (cause instanceof HttpTimeoutException) {
         return unavailable(
             address,
             "response timed out",
@@ -60,11 +59,6 @@ final class Unreachable {
       }
     }
     return unavailable(address, why, CHECK, failure);
-  }
-
-  /** Spring closes a response whose body takes too long. */
-  private static boolean isClosedByTimeout(Throwable cause) {
-    return cause instanceof IOException && "closed".equals(cause.getMessage());
   }
 
   private static StoreUnavailableException unavailable(

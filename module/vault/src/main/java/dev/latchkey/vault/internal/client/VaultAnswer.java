@@ -1,10 +1,8 @@
 package dev.latchkey.vault.internal.client;
 
-import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -47,15 +45,6 @@ public record VaultAnswer(
   private static final int PRINTED = 300;
 
   private static final Duration MAX_RETRY_AFTER = Duration.ofMinutes(1);
-
-  static VaultAnswer of(BoundedResponse response) throws IOException {
-    byte[] body = response.bytes();
-    try {
-      return of(response.getStatusCode().value(), response.getHeaders(), body);
-    } finally {
-      Arrays.fill(body, (byte) 0); // it may contain keys or secrets
-    }
-  }
 
   public static VaultAnswer of(RestClientResponseException answer) {
     return of(

@@ -251,7 +251,7 @@ public final class VaultConnection implements AutoCloseable {
 
   private LatchkeyException loginFailure(VaultException failure) {
     if (failure.getCause() instanceof ResourceAccessException
-        || failure.contains(BoundedResponse.TooLongException.class)) {
+        || failure.contains(BoundedBody.TooLongException.class)) {
       return Unreachable.because(failure, address);
     }
     if (failure.getCause() instanceof RestClientResponseException response) {

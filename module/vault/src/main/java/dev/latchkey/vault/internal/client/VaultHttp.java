@@ -21,14 +21,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.ssl.SslBundle;
-import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.MediaType;
-import org.springframework.http.client.ClientHttpRequest;
-import org.springframework.http.client.ClientHttpRequestFactory;
-import org.springframework.http.client.ClientHttpResponse;
-import org.springframework.http.client.JdkClientHttpRequestFactory;
 import org.springframework.vault.client.RestTemplateBuilder;
 import org.springframework.vault.client.VaultEndpoint;
 import org.springframework.vault.client.VaultHttpHeaders;
@@ -57,7 +52,7 @@ final class VaultHttp {
 
   private final VaultAddress address;
   private final VaultEndpoint endpoint;
-  private final ClientHttpRequestFactory requests;
+  private final HttpRequests requests;
   private final Consistency consistency = new Consistency();
   private volatile boolean answered;
 
@@ -65,11 +60,7 @@ final class VaultHttp {
     new WireLogging().refuse(address.isTls());
     this.address = address;
     this.endpoint = address.endpoint();
-    JdkClientHttpRequestFactory factory =
-        new JdkClientHttpRequestFactory(client(settings, address), new SimpleAsyncTaskExecutor());
-    factory.setReadTimeout(settings.readTimeout());
-    factory.enableCompression(false);
-    this.requests = factory;
+    this.requests = new HttpRequests(client(settings, address), settings.readTimeout());
   }
 
   private Map<String, String> defaultHeaders() {
@@ -94,7 +85,7 @@ final class VaultHttp {
       parameters.setProtocols(bundle.getOptions().getEnabledProtocols());
       builder.sslContext(bundle.createSslContext()).sslParameters(parameters);
     }
-    return new IsolatedHttpClient(builder.build());
+    return builder.build();
   }
 
   /** As the client's default, whose threads stay for a minute after many concurrent requests. */
@@ -207,43 +198,34 @@ final class VaultHttp {
       boolean forward,
       @Nullable VaultToken token,
       ResponseLimit limit) {
-    try {
-      ClientHttpRequest request = requests.createRequest(uri, method);
-      HttpHeaders headers = request.getHeaders();
-      headers.setAll(defaultHeaders());
-      headers.set(NONCE, Long.toHexString(ThreadLocalRandom.current().nextLong()));
-      if (token == null) {
-        headers.remove(
-            VaultHttpHeaders.VAULT_NAMESPACE); // a node's status is in the root namespace
-      } else if (token != VaultSettings.TOKEN_OF_AGENT) {
-        headers.set(VaultHttpHeaders.VAULT_TOKEN, token.getToken());
+    HttpHeaders headers = new HttpHeaders();
+    headers.setAll(defaultHeaders());
+    headers.set(NONCE, Long.toHexString(ThreadLocalRandom.current().nextLong()));
+    if (token == null) {
+      headers.remove(VaultHttpHeaders.VAULT_NAMESPACE); // a node's status is in the root namespace
+    } else if (token != VaultSettings.TOKEN_OF_AGENT) {
+      headers.set(VaultHttpHeaders.VAULT_TOKEN, token.getToken());
+    }
+    if (index != null) {
+      headers.set(VaultAnswer.INDEX, index);
+      if (forward) {
+        headers.set("X-Vault-Inconsistent", "forward-active-node");
       }
-      if (index != null) {
-        headers.set(VaultAnswer.INDEX, index);
-        if (forward) {
-          headers.set("X-Vault-Inconsistent", "forward-active-node");
-        }
+    }
+    if (body != null) {
+      headers.setContentType(MediaType.APPLICATION_JSON);
+    }
+    try (HttpRequests.Response response =
+        requests.send(method, uri, headers, body != null ? body : new byte[0], limit)) {
+      if (response.getStatusCode().value() == ProxyLogin.REQUIRED) {
+        throw ProxyLogin.rejected(address, response.getHeaders(), null);
       }
-      if (body != null) {
-        headers.setContentType(MediaType.APPLICATION_JSON);
-        headers.setContentLength(body.length);
-        request.getBody().write(body);
-      }
-      try (ClientHttpResponse response = request.execute()) {
-        VaultAnswer answer = answer(new BoundedResponse(response, uri, limit));
-        answered = true;
-        logger.debug("{} {} returned status {}", method, uri.getRawPath(), answer.status());
-        return answer;
-      }
+      VaultAnswer answer = response.answer();
+      answered = true;
+      logger.debug("{} {} returned status {}", method, uri.getRawPath(), answer.status());
+      return answer;
     } catch (IOException ex) {
       throw Unreachable.because(ex, address);
     }
-  }
-
-  private VaultAnswer answer(BoundedResponse response) throws IOException {
-    if (response.getStatusCode().value() == ProxyLogin.REQUIRED) {
-      throw ProxyLogin.rejected(address, response.getHeaders(), null);
-    }
-    return VaultAnswer.of(response);
   }
 }

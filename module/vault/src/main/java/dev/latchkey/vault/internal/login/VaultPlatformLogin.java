@@ -1,7 +1,7 @@
 package dev.latchkey.vault.internal.login;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.vault.internal.client.IsolatedHttpClient;
+import dev.latchkey.vault.internal.client.HttpRequests;
 import dev.latchkey.vault.internal.client.SilentRestClient;
 import dev.latchkey.vault.internal.login.VaultLoginProperties.Authentication;
 import java.io.IOException;
@@ -12,7 +12,6 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.PropertyMapper;
 import org.springframework.boot.io.ApplicationResourceLoader;
-import org.springframework.http.client.JdkClientHttpRequestFactory;
 import org.springframework.util.StringUtils;
 import org.springframework.vault.authentication.AwsEc2Authentication;
 import org.springframework.vault.authentication.AwsEc2AuthenticationOptions;
@@ -156,15 +155,12 @@ final class VaultPlatformLogin implements Function<RestOperations, ClientAuthent
    * timeouts.
    */
   private static RestClient metadataRequests() {
-    JdkClientHttpRequestFactory requests =
-        new JdkClientHttpRequestFactory(
-            new IsolatedHttpClient(
-                HttpClient.newBuilder()
-                    .followRedirects(Redirect.NEVER)
-                    .connectTimeout(METADATA_TIMEOUT)
-                    .build()));
-    requests.setReadTimeout(METADATA_TIMEOUT);
-    return RestClient.create(new RestTemplate(requests));
+    HttpClient client =
+        HttpClient.newBuilder()
+            .followRedirects(Redirect.NEVER)
+            .connectTimeout(METADATA_TIMEOUT)
+            .build();
+    return RestClient.create(new RestTemplate(new HttpRequests(client, METADATA_TIMEOUT)));
   }
 
   /** Distinguishes an unavailable platform from an unavailable Vault server. */

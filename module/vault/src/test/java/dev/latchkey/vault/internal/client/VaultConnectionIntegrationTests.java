@@ -82,11 +82,6 @@ final class VaultConnectionIntegrationTests {
                                   assertThatExceptionOfType(StoreUnavailableException.class)
                                       .isThrownBy(() -> source.read("secret/app/" + i, null)))
                       .toList()));
-      await("requests that timed out are aborted")
-          .until(
-              () ->
-                  Thread.getAllStackTraces().keySet().stream()
-                      .noneMatch(thread -> thread.getName().startsWith("latchkey-http-request")));
     }
   }
 
