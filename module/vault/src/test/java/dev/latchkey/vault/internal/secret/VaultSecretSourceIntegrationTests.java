@@ -207,7 +207,7 @@ final class VaultSecretSourceIntegrationTests extends VersionedSecretSourceContr
     server.post(
         "sys/policies/acl/" + policy,
         Map.of("policy", data + data.replace("/data/", "/metadata/")));
-    for (int i = 1; i < VaultSecretSource.CHECKS_AFTER_DENIAL; i++) {
+    for (int i = 1; i < MetadataChecks.CHECKS_AFTER_DENIAL; i++) {
       assertThat(limited.check(mount + "/db", read)).isEqualTo(SecretSource.News.CHANGED);
     }
     assertThat(limited.check(mount + "/db", read)).isNotEqualTo(SecretSource.News.CHANGED);
