@@ -26,14 +26,11 @@ final class LatchkeyEnvironmentPostProcessor implements EnvironmentPostProcessor
   public void postProcessEnvironment(
       ConfigurableEnvironment environment, SpringApplication application) {
     BackendHolder backend = new BackendHolder(environment, bootstrapContext);
-    PropertyLookups lookups = new PropertyLookups(environment, backend::lookups);
-    lookups.answerIn(environment);
-
+    PropertyLookups lookups = backend.resolveReferences();
     bootstrapContext.addCloseListener(
         event -> {
           ConfigurableApplicationContext context = event.getApplicationContext();
-          backend.becomeBeanOf(context);
-          context.addBeanFactoryPostProcessor(lookups.takePartIn(context));
+          context.addBeanFactoryPostProcessor(backend.takePartIn(context, lookups));
         });
   }
 

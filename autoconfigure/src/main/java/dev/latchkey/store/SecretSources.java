@@ -4,6 +4,8 @@ import dev.latchkey.internal.NearestName;
 import dev.latchkey.property.internal.Modules;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretSource;
+import dev.latchkey.store.internal.ForgottenPrefix;
+import dev.latchkey.store.internal.UnansweredReferences;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -32,6 +34,7 @@ public final class SecretSources {
     if (source == null) {
       return unanswered(prefix, all.keySet());
     }
+    ForgottenPrefix.warnOf(source, context.environment());
     source.open();
     return context.connections().calls().observe(SecretSource.class, prefix, source);
   }

@@ -7,6 +7,7 @@ import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.property.internal.Modules;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretSource;
+import dev.latchkey.store.internal.UnansweredReferences;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;

@@ -1,52 +1,56 @@
 package dev.latchkey.autoconfigure.internal;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.env.internal.LookupsPostProcessor;
 import dev.latchkey.env.internal.PropertyLookups;
 import dev.latchkey.follow.internal.Followers;
 import dev.latchkey.internal.ApplicationTime;
-import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.secret.rotating.internal.PinnedSecretSource;
 import dev.latchkey.store.Backend;
-import dev.latchkey.store.SecretSources;
+import dev.latchkey.store.Connections;
 import dev.latchkey.store.StoreContext;
 import io.micrometer.observation.ObservationRegistry;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Objects;
-import java.util.stream.Stream;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
 import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
 import org.springframework.boot.bootstrap.BootstrapContext;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
-import org.springframework.core.env.MutablePropertySources;
 
 /**
- * The one {@link Backend} of an application, opened on first need, which may be long before there
- * are beans. It becomes a bean later, and is closed after all others.
+ * The one {@link Backend} and the one {@link SourceRegistry} of an application. Both open what they
+ * need on first use, which may be long before there are beans. The holder becomes a bean later, and
+ * is closed after all others.
  */
 public final class BackendHolder implements AutoCloseable {
 
   static final String BEAN_NAME = "latchkeyBackendHolder";
 
   private final @Nullable BootstrapContext bootstrapContext;
-  private volatile ConfigurableEnvironment environment;
+
   private final ApplicationTime time = new ApplicationTime();
+
   private final Followers followers = new Followers(time.clock());
+
+  private final SourceRegistry sources = new SourceRegistry(this::newContext, this::get);
+
+  private final List<Connections> connections = new CopyOnWriteArrayList<>();
+
+  private final List<PinnedSecretSource> pinned = new CopyOnWriteArrayList<>();
+
+  private volatile ConfigurableEnvironment environment;
+
+  private volatile ObservationRegistry observations = ObservationRegistry.NOOP;
+
   private @Nullable Backend backend;
-  private final Map<String, SecretSource> sources = new HashMap<>();
-  private final Map<String, PinnedSecretSource> lookups = new HashMap<>();
-  private @Nullable StoreContext context;
 
-  /** For the sources of other prefixes, which may use beans before the store does. */
-  private @Nullable StoreContext others;
-
-  private ObservationRegistry observations = ObservationRegistry.NOOP;
   private boolean started;
+
   private boolean closed;
 
   BackendHolder(ConfigurableEnvironment environment) {
@@ -75,7 +79,7 @@ public final class BackendHolder implements AutoCloseable {
     if (backend == null) {
       Backend registered =
           bootstrapContext != null ? bootstrapContext.getOrElse(Backend.class, null) : null;
-      backend = registered != null ? registered : Backend.create(context());
+      backend = registered != null ? registered : Backend.create(newContext());
       backend.observe(observations);
       if (started) {
         backend.startupIsOver();
@@ -84,49 +88,57 @@ public final class BackendHolder implements AutoCloseable {
     return backend;
   }
 
-  /** Reports calls to the store and the KMS from now on. */
+  /** Reports calls to the store, the KMS and the sources from now on. */
   synchronized void observe(ObservationRegistry registry) {
     observations = registry;
     if (backend != null) {
       backend.observe(registry);
     }
-    Stream.of(context, others)
-        .filter(Objects::nonNull)
-        .forEach(each -> each.connections().observe(registry));
-  }
-
-  private StoreContext context() {
-    StoreContext known = context;
-    if (known == null) {
-      known = newContext();
-      context = known;
-    }
-    return known;
-  }
-
-  private synchronized StoreContext others() {
-    StoreContext known = others;
-    if (known == null) {
-      known = newContext();
-      others = known;
-    }
-    return known;
+    connections.forEach(each -> each.observe(registry));
   }
 
   private StoreContext newContext() {
     StoreContext created = new StoreContext(environment, time.clock(), bootstrapContext);
+    connections.add(created.connections());
     created.connections().observe(observations);
     return created;
   }
 
-  /** The context may have another environment than the one the application was prepared with. */
-  public void becomeBeanOf(ConfigurableApplicationContext context) {
+  /** Resolves the references in the environment from now on. */
+  public PropertyLookups resolveReferences() {
+    PropertyLookups lookups = new PropertyLookups(environment, this::pin);
+    lookups.answerIn(environment);
+    return lookups;
+  }
+
+  /** A value in a property stays the same for the life of the process. */
+  private SecretSource pin(String prefix) {
+    PinnedSecretSource source =
+        new PinnedSecretSource(sources.get(prefix), followers, time.clock());
+    pinned.add(source);
+    return source;
+  }
+
+  /**
+   * Makes this holder and the lookups beans of a context, which may have another environment than
+   * the one that the application was prepared with.
+   *
+   * @return what has to run before beans are created
+   */
+  public BeanDefinitionRegistryPostProcessor takePartIn(
+      ConfigurableApplicationContext context, PropertyLookups lookups) {
     environment = context.getEnvironment();
     context.getBeanFactory().registerSingleton(BEAN_NAME, this);
     if (context.getBeanFactory() instanceof DefaultSingletonBeanRegistry registry) {
       registry.registerDisposableBean(BEAN_NAME, this::close);
     }
     context.addApplicationListener(new ReadyListener());
+    return LookupsPostProcessor.join(context, lookups, this::mayReadAhead);
+  }
+
+  /** An embedded store is quick, and would be created although startup may still fail. */
+  private boolean mayReadAhead(String prefix) {
+    return !SourceRegistry.storeHas(prefix) || environment.containsProperty("latchkey.vault.uri");
   }
 
   private synchronized void startupIsOver() {
@@ -144,58 +156,11 @@ public final class BackendHolder implements AutoCloseable {
     }
   }
 
-  /**
-   * The source of references with a prefix. The store of keysets is opened only for those to Vault.
-   */
-  public synchronized SecretSource secrets(String prefix) {
-    SecretSource known = sources.get(prefix);
-    if (known == null) {
-      known = open(prefix);
-      sources.put(prefix, known);
-    }
-    return known;
+  public SourceRegistry sources() {
+    return sources;
   }
 
-  private SecretSource open(String prefix) {
-    if (prefix.equals(SecretReference.VAULT)) {
-      return get().secrets();
-    }
-    return isTestInMemory()
-        ? SecretSources.inMemory(prefix, environment)
-        : SecretSources.find(prefix, others());
-  }
-
-  /**
-   * The source of references with a prefix other than Vault's, which may use beans from now on,
-   * such as the application's own client of AWS.
-   */
-  public SecretSource secrets(String prefix, ListableBeanFactory beans) {
-    SecretSource source = secrets(prefix);
-    others().connections().useBeans(beans);
-    return source;
-  }
-
-  private boolean isTestInMemory() {
-    MutablePropertySources sources = environment.getPropertySources();
-    return (sources.contains(PropertyLookups.TEST_SLICE) || sources.contains(StoreContext.TEST))
-        && "memory".equalsIgnoreCase(environment.getProperty("latchkey.store.type"));
-  }
-
-  /** Answers references in properties: a value stays the same for the life of the process. */
-  public synchronized SecretSource lookups(String prefix) {
-    PinnedSecretSource known = lookups.get(prefix);
-    if (known == null) {
-      known = new PinnedSecretSource(secrets(prefix), followers, time.clock());
-      lookups.put(prefix, known);
-    }
-    return known;
-  }
-
-  synchronized boolean hasLookupsInStore() {
-    return lookups.containsKey(SecretReference.VAULT);
-  }
-
-  public Followers followers() {
+  Followers followers() {
     return followers;
   }
 
@@ -206,12 +171,12 @@ public final class BackendHolder implements AutoCloseable {
   @Override
   public synchronized void close() {
     closed = true;
-    lookups.values().forEach(PinnedSecretSource::close);
+    pinned.forEach(PinnedSecretSource::close);
     followers.close();
     if (backend != null) {
       backend.close();
       backend = null;
     }
-    Stream.of(context, others).filter(Objects::nonNull).forEach(each -> each.connections().close());
+    connections.forEach(Connections::close);
   }
 }

@@ -28,11 +28,6 @@ public class SharedConfiguration {
     return holder.getObject().get();
   }
 
-  @Bean
-  static StoreUse latchkeyLookupsStoreUse(ObjectProvider<BackendHolder> holder) {
-    return () -> holder.getObject().hasLookupsInStore();
-  }
-
   /** Not before there are beans: what handles observations may itself log in with a secret. */
   @Bean
   static SmartInitializingSingleton latchkeyObservations(

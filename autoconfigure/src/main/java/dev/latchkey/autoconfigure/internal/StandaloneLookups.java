@@ -29,10 +29,7 @@ public final class StandaloneLookups
    */
   public static BeanDefinitionRegistryPostProcessor in(ConfigurableApplicationContext context) {
     BackendHolder backend = new BackendHolder(context.getEnvironment());
-    PropertyLookups lookups = new PropertyLookups(context.getEnvironment(), backend::lookups);
-    lookups.answerIn(context.getEnvironment());
-    backend.becomeBeanOf(context);
-    return lookups.takePartIn(context);
+    return backend.takePartIn(context, backend.resolveReferences());
   }
 
   @Override

@@ -7,7 +7,6 @@ import dev.latchkey.actuate.RotationDescriptor.Lookup;
 import dev.latchkey.actuate.SecretDescriptor;
 import dev.latchkey.annotation.RotatingKey;
 import dev.latchkey.key.KeyState;
-import dev.latchkey.secret.SecretReference;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -22,6 +21,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,17 +45,17 @@ public final class StartupSummary implements ApplicationListener<ApplicationRead
       DateTimeFormatter.ofPattern("d MMM uuuu HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   private final Supplier<RotationDescriptor> status;
-  private final Supplier<String> source;
+  private final UnaryOperator<String> source;
   private final ObjectProvider<Endpoint> endpoint;
   private final ConfigurableListableBeanFactory beans;
 
   /**
-   * @param source names the store of the secrets; called only if one was read from there
+   * @param source names the source of a prefix
    * @param endpoint the endpoint, if it is available
    */
   public StartupSummary(
       Supplier<RotationDescriptor> status,
-      Supplier<String> source,
+      UnaryOperator<String> source,
       ObjectProvider<Endpoint> endpoint,
       ConfigurableListableBeanFactory beans) {
     this.status = status;
@@ -100,11 +100,7 @@ public final class StartupSummary implements ApplicationListener<ApplicationRead
                 now.lookups().stream().map(Lookup::reference))
             .map(each -> each.substring(0, each.indexOf('@')))
             .distinct()
-            .map(
-                prefix ->
-                    prefix.equals(SecretReference.VAULT) && now.store() != null
-                        ? source.get()
-                        : prefix + "@")
+            .map(source)
             .toList();
     if (!sources.isEmpty()) {
       places.add("secrets from " + String.join(" and ", sources));

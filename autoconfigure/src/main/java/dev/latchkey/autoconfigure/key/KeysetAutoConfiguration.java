@@ -1,7 +1,7 @@
 package dev.latchkey.autoconfigure.key;
 
+import dev.latchkey.autoconfigure.internal.BackendHolder;
 import dev.latchkey.autoconfigure.internal.SharedConfiguration;
-import dev.latchkey.autoconfigure.internal.StoreUse;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.store.Backend;
@@ -30,11 +30,11 @@ public final class KeysetAutoConfiguration {
   @Bean
   @ConditionalOnMissingBean(name = "latchkeyRotationService")
   RotationService latchkeyRotationService(
-      ObjectProvider<Backend> backend, ObjectProvider<StoreUse> storeUse) {
+      ObjectProvider<Backend> backend, ObjectProvider<BackendHolder> holder) {
     return new RotationService(
         new KeysetRegistry(Map.of()),
         List.of(),
-        () -> storeUse.stream().anyMatch(StoreUse::usesStore) ? backend.getObject().type() : null);
+        () -> holder.getObject().sources().usesStore() ? backend.getObject().type() : null);
   }
 
   @Bean

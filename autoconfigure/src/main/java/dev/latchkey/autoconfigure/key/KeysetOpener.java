@@ -2,7 +2,7 @@ package dev.latchkey.autoconfigure.key;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.ApplicationTime;
-import dev.latchkey.internal.DaemonThreads;
+import dev.latchkey.internal.Parallel;
 import dev.latchkey.key.KeysetAccess;
 import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.document.KeysetStore;
@@ -29,8 +29,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -41,8 +39,6 @@ record KeysetOpener(
     LatchkeyStoreProperties store,
     ApplicationTime time,
     Consumer<Object> events) {
-
-  private static final int CONNECTIONS = 16;
 
   RotationService open(List<KeysetDefinition> definitions) {
     Map<String, PrimitiveFamily> families = new LinkedHashMap<>();
@@ -64,23 +60,13 @@ record KeysetOpener(
             definitions.stream().map(each -> rotator(each, documents, registry)).toList(),
             backend::type,
             documents::poll);
-    ExecutorService executor = executor();
-    try {
-      rotation.open(executor);
-    } finally {
-      executor.shutdownNow();
-    }
+    Parallel.withThreads(rotation::open);
     rotation
         .keysets()
         .forEach(
             (name, status) ->
                 requireMinimumGeneration(name, status, properties.keysets().get(name)));
     return rotation;
-  }
-
-  /** Threads for requests that are sent for all keysets at startup. */
-  static ExecutorService executor() {
-    return Executors.newFixedThreadPool(CONNECTIONS, DaemonThreads.named("latchkey-open"));
   }
 
   private static void requireMinimumGeneration(

@@ -6,6 +6,7 @@ import dev.latchkey.follow.internal.Followers;
 import dev.latchkey.follow.internal.Following;
 import dev.latchkey.follow.internal.Pacing;
 import dev.latchkey.follow.internal.Step;
+import dev.latchkey.internal.Parallel;
 import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.key.rotation.internal.Rotator;
@@ -20,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
@@ -86,19 +86,10 @@ final class RefreshSchedule implements SmartLifecycle {
       return;
     }
     started = true;
-    completeReferences();
+    // all singletons exist, and no request has been served yet
+    Parallel.withThreads(rotation::completeReferences);
     rotation.byOwner().forEach(this::follow);
     rotation.refreshOnUnknownKey(followers.executor(), interval, Clock.systemUTC());
-  }
-
-  /** All singletons exist, and no request has been served yet. */
-  private void completeReferences() {
-    ExecutorService executor = KeysetOpener.executor();
-    try {
-      rotation.completeReferences(executor);
-    } finally {
-      executor.shutdownNow();
-    }
   }
 
   /** Polls all keysets of an owner together, and then refreshes each on its own. */

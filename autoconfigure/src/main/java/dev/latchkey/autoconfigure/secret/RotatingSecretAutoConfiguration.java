@@ -4,19 +4,15 @@ import dev.latchkey.autoconfigure.internal.BackendHolder;
 import dev.latchkey.autoconfigure.internal.EventRelay;
 import dev.latchkey.autoconfigure.internal.RefreshProperties;
 import dev.latchkey.autoconfigure.internal.SharedConfiguration;
-import dev.latchkey.autoconfigure.internal.StoreUse;
 import dev.latchkey.follow.internal.Followers;
 import dev.latchkey.internal.ApplicationTime;
-import dev.latchkey.internal.DaemonThreads;
+import dev.latchkey.internal.Parallel;
 import dev.latchkey.secret.RotatingSecret;
 import dev.latchkey.secret.RotatingValue;
-import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.secret.rotating.internal.RotatingSecrets;
 import dev.latchkey.store.Backend;
-import java.util.Optional;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import dev.latchkey.store.internal.ForgottenPrefix;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -28,6 +24,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.convert.converter.Converter;
+import org.springframework.core.env.Environment;
 
 /**
  * Auto-configuration of rotating secrets. A secret is read when it is first used, and at the latest
@@ -38,8 +35,6 @@ import org.springframework.core.convert.converter.Converter;
  */
 @AutoConfiguration
 public final class RotatingSecretAutoConfiguration {
-
-  private static final int CONNECTIONS = 16;
 
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnBooleanProperty(name = "latchkey.enabled", matchIfMissing = true)
@@ -65,12 +60,7 @@ public final class RotatingSecretAutoConfiguration {
       return new RotatingSecrets(
           properties.definitions(),
           prefix ->
-              answering(prefix, own)
-                  .orElseGet(
-                      () ->
-                          prefix.equals(SecretReference.VAULT)
-                              ? backend.getObject().secrets()
-                              : holder.getObject().secrets(prefix, beans)),
+              holder.getObject().sources().get(prefix, own.stream(), backend::getObject, beans),
           refresh.interval(),
           refresh.longestInterval(),
           followers,
@@ -78,44 +68,16 @@ public final class RotatingSecretAutoConfiguration {
           events);
     }
 
-    private static Optional<SecretSource> answering(
-        String prefix, ObjectProvider<SecretSource> beans) {
-      return beans.stream().filter(each -> each.prefix().equals(prefix)).findFirst();
-    }
-
     /** Reads the secrets that beans have, so that a missing one fails startup. */
     @Bean
     static SmartInitializingSingleton latchkeySecretReader(
-        ObjectProvider<RotatingSecrets> secrets) {
-      return () -> secrets.ifAvailable(Secrets::readUsed);
-    }
-
-    private static void readUsed(RotatingSecrets secrets) {
-      int count = secrets.unopened();
-      if (count == 0) {
-        return;
-      }
-      ExecutorService readers =
-          Executors.newFixedThreadPool(
-              Math.min(CONNECTIONS, count), DaemonThreads.named("latchkey-open"));
-      try {
-        secrets.openUsed(readers);
-      } finally {
-        readers.shutdownNow();
-      }
-    }
-
-    /** Latchkey does not open a store for secrets that a bean provides instead of Vault. */
-    @Bean
-    static StoreUse latchkeySecretsStoreUse(
         ObjectProvider<RotatingSecrets> secrets,
         ObjectProvider<SecretSource> own,
-        ConfigurableListableBeanFactory beans) {
-      boolean hasOwnBackend = !beans.containsBean("latchkeyBackend");
-      return () ->
-          secrets.getObject().status().values().stream()
-                  .anyMatch(each -> each.reference().prefix().equals(SecretReference.VAULT))
-              && (hasOwnBackend || answering(SecretReference.VAULT, own).isEmpty());
+        Environment environment) {
+      return () -> {
+        own.forEach(source -> ForgottenPrefix.warnOf(source, environment));
+        secrets.ifAvailable(used -> Parallel.withThreads(used::openUsed));
+      };
     }
   }
 

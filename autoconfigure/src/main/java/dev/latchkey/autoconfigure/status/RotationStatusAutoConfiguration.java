@@ -2,6 +2,7 @@ package dev.latchkey.autoconfigure.status;
 
 import dev.latchkey.actuate.RotationDescriptor;
 import dev.latchkey.actuate.internal.ReadinessWhenStale;
+import dev.latchkey.autoconfigure.internal.BackendHolder;
 import dev.latchkey.autoconfigure.internal.StartupSummary;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import dev.latchkey.autoconfigure.secret.RotatingSecretAutoConfiguration;
@@ -37,6 +38,7 @@ public final class RotationStatusAutoConfiguration {
       RotatingSecrets secrets,
       ObjectProvider<PropertyLookups> lookups,
       ObjectProvider<Backend> backend,
+      ObjectProvider<BackendHolder> holder,
       ObjectProvider<StartupSummary.Endpoint> endpoint,
       ConfigurableListableBeanFactory beans) {
     Supplier<List<LookupStatus>> lookedUp = ApplicationStatus.lookups(lookups);
@@ -47,7 +49,7 @@ public final class RotationStatusAutoConfiguration {
                 secrets.status(),
                 lookedUp.get(),
                 ApplicationStatus.problem(rotation, secrets, backend)),
-        () -> backend.getObject().secrets().description(),
+        prefix -> holder.getObject().sources().describe(prefix),
         endpoint,
         beans);
   }

@@ -27,6 +27,10 @@ record LatchkeyContextCustomizer(boolean isSlice, @Nullable MemoryOnly memoryOnl
   @Override
   public void customizeContext(
       ConfigurableApplicationContext context, MergedContextConfiguration configuration) {
+    if (isSlice || memoryOnly != null) {
+      ConfigurableEnvironment environment = context.getEnvironment();
+      environment.getPropertySources().addLast(new TestSecrets(environment, isSlice));
+    }
     if (memoryOnly != null) {
       memoryOnly.customize(context);
     }
@@ -44,7 +48,7 @@ record LatchkeyContextCustomizer(boolean isSlice, @Nullable MemoryOnly memoryOnl
   private static void preferMemory(ConfigurableEnvironment environment) {
     MutablePropertySources sources = environment.getPropertySources();
     Map<String, Object> properties = new HashMap<>(Map.of(MemoryOnly.STORE, MemoryOnly.MEMORY));
-    MapPropertySource memory = new MapPropertySource(PropertyLookups.TEST_SLICE, properties);
+    MapPropertySource memory = new MapPropertySource("latchkeyTestSlice", properties);
     if (sources.contains(StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME)) {
       sources.addBefore(StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME, memory);
     } else {

@@ -37,7 +37,10 @@ public record ConfiguredReferences(
     Set<SecretReference> required = new HashSet<>();
     ReferenceUses uses = ReferenceUses.in(properties);
     boolean isStrict =
-        PropertyLookups.in(environment).filter(PropertyLookups::isComplete).isEmpty();
+        PropertyLookups.in(environment)
+            .map(PropertyLookups::reader)
+            .filter(StartupReader::isComplete)
+            .isEmpty();
     if (isStrict) {
       uses.refuseMistakes();
     }

@@ -93,7 +93,7 @@ final class Imports {
   /**
    * Imports nothing, if the import is optional.
    *
-   * @param isOptional whether every import is, whatever it says
+   * @param isOptional whether it is, whatever its location says
    * @return false if the import is not optional, or does not tolerate the reason
    */
   boolean takeNothing(

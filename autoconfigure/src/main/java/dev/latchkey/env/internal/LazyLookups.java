@@ -2,6 +2,7 @@ package dev.latchkey.env.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.DaemonThreads;
+import dev.latchkey.internal.Parallel;
 import dev.latchkey.secret.LookupStatus;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretSource;
@@ -21,8 +22,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -32,8 +32,6 @@ import java.util.stream.Collectors;
  * read ahead in the background.
  */
 final class LazyLookups {
-
-  private static final int MAX_CONNECTIONS = 16;
 
   private final Function<String, SecretSource> sources;
   private final Map<String, SecretLookups> lookups = new ConcurrentHashMap<>();
@@ -69,7 +67,8 @@ final class LazyLookups {
     begun =
         new Begun(
             references,
-            CompletableFuture.supplyAsync(() -> read(references), task -> newReader(task).start()));
+            CompletableFuture.supplyAsync(
+                () -> read(references), task -> threads.newThread(inSource(task)).start()));
   }
 
   Optional<LookupStatus> status(String property, SecretReference reference) {
@@ -82,15 +81,15 @@ final class LazyLookups {
    * and lookups in other sources: if that waited for all reads, it would wait for itself.
    */
   boolean isInSource() {
-    return inSource.get();
+    return inSource.get() || Thread.holdsLock(this);
   }
 
-  private Thread newReader(Runnable task) {
-    return threads.newThread(
-        () -> {
-          inSource.set(true);
-          task.run();
-        });
+  /** Marks the thread of a task, which has no other work. */
+  private Runnable inSource(Runnable task) {
+    return () -> {
+      inSource.set(true);
+      task.run();
+    };
   }
 
   /** Reads paths in parallel, unless they are being read already, and returns failures. */
@@ -107,21 +106,16 @@ final class LazyLookups {
   }
 
   private Map<SecretReference, LatchkeyException> read(Set<SecretReference> references) {
-    if (references.isEmpty()) {
-      return Map.of();
-    }
     Map<String, List<SecretReference>> byPrefix =
         references.stream().collect(Collectors.groupingBy(SecretReference::prefix));
     byPrefix.keySet().forEach(this::open);
-    ExecutorService executor =
-        Executors.newFixedThreadPool(Math.min(MAX_CONNECTIONS, references.size()), this::newReader);
-    try {
-      Map<SecretReference, LatchkeyException> failures = new HashMap<>();
-      byPrefix.forEach((prefix, all) -> failures.putAll(open(prefix).readAll(all, executor)));
-      return failures;
-    } finally {
-      executor.shutdown();
-    }
+    Map<SecretReference, LatchkeyException> failures = new HashMap<>();
+    Parallel.withThreads(
+        executor -> {
+          Executor readers = task -> executor.execute(inSource(task));
+          byPrefix.forEach((prefix, all) -> failures.putAll(open(prefix).readAll(all, readers)));
+        });
+    return failures;
   }
 
   private SecretLookups open(String prefix) {
@@ -138,14 +132,11 @@ final class LazyLookups {
             "Properties that configure the store's location and authentication cannot contain"
                 + " references. Set a literal value, for example with an environment variable.");
       }
-      boolean wasInSource = inSource.get();
-      inSource.set(true);
       try {
         open = new SecretLookups(sources.apply(prefix), new SecureRandom(), Clock.systemUTC());
         lookups.put(prefix, open);
       } finally {
         opening.remove(prefix);
-        inSource.set(wasInSource);
       }
     }
     return open;

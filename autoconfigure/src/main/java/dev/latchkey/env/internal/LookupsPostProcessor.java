@@ -4,34 +4,65 @@ import dev.latchkey.env.internal.text.SecretSafeConversionService;
 import dev.latchkey.env.internal.text.SecretSafeExpressionResolver;
 import dev.latchkey.env.internal.text.SecretSafeTypeConverter;
 import dev.latchkey.env.internal.text.SecretTexts;
+import java.util.function.Predicate;
 import org.springframework.beans.factory.config.BeanExpressionResolver;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.PlaceholderConfigurerSupport;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
  * Starts lookups at the beginning of a context's refresh, before bean definitions are read, and
  * completes them afterwards, when {@code @PropertySource} files are known too.
  */
-final class LookupsPostProcessor implements BeanDefinitionRegistryPostProcessor {
+public final class LookupsPostProcessor implements BeanDefinitionRegistryPostProcessor {
 
   private final PropertyLookups lookups;
-  private final SecretTexts secrets;
+
   private final ConfigurableEnvironment environment;
 
-  LookupsPostProcessor(
-      PropertyLookups lookups, SecretTexts secrets, ConfigurableEnvironment environment) {
+  private final Predicate<String> mayReadAhead;
+
+  private LookupsPostProcessor(
+      PropertyLookups lookups,
+      ConfigurableEnvironment environment,
+      Predicate<String> mayReadAhead) {
     this.lookups = lookups;
-    this.secrets = secrets;
     this.environment = environment;
+    this.mayReadAhead = mayReadAhead;
+  }
+
+  /**
+   * Makes lookups a bean of a context, and lets them follow its events.
+   *
+   * @param mayReadAhead whether the source of a prefix may be opened before a secret is requested
+   * @return what has to run before beans are created
+   */
+  public static LookupsPostProcessor join(
+      ConfigurableApplicationContext context,
+      PropertyLookups lookups,
+      Predicate<String> mayReadAhead) {
+    ConfigurableEnvironment environment = context.getEnvironment();
+    lookups.reader().use(environment);
+    context.getBeanFactory().registerSingleton(PropertyLookups.BEAN_NAME, lookups);
+    context.addApplicationListener(new KeepSourceListener(() -> lookups.answerIn(environment)));
+    context.addApplicationListener(
+        event -> {
+          if (event instanceof ContextRefreshedEvent) {
+            lookups.reader().startupIsOver();
+          }
+        });
+    return new LookupsPostProcessor(lookups, environment, mayReadAhead);
   }
 
   @Override
   public void postProcessBeanDefinitionRegistry(BeanDefinitionRegistry registry) {
-    lookups.contextRefreshes();
+    lookups.reader().readAhead(mayReadAhead);
+    SecretTexts secrets = lookups.secrets();
     environment.setConversionService(
         new SecretSafeConversionService(environment.getConversionService(), secrets));
     if (registry instanceof ConfigurableBeanFactory beanFactory) {
@@ -57,7 +88,10 @@ final class LookupsPostProcessor implements BeanDefinitionRegistryPostProcessor 
     if (configurers == 0) {
       // Spring adds this resolver only if there is no other one yet.
       beanFactory.addEmbeddedValueResolver(environment::resolvePlaceholders);
+    } else if (configurers > 1) {
+      lookups.textIsParsedTwice();
     }
-    lookups.environmentIsComplete(configurers > 1);
+    lookups.answerIn(environment);
+    lookups.reader().complete();
   }
 }

@@ -140,10 +140,9 @@ public final class RawProperties implements Iterable<PropertySource<?>> {
     }
   }
 
-  /** Returns whether a test slice uses the store in memory, where secrets need not exist. */
-  boolean areOfTestSlice() {
-    return environment.getPropertySources().contains(PropertyLookups.TEST_SLICE)
-        && "memory".equalsIgnoreCase(environment.getProperty("latchkey.store.type"));
+  /** Returns what to look up in place of a secret that does not exist, if anything. */
+  Optional<SecretReference> insteadOf(SecretReference absent) {
+    return SuppliedSecrets.in(environment).insteadOf(absent);
   }
 
   public List<ImportedPropertySource> imports() {

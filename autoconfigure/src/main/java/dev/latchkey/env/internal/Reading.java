@@ -32,8 +32,27 @@ final class Reading {
     this.imports = imports;
   }
 
+  /**
+   * Reads imports first, since imported properties may contain references, then references.
+   *
+   * @param generates whether to generate the missing values that references ask for
+   * @throws SecretLookupException if a required import or reference was not read
+   */
+  void readAll(List<SecretConfigDataResource> unknown, boolean generates) {
+    if (!properties.isEnabled()) {
+      forEachImport(unknown, this::refuse);
+      failIfIncomplete();
+      return;
+    }
+    if (!unknown.isEmpty()) {
+      readImports(unknown);
+      failIfIncomplete();
+    }
+    readReferences(each -> generates);
+  }
+
   /** Reads imports, together with the references that are known before the imports are read. */
-  void readImports(List<SecretConfigDataResource> unknown) {
+  private void readImports(List<SecretConfigDataResource> unknown) {
     List<SecretConfigDataResource> needed = new ArrayList<>();
     forEachImport(
         unknown,
@@ -50,10 +69,11 @@ final class Reading {
   }
 
   private void take(SecretConfigDataResource resource) {
-    LatchkeyException failure = unread.get(resource.imported().path());
+    SecretReference path = resource.imported().path();
+    LatchkeyException failure = unread.get(path);
     if (failure == null) {
-      imports.take(resource, lookups.getAll(resource.imported().path()));
-    } else if (!imports.takeNothing(resource, failure, properties.areOfTestSlice())) {
+      imports.take(resource, lookups.getAll(path));
+    } else if (!imports.takeNothing(resource, failure, properties.insteadOf(path).isPresent())) {
       throw failure;
     }
   }
@@ -61,16 +81,16 @@ final class Reading {
   /** Returns what can be read before the environment is complete. Generates nothing. */
   Set<SecretReference> neededSoon() {
     Set<SecretReference> soon = new LinkedHashSet<>();
-    properties.imports().stream()
-        .map(each -> each.getSource().imported().path())
-        .filter(path -> properties.overrides(path).isEmpty())
-        .forEach(soon::add);
-    needed(new ArrayList<>()).keySet().forEach(each -> soon.add(each.generating(null)));
+    try {
+      properties.imports().stream()
+          .map(each -> each.getSource().imported().path())
+          .filter(path -> properties.overrides(path).isEmpty())
+          .forEach(soon::add);
+      needed(new ArrayList<>()).keySet().forEach(each -> soon.add(each.generating(null)));
+    } catch (LatchkeyException ex) {
+      soon.clear(); // reported when the environment is complete, if it still fails
+    }
     return soon;
-  }
-
-  void refuseImports(List<SecretConfigDataResource> unknown) {
-    forEachImport(unknown, this::refuse);
   }
 
   private void refuse(SecretConfigDataResource resource) {
@@ -99,6 +119,7 @@ final class Reading {
    * generated last, and only if everything else was read, so that a startup that fails leaves none.
    *
    * @param generates which of the missing values to generate now
+   * @throws SecretLookupException if a required reference was not read
    */
   void readReferences(Predicate<SecretReference> generates) {
     Map<SecretReference, ReferenceUse> needed = needed(failures);
@@ -119,7 +140,7 @@ final class Reading {
               failure instanceof AbsentSecretException
                   && (use.hasFallback()
                       || generating.containsKey(reference.generating(null))
-                      || properties.areOfTestSlice());
+                      || properties.insteadOf(reference).isPresent());
           if (failure != null && !isTolerated) {
             failures.add(use.failure(failure));
           }
@@ -135,12 +156,10 @@ final class Reading {
             }
           });
     }
+    failIfIncomplete();
   }
 
-  /**
-   * @throws SecretLookupException if a required import or reference was not read
-   */
-  void failIfIncomplete() {
+  private void failIfIncomplete() {
     if (!failures.isEmpty()) {
       throw new SecretLookupException(failures);
     }

@@ -1,7 +1,9 @@
 package dev.latchkey.env.internal;
 
 import dev.latchkey.secret.SecretReference;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
 
 /**
@@ -9,15 +11,23 @@ import org.springframework.core.env.EnumerablePropertySource;
  * copied between environments. It does not enumerate names: secrets cannot be listed or searched
  * through it, and Spring Boot's binder does not look for properties in it.
  */
-final class ReferencePropertySource extends EnumerablePropertySource<PropertyLookups> {
+final class ReferencePropertySource extends EnumerablePropertySource<Object> {
 
-  ReferencePropertySource(PropertyLookups lookups) {
-    super(RawProperties.REFERENCES, lookups);
+  private final Function<String, @Nullable String> answers;
+
+  ReferencePropertySource(Object source, Function<String, @Nullable String> answers) {
+    super(RawProperties.REFERENCES, source);
+    this.answers = answers;
+  }
+
+  /** Adds this source after all others, in place of an earlier one. */
+  void addTo(ConfigurableEnvironment environment) {
+    environment.getPropertySources().addLast(this);
   }
 
   @Override
   public @Nullable String getProperty(String name) {
-    return SecretReference.isReference(name) ? source.answer(name) : null;
+    return SecretReference.isReference(name) ? answers.apply(name) : null;
   }
 
   @Override

@@ -747,7 +747,8 @@ class LookupsTests {
       context
           .getEnvironment()
           .getPropertySources()
-          .replace(RawProperties.REFERENCES, new ReferencePropertySource(elsewhere));
+          .replace(
+              RawProperties.REFERENCES, new ReferencePropertySource(elsewhere, elsewhere::answer));
 
       context.publishEvent(new EnvironmentChangeEvent(context));
 

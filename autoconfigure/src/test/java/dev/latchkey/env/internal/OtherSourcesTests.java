@@ -126,6 +126,27 @@ class OtherSourcesTests {
   }
 
   @Test
+  void letsARegisteredSourceAnswerInsteadOfTheStore() {
+    RecordingSecretSource own = new RecordingSecretSource().with("secret/db", "password", "own");
+    LookupApplication application =
+        new LookupApplication(vault, Application.class)
+            .with("app.password", "${vault@secret/db#password}")
+            .with("latchkey.secrets.db.reference", "vault@secret/db");
+    application
+        .application()
+        .addBootstrapRegistryInitializer(
+            registry -> registry.register(SecretSource.class, InstanceSupplier.of(own)));
+
+    try (ConfigurableApplicationContext context = application.run()) {
+      assertThat(context.getEnvironment().getProperty("app.password")).isEqualTo("own");
+      assertThat(context.getBean("dbRotatingSecret", RotatingSecret.class).get("password"))
+          .isEqualTo("own");
+      assertThat(context.getBeanFactory().containsSingleton("latchkeyBackend")).isFalse();
+    }
+    assertThat(vault.reads()).isEmpty();
+  }
+
+  @Test
   void followsSecretsOfASourceThatIsABean() {
     LookupApplication application =
         new LookupApplication(vault, Application.class, SourceBean.class)

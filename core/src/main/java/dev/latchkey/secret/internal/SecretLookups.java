@@ -2,6 +2,7 @@ package dev.latchkey.secret.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
+import dev.latchkey.internal.Parallel;
 import dev.latchkey.secret.AbsentSecretException;
 import dev.latchkey.secret.LookupStatus;
 import dev.latchkey.secret.SecretReference;
@@ -13,7 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Executor;
@@ -78,15 +78,14 @@ public final class SecretLookups {
             .collect(Collectors.groupingBy(this::path, LinkedHashMap::new, Collectors.toList()));
     Map<SecretReference, LatchkeyException> failures = new ConcurrentHashMap<>();
     AtomicReference<@Nullable StoreUnavailableException> outage = new AtomicReference<>();
-    CompletableFuture.allOf(
-            byPath.entrySet().stream()
-                .map(
-                    entry ->
-                        CompletableFuture.runAsync(
-                            () -> failures.putAll(entry.getKey().tryAll(entry.getValue(), outage)),
-                            executor))
-                .toArray(CompletableFuture[]::new))
-        .join();
+    Parallel.failuresOf(
+            byPath.entrySet(),
+            path -> failures.putAll(path.getKey().tryAll(path.getValue(), outage)),
+            executor)
+        .forEach(
+            unexpected -> {
+              throw unexpected;
+            });
     Map<SecretReference, LatchkeyException> ordered = new LinkedHashMap<>();
     for (SecretReference reference : references) {
       LatchkeyException failure = failures.get(reference);

@@ -2,6 +2,7 @@ package dev.latchkey.key.rotation.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
+import dev.latchkey.internal.Parallel;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.KeyReferences;
 import dev.latchkey.key.rotation.KeysetStatus;
@@ -17,8 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
@@ -91,25 +90,16 @@ public final class RotationService implements RotationStatus {
   }
 
   private static <T> void inParallel(Executor executor, Collection<T> rotators, Consumer<T> task) {
-    List<CompletableFuture<Void>> running =
-        rotators.stream()
-            .map(rotator -> CompletableFuture.runAsync(() -> task.accept(rotator), executor))
-            .toList();
     List<LatchkeyException> failures = new ArrayList<>();
-    for (CompletableFuture<Void> each : running) {
-      try {
-        each.join();
-      } catch (CompletionException ex) {
-        if (ex.getCause() instanceof LatchkeyException failure
-            && !(failure instanceof StoreUnavailableException)) {
-          failures.add(failure);
-        } else if (ex.getCause() instanceof RuntimeException cause) {
-          throw cause;
-        } else {
-          throw ex;
-        }
-      }
-    }
+    Parallel.failuresOf(rotators, task, executor)
+        .forEach(
+            each -> {
+              if (!(each instanceof LatchkeyException failure)
+                  || failure instanceof StoreUnavailableException) {
+                throw each;
+              }
+              failures.add(failure);
+            });
     if (!failures.isEmpty()) {
       throw together(failures);
     }

@@ -4,6 +4,7 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.follow.internal.Followers;
 import dev.latchkey.follow.internal.Following;
 import dev.latchkey.internal.NearestName;
+import dev.latchkey.internal.Parallel;
 import dev.latchkey.secret.RotatingSecret;
 import dev.latchkey.secret.RotatingValue;
 import dev.latchkey.secret.SecretEvent;
@@ -22,8 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -217,25 +216,13 @@ public final class RotatingSecrets implements AutoCloseable {
    *     all leases have been revoked then
    */
   public void openUsed(Executor readers) {
-    List<CompletableFuture<Void>> opening =
-        all().stream()
-            .filter(secret -> !secret.isOpen())
-            .map(secret -> CompletableFuture.runAsync(secret::open, readers))
-            .toList();
-    CompletableFuture<Void> all =
-        CompletableFuture.allOf(opening.toArray(CompletableFuture[]::new));
-    try {
-      all.handle((done, failure) -> done).join();
-      opening.forEach(CompletableFuture::join);
-    } catch (CompletionException ex) {
+    List<OpenableSecret> unopened = all().stream().filter(secret -> !secret.isOpen()).toList();
+    List<RuntimeException> failures =
+        Parallel.failuresOf(unopened, OpenableSecret::open, readers).toList();
+    if (!failures.isEmpty()) {
       close();
-      throw ex.getCause() instanceof RuntimeException cause ? cause : ex;
+      throw failures.get(0);
     }
-  }
-
-  /** How many secrets {@link #openUsed} would read. */
-  public int unopened() {
-    return (int) all().stream().filter(secret -> !secret.isOpen()).count();
   }
 
   /** Calls {@code listener} with the name of each secret once it has been read, now or later. */

@@ -97,11 +97,10 @@ class RotatingSecretsTests {
   @Test
   void readsHandedOutSecretsWhenStartupCompletes() {
     RotatingSecret used = secrets.get("payments");
-    assertThat(secrets.unopened()).isOne();
+    assertThat(secrets.status()).isEmpty();
 
     secrets.openUsed(Runnable::run);
 
-    assertThat(secrets.unopened()).isZero();
     assertThat(secrets.status()).containsOnlyKeys(used.name());
     assertThat(source.requests).containsExactly("read");
   }

@@ -3,8 +3,8 @@ package dev.latchkey.command.internal;
 import static java.util.Objects.requireNonNull;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.autoconfigure.internal.SourceRegistry;
 import dev.latchkey.internal.Printable;
-import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.store.Backend;
 import dev.latchkey.store.SecretSources;
@@ -108,12 +108,12 @@ public final class Project {
     return open(environment, Map.of(EMBEDDED, embedded(environment)), false);
   }
 
-  /** The source of each prefix: the store for Vault's, and others. */
+  /** The source of each prefix, as in the application. */
   public Function<String, SecretSource> sources(
       ConfigurableEnvironment environment, Backend backend) {
-    Function<String, SecretSource> others = otherSources(environment);
-    return prefix ->
-        prefix.equals(SecretReference.VAULT) ? backend.secrets() : others.apply(prefix);
+    return new SourceRegistry(
+            () -> new StoreContext(environment, Clock.systemUTC(), null), () -> backend)
+        ::get;
   }
 
   /** The source of each prefix but Vault's, such as the mounted files of this machine. */

@@ -1,4 +1,4 @@
-package dev.latchkey.store;
+package dev.latchkey.store.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.secret.SecretSource;
@@ -7,7 +7,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Refuses references to secrets, since nothing answers them. */
-record UnansweredReferences(String prefix, String reason, String action) implements SecretSource {
+public record UnansweredReferences(String prefix, String reason, String action)
+    implements SecretSource {
 
   @Override
   public Optional<SecretValue> read(String path, @Nullable String version) {

@@ -1,0 +1,127 @@
+package dev.latchkey.autoconfigure.internal;
+
+import dev.latchkey.env.internal.SuppliedSecrets;
+import dev.latchkey.secret.SecretReference;
+import dev.latchkey.secret.SecretSource;
+import dev.latchkey.store.Backend;
+import dev.latchkey.store.SecretSources;
+import dev.latchkey.store.StoreContext;
+import dev.latchkey.store.internal.UnansweredReferences;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ListableBeanFactory;
+
+/**
+ * Decides which source answers each prefix in one application, and opens it on first need. The
+ * first of these that has the prefix answers:
+ *
+ * <ol>
+ *   <li>a {@link SecretSource} bean, for rotating secrets only: properties are read before beans
+ *       exist
+ *   <li>what a test {@linkplain SuppliedSecrets supplies}
+ *   <li>a source that the application or a module {@linkplain SecretSources registers}
+ *   <li>for {@code vault@}, the first {@linkplain dev.latchkey.store.StoreProvider#secrets store}
+ *       that has secrets: Vault if it is configured, wherever the keysets are
+ * </ol>
+ */
+public final class SourceRegistry {
+
+  private final Supplier<StoreContext> contexts;
+
+  private final Supplier<Backend> store;
+
+  private final Map<String, Entry> entries = new HashMap<>();
+
+  private volatile @Nullable SecretSource ofStore;
+
+  /**
+   * @param contexts creates the context in which a source is opened; not that of the store, whose
+   *     connections may need beans that log in with a secret
+   * @param store returns the application's store, and opens it on first need
+   */
+  public SourceRegistry(Supplier<StoreContext> contexts, Supplier<Backend> store) {
+    this.contexts = contexts;
+    this.store = store;
+  }
+
+  /** Returns the source of a prefix for references in properties. */
+  public SecretSource get(String prefix) {
+    return entry(prefix).source().orElseGet(() -> use(store));
+  }
+
+  /**
+   * Returns the source of a prefix for rotating secrets. It may use beans from now on, such as the
+   * application's own client of AWS.
+   *
+   * @param own the beans that are sources
+   * @param backend the bean of the store, which may be the application's own
+   */
+  public SecretSource get(
+      String prefix,
+      Stream<SecretSource> own,
+      Supplier<Backend> backend,
+      ListableBeanFactory beans) {
+    if (storeHas(prefix) && !beans.containsBean("latchkeyBackend")) {
+      use(backend); // the application's own store is open anyway, and is reported whoever answers
+    }
+    return own.filter(each -> each.prefix().equals(prefix))
+        .findFirst()
+        .or(() -> entry(prefix).sourceWith(beans))
+        .orElseGet(() -> use(backend));
+  }
+
+  private synchronized Entry entry(String prefix) {
+    Entry entry = entries.get(prefix); // not computeIfAbsent: opening one may open another
+    if (entry == null) {
+      StoreContext context = contexts.get();
+      SuppliedSecrets supplied = SuppliedSecrets.in(context.environment());
+      entry = new Entry(supplied.source(prefix, () -> registered(prefix, context)), context);
+      entries.put(prefix, entry);
+    }
+    return entry;
+  }
+
+  private static Optional<SecretSource> registered(String prefix, StoreContext context) {
+    return Optional.of(SecretSources.find(prefix, context))
+        .filter(found -> !(found instanceof UnansweredReferences && storeHas(prefix)));
+  }
+
+  private SecretSource use(Supplier<Backend> backend) {
+    SecretSource source = backend.get().secrets();
+    ofStore = source;
+    return source;
+  }
+
+  /** Whether the store answers a prefix that no other source has. */
+  public static boolean storeHas(String prefix) {
+    return prefix.equals(SecretReference.VAULT);
+  }
+
+  /** Whether a secret was requested from the store. */
+  public boolean usesStore() {
+    return ofStore != null;
+  }
+
+  /** Names the source of a prefix for the startup summary. Opens nothing. */
+  public String describe(String prefix) {
+    SecretSource source = ofStore;
+    return source != null && storeHas(prefix) ? source.description() : prefix + "@";
+  }
+
+  /**
+   * What was found for a prefix.
+   *
+   * @param source empty if the store answers
+   */
+  private record Entry(Optional<SecretSource> source, StoreContext context) {
+
+    Optional<SecretSource> sourceWith(ListableBeanFactory beans) {
+      source.ifPresent(found -> context.connections().useBeans(beans));
+      return source;
+    }
+  }
+}

@@ -1,0 +1,41 @@
+package dev.latchkey.env.internal;
+
+import dev.latchkey.secret.SecretReference;
+import dev.latchkey.secret.SecretSource;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.springframework.core.env.ConfigurableEnvironment;
+
+/**
+ * A property source that supplies secrets in place of the application's own sources. The context
+ * customizer adds one to the environment of a test.
+ */
+public interface SuppliedSecrets {
+
+  /** Returns what an environment supplies, which is nothing outside of tests. */
+  static SuppliedSecrets in(ConfigurableEnvironment environment) {
+    return environment.getPropertySources().stream()
+        .filter(SuppliedSecrets.class::isInstance)
+        .map(SuppliedSecrets.class::cast)
+        .findFirst()
+        .orElseGet(() -> new SuppliedSecrets() {});
+  }
+
+  /**
+   * Returns the source of a prefix, or empty to leave it to the store.
+   *
+   * @param configured opens the source that the application has for it
+   */
+  default Optional<SecretSource> source(
+      String prefix, Supplier<Optional<SecretSource>> configured) {
+    return configured.get();
+  }
+
+  /**
+   * Returns what to look up in place of a secret that does not exist, or empty if startup fails
+   * without it.
+   */
+  default Optional<SecretReference> insteadOf(SecretReference absent) {
+    return Optional.empty();
+  }
+}
