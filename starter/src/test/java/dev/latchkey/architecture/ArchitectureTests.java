@@ -29,10 +29,16 @@ class ArchitectureTests {
 
   private static final String VIOLATIONS = ArchitectureTests.class.getPackageName() + ".violations";
 
+  private static final String TESTS =
+      ArchitectureTests.class.getProtectionDomain().getCodeSource().getLocation().getPath();
+
   private static final JavaClasses PRODUCTION =
       new ClassFileImporter()
           .withImportOption(
-              location -> !location.contains("/test-classes/") && !location.contains("-tests.jar"))
+              location ->
+                  !location.contains(TESTS)
+                      && !location.contains("/test-classes/")
+                      && !location.contains("-tests.jar"))
           .importPackages(ROOT);
 
   private static final JavaClasses VIOLATING = new ClassFileImporter().importPackages(VIOLATIONS);
@@ -98,6 +104,7 @@ class ArchitectureTests {
           Arguments.of(rules.secretsDoNotUseKeys(), "autoconfigure.secret.SecretsWithKeysets"),
           Arguments.of(rules.packagesAreFreeOfCycles(), "key.KeyWithEndpoint"),
           Arguments.of(rules.classCirclesHaveAtMostThreeClasses(), "circle.First"),
+          Arguments.of(rules.classCirclesHaveAtMostThreeClasses(), "constantcircle.West"),
           Arguments.of(rules.coreHasNoFramework(), "secret.SecretWithSpring"),
           Arguments.of(rules.coreNamesNoProperty(), "secret.SecretWithProperty"),
           Arguments.of(rules.coreReferencesAndEndpointWireNothing(), "actuate.StrayProperties"),
@@ -174,7 +181,7 @@ class ArchitectureTests {
       Path report =
           Files.writeString(
               Path.of("target/architecture.txt"),
-              "circles between packages: %d; largest circle within a package: %d classes%n%s%s"
+              "circles between packages: %d; largest circle: %d classes%n%s%s"
                   .formatted(
                       cycles,
                       BeInNoLargeCircle.largest(PRODUCTION),

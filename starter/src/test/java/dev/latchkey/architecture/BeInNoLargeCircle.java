@@ -1,43 +1,88 @@
 package dev.latchkey.architecture;
 
-import com.tngtech.archunit.core.domain.Dependency;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.domain.JavaPackage;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.URI;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.util.ClassUtils;
 
-/** Limits circles: classes of a package that depend on each other, directly or transitively. */
+/**
+ * Limits circles: classes that depend on each other, directly or transitively. The dependencies are
+ * those that {@code jdeps} reports, because ArchUnit does not see the use of a constant.
+ */
 final class BeInNoLargeCircle extends ArchCondition<JavaClass> {
 
+  /** A user and what it uses. A nested class counts as part of its top-level class. */
+  private static final Pattern DEPENDENCY =
+      Pattern.compile("(?m)^ +(dev\\.latchkey[\\w.]+)\\S* +-> +(dev\\.latchkey[\\w.]+)");
+
   private final int limit;
-  private final Map<JavaPackage, Map<JavaClass, Set<JavaClass>>> used = new HashMap<>();
-  private final Map<JavaClass, Set<JavaClass>> reachable = new HashMap<>();
+
+  private final Map<String, Set<String>> uses = new HashMap<>();
+
+  private final Map<String, Set<String>> reachable = new HashMap<>();
 
   BeInNoLargeCircle(int limit) {
-    super("be in no circle of more than %d classes of a package", limit);
+    super("be in no circle of more than %d classes", limit);
     this.limit = limit;
   }
 
   /** The number of classes in the largest circle; 0 if there is none. */
   static int largest(JavaClasses classes) {
     BeInNoLargeCircle condition = new BeInNoLargeCircle(0);
+    condition.init(classes);
     return classes.stream().mapToInt(each -> condition.circleOf(each).size()).max().orElse(0);
   }
 
+  @Override
+  public void init(Collection<JavaClass> classes) {
+    Stream<String> paths = classes.stream().map(BeInNoLargeCircle::pathOf).distinct();
+    String[] arguments =
+        Stream.concat(Stream.of("-verbose:class", "-filter:none"), paths).toArray(String[]::new);
+    StringWriter text = new StringWriter();
+    PrintWriter output = new PrintWriter(text);
+    int status = ToolProvider.findFirst("jdeps").orElseThrow().run(output, output, arguments);
+    assertThat(status).as(text::toString).isZero();
+    DEPENDENCY
+        .matcher(text.toString())
+        .results()
+        .filter(each -> !each.group(1).equals(each.group(2)))
+        .forEach(
+            each ->
+                uses.computeIfAbsent(each.group(1), user -> new HashSet<>()).add(each.group(2)));
+    assertThat(uses).as("what jdeps reports").isNotEmpty();
+  }
+
+  /** The jar or the directory of classes that contains a class. */
+  private static String pathOf(JavaClass type) {
+    String file = type.getSource().orElseThrow().getUri().toString();
+    String root = file.substring(0, file.lastIndexOf(type.getName().replace('.', '/')));
+    return Path.of(URI.create(root.replaceAll("^jar:|!/$", ""))).toString();
+  }
+
   private Set<String> circleOf(JavaClass item) {
-    return reachableFrom(item).stream()
-        .filter(other -> reachableFrom(other).contains(item))
-        .map(JavaClass::getSimpleName)
+    return reachableFrom(item.getName()).stream()
+        .filter(other -> reachableFrom(other).contains(item.getName()))
+        .map(ClassUtils::getShortName)
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
@@ -50,45 +95,20 @@ final class BeInNoLargeCircle extends ArchCondition<JavaClass> {
             item, fits, "%s is in the circle %s".formatted(item.getName(), circle)));
   }
 
-  private Set<JavaClass> reachableFrom(JavaClass start) {
+  private Set<String> reachableFrom(String start) {
     return reachable.computeIfAbsent(start, this::traverse);
   }
 
-  private Set<JavaClass> traverse(JavaClass start) {
-    Set<JavaClass> found = new HashSet<>();
-    Deque<JavaClass> next = new ArrayDeque<>(Set.of(start));
+  private Set<String> traverse(String start) {
+    Set<String> found = new HashSet<>();
+    Deque<String> next = new ArrayDeque<>(Set.of(start));
     while (!next.isEmpty()) {
-      for (JavaClass used : usedInPackage(next.pop())) {
+      for (String used : uses.getOrDefault(next.pop(), Set.of())) {
         if (found.add(used)) {
           next.push(used);
         }
       }
     }
     return found;
-  }
-
-  private Set<JavaClass> usedInPackage(JavaClass user) {
-    return used.computeIfAbsent(user.getPackage(), BeInNoLargeCircle::uses)
-        .getOrDefault(user, Set.of());
-  }
-
-  /** The dependencies within a package. A nested class counts as part of its top-level class. */
-  private static Map<JavaClass, Set<JavaClass>> uses(JavaPackage javaPackage) {
-    Map<JavaClass, Set<JavaClass>> uses = new HashMap<>();
-    for (JavaClass each : javaPackage.getClasses()) {
-      JavaClass user = topLevel(each);
-      for (Dependency dependency : each.getDirectDependenciesFromSelf()) {
-        JavaClass target = dependency.getTargetClass().getBaseComponentType();
-        if (target.getPackageName().equals(javaPackage.getName())
-            && !topLevel(target).equals(user)) {
-          uses.computeIfAbsent(user, ignored -> new HashSet<>()).add(topLevel(target));
-        }
-      }
-    }
-    return uses;
-  }
-
-  static JavaClass topLevel(JavaClass nested) {
-    return nested.getEnclosingClass().map(BeInNoLargeCircle::topLevel).orElse(nested);
   }
 }

@@ -1,0 +1,3 @@
+package dev.latchkey.architecture.violations.constantcircle;
+
+record East(South next) {}
