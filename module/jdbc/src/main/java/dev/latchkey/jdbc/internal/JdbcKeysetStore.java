@@ -66,57 +66,60 @@ public final class JdbcKeysetStore implements KeysetStore {
 
   @Override
   public Optional<StoredDocument> load(KeysetId keyset) {
-    return database.read(
-        connection -> {
-          try (PreparedStatement select = database.prepare(connection, LOAD)) {
-            select.setString(1, keyset.toString());
-            ResultSet row = select.executeQuery();
-            if (!row.next()) {
-              throw database.errors().withoutHeader();
-            }
-            boolean replica = row.getBoolean(2) || connection.isReadOnly();
-            long generation = row.getLong(3);
-            if (generation == 0 && replica) {
-              throw DatabaseErrors.unprovedAbsence(location(keyset));
-            }
-            return generation == 0
-                ? Optional.empty()
-                : Optional.of(document(keyset, row, !replica));
-          }
-        });
+    return sql()
+        .read(
+            connection -> {
+              try (PreparedStatement select = sql().prepare(connection, LOAD)) {
+                select.setString(1, keyset.toString());
+                ResultSet row = select.executeQuery();
+                if (!row.next()) {
+                  throw sql().errors().withoutHeader();
+                }
+                boolean replica = row.getBoolean(2) || connection.isReadOnly();
+                long generation = row.getLong(3);
+                if (generation == 0 && replica) {
+                  throw DatabaseErrors.unprovedAbsence(location(keyset));
+                }
+                return generation == 0
+                    ? Optional.empty()
+                    : Optional.of(document(keyset, row, !replica));
+              }
+            });
   }
 
   /** A replica may lag behind the primary, so that its versions are not used. */
   @Override
   public Optional<DocumentVersions> versions(String owner) {
-    return database.read(
-        connection -> {
-          if (connection.isReadOnly()) { // costs a statement with MySQL's driver
-            return Optional.empty();
-          }
-          try (PreparedStatement select = database.prepare(connection, VERSIONS)) {
-            select.setString(1, owner.replace("_", "!_") + "/%");
-            ResultSet row = select.executeQuery();
-            Map<KeysetId, Version> newest = new HashMap<>();
-            Instant readAt = null;
-            while (row.next()) {
-              if (row.getBoolean(2)) {
+    return sql()
+        .read(
+            connection -> {
+              if (connection.isReadOnly()) { // costs a statement with MySQL's driver
                 return Optional.empty();
               }
-              readAt = database.dialect().instant(row, 1);
-              String name = row.getString(5);
-              if (name.startsWith(owner + "/")) { // the header has none, and case may not matter
-                newest.put(
-                    new KeysetId(owner, name.substring(owner.length() + 1)),
-                    new Version(row.getLong(3), database.dialect().instant(row, 4)));
+              try (PreparedStatement select = sql().prepare(connection, VERSIONS)) {
+                select.setString(1, owner.replace("_", "!_") + "/%");
+                ResultSet row = select.executeQuery();
+                Map<KeysetId, Version> newest = new HashMap<>();
+                Instant readAt = null;
+                while (row.next()) {
+                  if (row.getBoolean(2)) {
+                    return Optional.empty();
+                  }
+                  readAt = sql().dialect().instant(row, 1);
+                  String name = row.getString(5);
+                  if (name.startsWith(
+                      owner + "/")) { // the header has none, and case may not matter
+                    newest.put(
+                        new KeysetId(owner, name.substring(owner.length() + 1)),
+                        new Version(row.getLong(3), sql().dialect().instant(row, 4)));
+                  }
+                }
+                if (readAt == null) {
+                  throw sql().errors().withoutHeader();
+                }
+                return Optional.of(new DocumentVersions(newest, readAt));
               }
-            }
-            if (readAt == null) {
-              throw database.errors().withoutHeader();
-            }
-            return Optional.of(new DocumentVersions(newest, readAt));
-          }
-        });
+            });
   }
 
   private StoredDocument document(KeysetId keyset, ResultSet row, boolean proved)
@@ -127,12 +130,12 @@ public final class JdbcKeysetStore implements KeysetStore {
           "%s is larger than 8 MB, or null: no keyset".formatted(location(keyset)),
           "Find out who wrote it, and restore its row from a backup.");
     }
-    Instant createdAt = database.dialect().instant(row, 5);
+    Instant createdAt = sql().dialect().instant(row, 5);
     return new StoredDocument(
         new String(document, UTF_8),
         row.getLong(3),
         createdAt,
-        StoredDocument.notBefore(database.dialect().instant(row, 1), createdAt),
+        StoredDocument.notBefore(sql().dialect().instant(row, 1), createdAt),
         proved);
   }
 
@@ -141,8 +144,8 @@ public final class JdbcKeysetStore implements KeysetStore {
     try {
       return write(keyset, content, expectedGeneration);
     } catch (StoreUnavailableException ex) {
-      if (content.length() > database.largestStatement()) {
-        throw database.errors().tooLarge(); // the connection was closed before the reason arrived
+      if (content.length() > sql().largestStatement()) {
+        throw sql().errors().tooLarge(); // the connection was closed before the reason arrived
       }
       throw ex;
     }
@@ -150,18 +153,19 @@ public final class JdbcKeysetStore implements KeysetStore {
 
   private StoredDocument write(KeysetId keyset, String content, long expectedGeneration) {
     Instant createdAt =
-        database.write(
-            connection -> {
-              if (!write(connection, keyset, content, expectedGeneration)) {
-                throw new WriteConflictException(location(keyset), expectedGeneration);
-              }
-              try (PreparedStatement select = database.prepare(connection, WRITTEN)) {
-                select.setString(1, keyset.toString());
-                ResultSet row = select.executeQuery();
-                row.next();
-                return database.dialect().instant(row, 1);
-              }
-            });
+        sql()
+            .write(
+                connection -> {
+                  if (!write(connection, keyset, content, expectedGeneration)) {
+                    throw new WriteConflictException(location(keyset), expectedGeneration);
+                  }
+                  try (PreparedStatement select = sql().prepare(connection, WRITTEN)) {
+                    select.setString(1, keyset.toString());
+                    ResultSet row = select.executeQuery();
+                    row.next();
+                    return sql().dialect().instant(row, 1);
+                  }
+                });
     return new StoredDocument(content, expectedGeneration + 1, createdAt, createdAt, true);
   }
 
@@ -169,13 +173,13 @@ public final class JdbcKeysetStore implements KeysetStore {
       Connection connection, KeysetId keyset, String content, long expectedGeneration)
       throws SQLException {
     boolean first = expectedGeneration == 0;
-    try (PreparedStatement write = database.prepare(connection, first ? INSERT : UPDATE)) {
+    try (PreparedStatement write = sql().prepare(connection, first ? INSERT : UPDATE)) {
       write.setBytes(1, content.getBytes(UTF_8));
       write.setString(2, keyset.toString());
       write.setLong(3, expectedGeneration);
       return write.executeUpdate() == 1;
     } catch (SQLException ex) {
-      if ((first && DatabaseErrors.isDuplicate(ex)) || database.errors().isConcurrentWrite(ex)) {
+      if ((first && DatabaseErrors.isDuplicate(ex)) || sql().errors().isConcurrentWrite(ex)) {
         return false;
       }
       throw ex;
@@ -202,12 +206,16 @@ public final class JdbcKeysetStore implements KeysetStore {
 
   @Override
   public boolean hasOwnClock() {
-    return !database.isInProcess();
+    return !sql().inProcess();
   }
 
   /** Contains no host, schema or table, so that a database can be moved and restored. */
   @Override
   public String location(KeysetId keyset) {
     return "jdbc:" + keyset;
+  }
+
+  private Statements sql() {
+    return database.statements();
   }
 }

@@ -30,7 +30,7 @@ final class Databases {
 
   static Database database(DataSource dataSource, String table) {
     Database database = new Database(null, table, DatabaseInitializationMode.ALWAYS);
-    database.open(dataSource);
+    database.open(dataSource, null);
     return database;
   }
 }

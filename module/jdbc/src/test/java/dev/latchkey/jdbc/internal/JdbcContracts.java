@@ -161,7 +161,7 @@ abstract class JdbcContracts {
     store().save(keyset, "first", 0);
     Database impatient =
         new Database(null, "latchkey_keysets", DatabaseInitializationMode.NEVER, 1);
-    impatient.open(dataSource());
+    impatient.open(dataSource(), null);
     try (Connection other = dataSource().getConnection();
         Statement lock = other.createStatement()) {
       other.setAutoCommit(false);

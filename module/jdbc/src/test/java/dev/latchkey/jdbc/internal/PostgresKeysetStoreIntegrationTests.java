@@ -34,7 +34,7 @@ class PostgresKeysetStoreIntegrationTests extends JdbcContracts {
   @Test
   void createsNoTableUnlessTheDatabaseIsEmbedded() {
     Database database = new Database(null, "by_default", DatabaseInitializationMode.EMBEDDED);
-    database.open(dataSource());
+    database.open(dataSource(), null);
 
     assertThatThrownBy(() -> new JdbcKeysetStore(database).load(new KeysetId("shop", "orders")))
         .hasMessage("Table by_default does not exist in PostgreSQL");

@@ -66,7 +66,7 @@ class PrivilegesIntegrationTests {
 
   private static KeysetStore open(DriverManagerDataSource user) {
     Database database = new Database(null, "granted", DatabaseInitializationMode.NEVER);
-    database.open(user);
+    database.open(user, null);
     return new JdbcKeysetStore(database);
   }
 

@@ -88,7 +88,7 @@ class RaceIntegrationTests {
 
   private List<KeysetOwner> instance(String owner, HikariDataSource pool) {
     Database database = new Database(null, "latchkey_keysets", DatabaseInitializationMode.ALWAYS);
-    database.open(pool);
+    database.open(pool, null);
     TestKeysets repository = new TestKeysets(time.on(new JdbcKeysetStore(database)), keys);
     return IntStream.range(0, KEYSETS)
         .mapToObj(
