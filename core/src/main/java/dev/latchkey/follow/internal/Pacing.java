@@ -1,5 +1,6 @@
 package dev.latchkey.follow.internal;
 
+import dev.latchkey.internal.Backoff;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 
@@ -37,8 +38,6 @@ public final class Pacing {
 
   /** How long to wait after a failed step: twice as long after each, and no longer than a limit. */
   public Duration backoff(Duration atMost) {
-    Duration backoff = FIRST_BACKOFF.multipliedBy(1L << Math.min(failures, MAX_DOUBLINGS));
-    failures++;
-    return jittered(backoff.compareTo(atMost) < 0 ? backoff : atMost);
+    return jittered(Backoff.doubled(FIRST_BACKOFF, Math.min(failures++, MAX_DOUBLINGS), atMost));
   }
 }

@@ -2,14 +2,13 @@ package dev.latchkey.hikari;
 
 import com.zaxxer.hikari.SQLExceptionOverride;
 import dev.latchkey.client.internal.AuthenticationErrors;
+import dev.latchkey.internal.Backoff;
 import dev.latchkey.internal.Durations;
 import dev.latchkey.secret.RotatingSecret;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +28,7 @@ final class SessionWatch implements SQLExceptionOverride {
   private final Runnable doubt;
   private final Clock clock;
   private final @Nullable SQLExceptionOverride own;
-  private Duration pause = FIRST_PAUSE;
+  private long pauses;
   private @Nullable Instant readAt;
 
   /**
@@ -62,13 +61,10 @@ final class SessionWatch implements SQLExceptionOverride {
 
   private synchronized boolean isTimeToRead() {
     Instant now = clock.instant();
-    if (Durations.isWithin(pause, readAt, now)) {
+    if (Durations.isWithin(Backoff.doubled(FIRST_PAUSE, pauses, LONGEST_PAUSE), readAt, now)) {
       return false;
     }
-    pause =
-        readAt == null
-            ? FIRST_PAUSE
-            : Collections.min(List.of(pause.multipliedBy(2), LONGEST_PAUSE));
+    pauses = readAt == null ? 0 : pauses + 1;
     readAt = now;
     return true;
   }

@@ -1,6 +1,7 @@
 package dev.latchkey.secret.rotating.internal;
 
 import dev.latchkey.follow.internal.Pacing;
+import dev.latchkey.internal.Backoff;
 import dev.latchkey.secret.SecretValue;
 import dev.latchkey.secret.SecretValue.Kind;
 import java.time.Duration;
@@ -20,7 +21,7 @@ final class SecretSchedule {
   private final Duration interval;
   private final Duration maxInterval;
   private final Pacing pacing;
-  private Duration untilPoll;
+  private long unchangedPolls;
 
   /**
    * @param interval how long until the next poll after a change
@@ -31,13 +32,13 @@ final class SecretSchedule {
       Duration interval, Duration maxInterval, @Nullable Duration maxAge, RandomGenerator random) {
     this.interval = maxAge == null ? interval : shorter(maxAge.dividedBy(3), interval);
     this.maxInterval = maxAge == null ? maxInterval : shorter(maxAge.dividedBy(3), maxInterval);
-    this.untilPoll = this.interval;
+
     this.pacing = new Pacing(random);
   }
 
   /** Called after a poll that proved whether a key-value secret changed. */
   void polled(boolean changed) {
-    untilPoll = changed ? interval : shorter(untilPoll.multipliedBy(2), maxInterval);
+    unchangedPolls = changed ? 0 : unchangedPolls + 1;
   }
 
   /**
@@ -59,7 +60,8 @@ final class SecretSchedule {
 
   private Duration untilPoll(SecretValue held) {
     if (held.kind() == Kind.KV) {
-      return pacing.jittered(untilPoll);
+      return pacing.jittered(
+          unchangedPolls == 0 ? interval : Backoff.doubled(interval, unchangedPolls, maxInterval));
     }
     Duration changesIn = held.changesIn().orElse(interval);
     return shorter(

@@ -1,5 +1,6 @@
 package dev.latchkey.vault.internal.client;
 
+import dev.latchkey.internal.Backoff;
 import java.time.Duration;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -17,7 +18,9 @@ final class Consistency {
 
   private static final Duration FIRST_DELAY = Duration.ofMillis(50);
 
-  /** Each delay doubles, so that they add up to three seconds. */
+  private static final Duration LONGEST_DELAY = Duration.ofSeconds(2);
+
+  /** The delays add up to three seconds. */
   private static final int RETRIES = 6;
 
   private volatile boolean forwards = true;
@@ -48,7 +51,7 @@ final class Consistency {
   /** Returns false if the thread is interrupted. */
   private static boolean pause(int retry) {
     try {
-      Thread.sleep(FIRST_DELAY.toMillis() << retry);
+      Thread.sleep(Backoff.doubled(FIRST_DELAY, retry, LONGEST_DELAY).toMillis());
       return true;
     } catch (InterruptedException ex) {
       Thread.currentThread().interrupt();

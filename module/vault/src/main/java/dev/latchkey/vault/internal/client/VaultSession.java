@@ -1,6 +1,7 @@
 package dev.latchkey.vault.internal.client;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.Backoff;
 import dev.latchkey.internal.DurationText;
 import dev.latchkey.internal.Durations;
 import java.time.Duration;
@@ -40,6 +41,7 @@ final class VaultSession implements SessionManager {
   private static final Logger logger = LoggerFactory.getLogger(VaultSession.class);
 
   private static final Duration LOOKUP_DELAY = Duration.ofSeconds(2);
+  private static final Duration MAX_LOOKUP_DELAY = Duration.ofHours(1);
   private static final Duration MIN_DELAY = Duration.ofSeconds(1);
 
   /**
@@ -144,18 +146,16 @@ final class VaultSession implements SessionManager {
     } catch (VaultException ex) {
       if (ex.getCause() instanceof RestClientResponseException response
           && isFinal(VaultAnswer.of(response))) {
-        rejection = new Rejection(ex, at, delayAfter(previous));
+        rejection =
+            new Rejection(
+                ex,
+                at,
+                previous == null
+                    ? MIN_REJECTION_DELAY
+                    : Backoff.doubled(previous.delay, 2, MAX_REJECTION_DELAY));
       }
       throw ex;
     }
-  }
-
-  private static Duration delayAfter(@Nullable Rejection previous) {
-    if (previous == null) {
-      return MIN_REJECTION_DELAY;
-    }
-    Duration longer = previous.delay.multipliedBy(4);
-    return longer.compareTo(MAX_REJECTION_DELAY) < 0 ? longer : MAX_REJECTION_DELAY;
   }
 
   /**
@@ -216,7 +216,7 @@ final class VaultSession implements SessionManager {
       data = exchange(HttpMethod.GET, "auth/token/lookup-self", provided, null).body().path("data");
     } catch (LatchkeyException ex) {
       if (isCurrent(provided)) {
-        schedule(() -> lookUp(provided, delay.multipliedBy(2)), delay);
+        schedule(() -> lookUp(provided, Backoff.doubled(delay, 1, MAX_LOOKUP_DELAY)), delay);
       }
       return;
     }

@@ -1,0 +1,19 @@
+package dev.latchkey.internal;
+
+import java.time.Duration;
+
+/** Delays that grow: each is twice as long as the one before, up to a limit. */
+public final class Backoff {
+
+  private Backoff() {}
+
+  /** The delay after it has doubled a number of times, in whole milliseconds. */
+  public static Duration doubled(Duration first, long times, Duration longest) {
+    return Duration.ofMillis(doubled(first.toMillis(), times, longest.toMillis()));
+  }
+
+  /** The same in any unit. */
+  public static long doubled(long first, long times, long longest) {
+    return times >= Long.numberOfLeadingZeros(first) ? longest : Math.min(first << times, longest);
+  }
+}
