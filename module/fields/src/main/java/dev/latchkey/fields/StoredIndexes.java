@@ -1,5 +1,6 @@
 package dev.latchkey.fields;
 
+import dev.latchkey.fields.value.internal.StoredForm;
 import dev.latchkey.key.internal.KeyIds;
 import dev.latchkey.key.live.Reencryptor;
 import dev.latchkey.key.live.internal.KeysetRegistry;
@@ -17,7 +18,7 @@ record StoredIndexes(String keyset, KeysetRegistry keysets) implements Reencrypt
   static final byte[] UNKNOWN = {};
 
   /** The bytes of an index. */
-  static final int SIZE = 5 + 16;
+  static final int SIZE = StoredForm.INDEX_SIZE;
 
   @Override
   public long primaryKeyId() {

@@ -22,9 +22,6 @@ public final class ColumnChecks {
 
   private static final Logger logger = LoggerFactory.getLogger(ColumnChecks.class);
 
-  /** The bytes of a blind index. */
-  private static final int INDEX = 21;
-
   private final List<String> problems = new ArrayList<>();
   private final List<String> statements = new ArrayList<>();
   private boolean deletesLargeObjects;
@@ -115,11 +112,16 @@ public final class ColumnChecks {
             : LiveColumn.find(connection, column.table(), index.name());
     if (index != null && indexes.isPresent()) {
       LiveColumn stored = indexes.get();
-      if (!stored.stores(StoredForm.BYTES) || !stored.fits(INDEX)) {
+      if (!stored.stores(StoredForm.BYTES) || !stored.fits(StoredForm.INDEX_SIZE)) {
         problems.add(
             "Column %s.%s is a %s, which cannot store the %s bytes of the index of %s"
-                .formatted(column.table(), index.name(), stored.type(), INDEX, attribute(column)));
-        statements.addAll(stored.statementsToStore(StoredForm.BYTES, INDEX));
+                .formatted(
+                    column.table(),
+                    index.name(),
+                    stored.type(),
+                    StoredForm.INDEX_SIZE,
+                    attribute(column)));
+        statements.addAll(stored.statementsToStore(StoredForm.BYTES, StoredForm.INDEX_SIZE));
       }
     }
   }

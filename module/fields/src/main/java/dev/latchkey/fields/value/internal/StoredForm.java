@@ -23,6 +23,9 @@ public enum StoredForm {
   /** What a ciphertext of AES256_CTR_HMAC_SHA256 adds, the most of all templates. */
   public static final int MOST_OVERHEAD = 5 + 16 + 32;
 
+  /** The bytes of a blind index: a key prefix and a digest. */
+  public static final int INDEX_SIZE = 5 + 16;
+
   /** The characters of Base64 that contain a key prefix. */
   private static final int ENCODED_PREFIX = 8;
 
