@@ -5,78 +5,91 @@ import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.KeysetStatus.Freshness;
 import dev.latchkey.key.rotation.KeysetStatus.OpenDestruction;
+import dev.latchkey.key.rotation.RotationStatus;
 import dev.latchkey.secret.SecretStatus;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/** Finds what requires the attention of a person, in texts that name the command that helps. */
+/** Finds what requires the attention of a person, and the command that helps. */
 final class Attention {
 
-  private final List<String> texts = new ArrayList<>();
+  private final String name;
+  private final String subject;
+  private final List<Problem> problems;
 
-  List<String> texts() {
-    return List.copyOf(texts);
+  private Attention(String kind, String name, List<Problem> problems) {
+    this.name = name;
+    this.subject = kind + " " + name;
+    this.problems = problems;
   }
 
-  void check(String name, KeysetStatus keyset) {
-    String subject = "Keyset " + name;
+  static List<Problem> of(
+      RotationStatus rotation, Map<String, SecretStatus> secrets, Optional<String> storeProblem) {
+    List<Problem> problems = new ArrayList<>();
+    storeProblem.ifPresent(text -> problems.add(new Problem(null, text, List.of(), null)));
+    rotation.keysets().forEach((name, each) -> new Attention("Keyset", name, problems).check(each));
+    secrets.forEach((name, each) -> new Attention("Secret", name, problems).check(each));
+    return problems;
+  }
+
+  private void check(KeysetStatus keyset) {
     if (keyset.problem() != null) {
-      add(subject, keyset.problem());
+      add(keyset.problem());
     }
     Freshness freshness = keyset.freshness();
     if (freshness.state() == Freshness.State.STALE) {
       add(
-          subject,
           "no read was proven to be current for %s, so that newer keys may be missing. If other instances are current, restart this one."
               .formatted(DurationText.of(freshness.age())));
     }
     KeyMetadata active = keyset.metadata().active();
     if (active.compromised()) {
       add(
-          subject,
-          "key %s is compromised and still active%s. To replace it now, send {\"action\": \"rotate\", \"force\": true}."
+          "key %s is compromised and still active%s. To replace it now, send"
               .formatted(
-                  active.id(), keyset.next().at() == null ? "" : " until " + keyset.next().at()));
+                  active.id(), keyset.next().at() == null ? "" : " until " + keyset.next().at()),
+          List.of(),
+          "{\"action\": \"rotate\", \"force\": true}");
     }
     if (!keyset.closingCommands().isEmpty()) {
       add(
-          subject,
-          "a document from before the compromise could be restored. Run each command once it is the first one here: %s"
-              .formatted(commands(keyset.closingCommands())));
+          "a document from before the compromise could be restored. Run each command once it is the first one here:",
+          keyset.closingCommands(),
+          null);
     }
-    keyset.dataProblems().forEach(text -> add(subject, text));
-    keyset.openDestructions().forEach((key, open) -> check(subject, key, open));
+    keyset.dataProblems().forEach(this::add);
+    keyset.openDestructions().forEach(this::check);
   }
 
-  private void check(String subject, long key, OpenDestruction open) {
+  private void check(long key, OpenDestruction open) {
     add(
-        subject,
         "the destruction of key %s is waiting: %s. %s"
-            .formatted(
-                key,
-                open.reason(),
-                open.commands().isEmpty() ? open.fix() : "Run " + commands(open.commands())));
+            .formatted(key, open.reason(), open.commands().isEmpty() ? open.fix() : "Run"),
+        open.commands(),
+        null);
   }
 
-  void check(String name, SecretStatus secret) {
+  private void check(SecretStatus secret) {
     if (secret.problem() != null) {
-      add("Secret " + name, secret.problem());
+      add(secret.problem());
     } else if (secret.stale()) {
       add(
-          "Secret " + name,
-          "stale, and no longer served. To read it now, send {\"action\": \"rotate\"}.");
+          "stale, and no longer served. To read it now, send",
+          List.of(),
+          "{\"action\": \"rotate\"}");
     }
   }
 
-  void add(String text) {
-    texts.add(text);
+  private void add(String text) {
+    add(text, List.of(), null);
   }
 
-  private void add(String subject, String text) {
-    texts.add(text.startsWith(subject) ? text : subject + ": " + text);
-  }
-
-  private static String commands(List<String> commands) {
-    return "`%s`".formatted(String.join("`, `", commands));
+  private void add(String text, List<String> commands, @Nullable String request) {
+    problems.add(
+        new Problem(
+            name, text.startsWith(subject) ? text : subject + ": " + text, commands, request));
   }
 }

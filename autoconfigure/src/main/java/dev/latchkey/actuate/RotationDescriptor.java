@@ -59,17 +59,22 @@ public record RotationDescriptor(
       Map<String, SecretStatus> secretStatus,
       List<LookupStatus> lookups,
       Optional<String> storeProblem) {
-    Attention attention = new Attention();
-    storeProblem.ifPresent(attention::add);
-    status.keysets().forEach(attention::check);
-    secretStatus.forEach(attention::check);
+    return describing(
+        status, secretStatus, lookups, Attention.of(status, secretStatus, storeProblem));
+  }
+
+  static RotationDescriptor describing(
+      RotationStatus status,
+      Map<String, SecretStatus> secretStatus,
+      List<LookupStatus> lookups,
+      List<Problem> problems) {
     Map<String, SecretDescriptor> secrets = new LinkedHashMap<>();
     secretStatus.forEach((name, each) -> secrets.put(name, SecretDescriptor.of(each)));
     Map<String, Keyset> keysets = new LinkedHashMap<>();
     status.keysets().forEach((name, each) -> keysets.put(name, Keyset.of(each)));
     return new RotationDescriptor(
-        attention.texts().isEmpty() ? "ok" : "attention",
-        attention.texts(),
+        problems.isEmpty() ? "ok" : "attention",
+        problems.stream().map(Problem::asText).toList(),
         status.store().map(Store::new).orElse(null),
         status.freshness().map(Freshness::of).orElse(null),
         keysets,

@@ -6,10 +6,13 @@ import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.key.rotation.internal.Rotator;
 import dev.latchkey.secret.LookupStatus;
+import dev.latchkey.secret.SecretStatus;
 import dev.latchkey.secret.rotating.internal.RotatingSecrets;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -85,6 +88,14 @@ public class RotationEndpoint {
         .<Object>map(RotationDescriptor.Keyset::of)
         .or(() -> secrets.status(name).map(SecretDescriptor::of))
         .orElse(null);
+  }
+
+  /** The state of everything, as a page for people. */
+  String page(Instant now) {
+    Map<String, SecretStatus> status = secrets.status();
+    List<Problem> problems = Attention.of(rotation, status, storeProblem.get());
+    return RotationPage.of(
+        RotationDescriptor.describing(rotation, status, lookups.get(), problems), problems, now);
   }
 
   /** The names of all keysets and secrets. */

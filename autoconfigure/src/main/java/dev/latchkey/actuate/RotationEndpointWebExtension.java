@@ -51,9 +51,10 @@ public class RotationEndpointWebExtension {
   /** Returns the state of everything: to a browser as a page, to all others as JSON. */
   @ReadOperation(producesFrom = RotationFormat.class)
   public WebEndpointResponse<?> rotation(RotationFormat format) {
-    RotationDescriptor status = endpoint.rotation();
+
     return new WebEndpointResponse<>(
-        format == RotationFormat.PAGE ? RotationPage.of(status, clock.instant()) : status, format);
+        format == RotationFormat.PAGE ? endpoint.page(clock.instant()) : endpoint.rotation(),
+        format);
   }
 
   /**

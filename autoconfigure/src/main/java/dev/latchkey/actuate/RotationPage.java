@@ -26,7 +26,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -43,34 +42,29 @@ final class RotationPage {
   private static final DateTimeFormatter DAY =
       DateTimeFormatter.ofPattern("d MMM uuuu", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-  private static final Pattern SUBJECT = Pattern.compile("(?:Keyset|Secret) ([a-z0-9-]+)");
-
-  /** A command in backticks, or the body of a request to the endpoint. */
-  private static final Pattern COMMAND =
-      Pattern.compile("`(?<command>[^`]+)`|(?<body>\\{\"action\"[^}]*\\})");
-
   private static final Pattern OPTION = Pattern.compile("(?<= )--?[\\w-]+");
 
   /** A longer list is closed, except for what requires attention. */
   private static final int MAX_OPEN = 8;
 
   private final RotationDescriptor status;
+  private final List<Problem> problems;
   private final Instant now;
   private final Set<String> troubled = new HashSet<>();
 
-  private RotationPage(RotationDescriptor status, Instant now) {
+  private RotationPage(RotationDescriptor status, List<Problem> problems, Instant now) {
     this.status = status;
+    this.problems = problems;
     this.now = now;
-    status.attention().forEach(text -> troubled.add(subject(text)));
+    problems.stream().flatMap(each -> Stream.ofNullable(each.name())).forEach(troubled::add);
   }
 
-  static String of(RotationDescriptor status, Instant now) {
-    return new RotationPage(status, now).page().text();
+  static String of(RotationDescriptor status, List<Problem> problems, Instant now) {
+    return new RotationPage(status, problems, now).page().text();
   }
 
   private Markup page() {
-    int problems = status.attention().size();
-    String summary = problems == 0 ? "OK" : problems + " to resolve";
+    String summary = problems.isEmpty() ? "OK" : problems.size() + " to resolve";
     return Markup.of(
         """
         <!DOCTYPE html>
@@ -97,7 +91,7 @@ final class RotationPage {
         summary,
         store(),
         time(now),
-        section("Requires attention", "problems", status.attention(), this::problem),
+        section("Requires attention", "problems", problems, this::problem),
         named("Keysets", status.keysets(), this::keyset),
         named("Secrets", status.secrets(), this::secret),
         section("Lookups at startup", "", status.lookups(), this::lookup),
@@ -134,17 +128,24 @@ final class RotationPage {
             title, all.size(), type, Markup.join(all.stream().map(item).toList()));
   }
 
-  private Markup problem(String text) {
+  private Markup problem(Problem problem) {
     List<Markup> parts = new ArrayList<>();
-    Matcher commands = COMMAND.matcher(text);
-    int end = 0;
-    while (commands.find()) {
-      parts.add(Markup.of("%s", text.substring(end, commands.start())));
-      String body = commands.group("body");
-      parts.add(command(body == null ? commands.group("command") : request(subject(text), body)));
-      end = commands.end();
+    String[] pieces = problem.text().split("`", -1);
+    for (int i = 0; i < pieces.length; i++) {
+      boolean isLast = i == pieces.length - 1;
+      parts.add(
+          i % 2 == 1 && !isLast
+              ? command(pieces[i])
+              : Markup.of(i % 2 == 1 ? "`%s" : "%s", pieces[i]));
     }
-    parts.add(Markup.of("%s", text.substring(end)));
+    String separator = " ";
+    for (String each : problem.commands()) {
+      parts.add(Markup.of("%s%s", separator, command(each)));
+      separator = ", ";
+    }
+    if (problem.name() != null && problem.request() != null) {
+      parts.add(Markup.of(" %s", command(request(problem.name(), problem.request()))));
+    }
     return Markup.of("<li>%s</li>\n", Markup.join(parts));
   }
 
@@ -153,11 +154,6 @@ final class RotationPage {
     String escaped = Markup.of("%s", text).text();
     return Markup.of(
         "<code>%s</code>", new Markup(OPTION.matcher(escaped).replaceAll("<span>$0</span>")));
-  }
-
-  private static String subject(String problem) {
-    Matcher subject = SUBJECT.matcher(problem);
-    return subject.lookingAt() ? subject.group(1) : "";
   }
 
   private static String request(String name, String body) {

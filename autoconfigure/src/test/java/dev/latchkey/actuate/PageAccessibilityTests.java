@@ -52,7 +52,7 @@ class PageAccessibilityTests {
 
   @Test
   void hasHeadingsInOrderAndHidesDrawingsFromScreenReaders() {
-    String page = RotationPage.of(RotationPageTests.example(), RotationPageTests.NOW);
+    String page = RotationPageTests.page(RotationPageTests.example());
 
     List<Integer> levels =
         Pattern.compile("<h(\\d)>")
@@ -72,7 +72,7 @@ class PageAccessibilityTests {
 
   @Test
   void opensAndClosesWithTheKeyboard() {
-    String page = RotationPage.of(RotationPageTests.example(), RotationPageTests.NOW);
+    String page = RotationPageTests.page(RotationPageTests.example());
 
     assertThat(page.split("<details")).hasSameSizeAs(page.split("<summary>")).hasSizeGreaterThan(1);
     assertThat(page).doesNotContain("tabindex", "onclick", "outline: none");

@@ -29,6 +29,19 @@ class RotationPageTests {
   static final Instant NOW = Instant.parse("2026-11-24T22:58:32Z");
   private static final Freshness FRESH = new Freshness(NOW, "4s", "proven");
 
+  private static final List<Problem> PROBLEMS =
+      List.of(
+          new Problem(
+              "payments",
+              "Secret payments: Vault at vault:8200 is unavailable: sealed. Unseal it: `vault operator unseal`.",
+              List.of(),
+              null),
+          new Problem(
+              "receipts",
+              "Keyset receipts: key 3080677441 is compromised and still active. To replace it now, send",
+              List.of(),
+              "{\"action\": \"rotate\", \"force\": true}"));
+
   @Test
   void beginsWithProblemsAndTheCommandsThatHelp() throws IOException {
     String page = page(example());
@@ -45,6 +58,15 @@ class RotationPageTests {
             "<h3>orders</h3>")
         .containsSubsequence("<h3>payments</h3>", "<h3>orders-db</h3>", "Lookups at startup");
     Files.writeString(Path.of("target/rotation.html"), page); // for a look, and for the screenshots
+  }
+
+  @Test
+  void showsCommandsWholeAndKeepsABacktickWithoutAPartner() {
+    Problem problem =
+        new Problem("orders", "rows of `a wait. Run", List.of("drop `a`", "erase"), null);
+
+    assertThat(page(problem, example()))
+        .contains("<li>rows of `a wait. Run <code>drop `a`</code>, <code>erase</code></li>");
   }
 
   @Test
@@ -99,9 +121,11 @@ class RotationPageTests {
     Keyset keyset = keyset(html, html);
     String page =
         page(
+            new Problem(
+                html, "Keyset %s: `%s` %s".formatted(html, html, html), List.of(html), html),
             new RotationDescriptor(
                 "attention",
-                List.of("Keyset %s: `%s` %s".formatted(html, html, html)),
+                List.of(html),
                 new Store(html),
                 FRESH,
                 Map.of(html, keyset),
@@ -121,9 +145,10 @@ class RotationPageTests {
     }
     String page =
         page(
+            new Problem("keyset-500", "it is frozen", List.of(), null),
             new RotationDescriptor(
                 "attention",
-                List.of("Keyset keyset-500: it is frozen"),
+                List.of("it is frozen"),
                 new Store("vault"),
                 FRESH,
                 keysets,
@@ -136,18 +161,18 @@ class RotationPageTests {
     assertThat(page).hasSizeLessThan(4_000_000);
   }
 
-  private static String page(RotationDescriptor status) {
-    return RotationPage.of(status, NOW);
+  static String page(RotationDescriptor status) {
+    return RotationPage.of(status, status.attention().isEmpty() ? List.of() : PROBLEMS, NOW);
+  }
+
+  private static String page(Problem problem, RotationDescriptor status) {
+    return RotationPage.of(status, List.of(problem), NOW);
   }
 
   static RotationDescriptor example() {
     return new RotationDescriptor(
         "attention",
-        List.of(
-            "Secret payments: Vault at vault:8200 is unavailable: sealed. Unseal it:"
-                + " `vault operator unseal`.",
-            "Keyset receipts: key 3080677441 is compromised and still active. To replace it now,"
-                + " send {\"action\": \"rotate\", \"force\": true}."),
+        PROBLEMS.stream().map(Problem::asText).toList(),
         new Store("vault"),
         FRESH,
         new TreeMap<>(
