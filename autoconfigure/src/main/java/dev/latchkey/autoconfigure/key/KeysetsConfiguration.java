@@ -21,6 +21,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Condition;
@@ -37,6 +38,11 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 final class KeysetsConfiguration {
 
   private static final Logger logger = LoggerFactory.getLogger(KeysetsConfiguration.class);
+
+  @Bean
+  static ConfigurationPropertiesBindHandlerAdvisor latchkeyDaysWithoutUnit() {
+    return DaysWithoutUnit::new;
+  }
 
   @Bean
   RotationService latchkeyRotationService(

@@ -18,6 +18,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -55,6 +56,46 @@ class KeysetAutoConfigurationTests {
               assertThat(status.get("orders").policy().period()).isEqualTo(Duration.ofDays(90));
               assertThat(status.get("order-data").policy().period()).isEqualTo(Duration.ofDays(30));
             });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"period,7776000000", "decrypt-for,100001", "destroy-after,+99999999999999999999"})
+  void refusesTooManyDaysWithoutAUnit(String name, String value) {
+    String property = "latchkey.keysets.orders.rotation." + name;
+    runner
+        .withPropertyValues("latchkey.keysets.orders.template=AES256_GCM", property + "=" + value)
+        .run(
+            context ->
+                assertThat(context)
+                    .getFailure()
+                    .rootCause()
+                    .hasMessage(
+                        "Invalid %s '%s': a number without a unit counts days, up to 100000",
+                        property, value)
+                    .hasFieldOrPropertyWithValue(
+                        "action",
+                        "Add a unit: %sms if you mean milliseconds, or days such as 90d."
+                            .formatted(value)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"7776000000ms,90", "100000,100000", "100001d,100001"})
+  void acceptsAPeriodWithAUnitOrOfFewerDays(String value, long days) {
+    runner
+        .withPropertyValues(
+            "latchkey.keysets.orders.template=AES256_GCM",
+            "latchkey.keysets.orders.rotation.period=" + value,
+            "latchkey.rotation.max-staleness=43200000")
+        .run(
+            context ->
+                assertThat(
+                        context
+                            .getBean(RotationStatus.class)
+                            .keyset("orders")
+                            .orElseThrow()
+                            .policy()
+                            .period())
+                    .isEqualTo(Duration.ofDays(days)));
   }
 
   @Test
