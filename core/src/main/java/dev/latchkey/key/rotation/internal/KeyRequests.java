@@ -17,45 +17,26 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Performs what an operator requests for the keys of one keyset, or refuses it. */
-final class KeyRequests {
+/**
+ * Performs what an operator requests for the keys of one keyset, or refuses it.
+ *
+ * @param recentUse how long after its last use a key is not disabled or scheduled without force
+ */
+record KeyRequests(
+    FollowedKeyset keyset,
+    KeysetSteps steps,
+    DataChecks data,
+    KeyDestroyer destroyer,
+    KeysetRegistry registry,
+    Duration recentUse,
+    RotationEvents events,
+    Clock clock) {
 
   /** How often one request is tried if other instances write at the same time. */
   private static final int ATTEMPTS = 5;
 
   private static final Set<KeyAction> ENDS_USE =
       Set.of(KeyAction.DISABLE, KeyAction.SCHEDULE_DESTROY, KeyAction.DESTROY);
-
-  private final FollowedKeyset keyset;
-  private final KeysetSteps steps;
-  private final DataChecks data;
-  private final KeyDestroyer destroyer;
-  private final KeysetRegistry registry;
-  private final Duration recentUse;
-  private final RotationEvents events;
-  private final Clock clock;
-
-  /**
-   * @param recentUse how long after its last use a key is not disabled or scheduled without force
-   */
-  KeyRequests(
-      FollowedKeyset keyset,
-      KeysetSteps steps,
-      DataChecks data,
-      KeyDestroyer destroyer,
-      KeysetRegistry registry,
-      Duration recentUse,
-      RotationEvents events,
-      Clock clock) {
-    this.keyset = keyset;
-    this.steps = steps;
-    this.data = data;
-    this.destroyer = destroyer;
-    this.registry = registry;
-    this.recentUse = recentUse;
-    this.events = events;
-    this.clock = clock;
-  }
 
   /** Asks the databases what a request depends on. Needs no lock, and writes nothing. */
   Findings prepare(KeyAction action, @Nullable Long key, boolean force) {
@@ -87,7 +68,7 @@ final class KeyRequests {
       Step step =
           steps
               .planner(keyset.held().reading().readAt())
-              .requested(action, key, force, id -> data.needFor(id, findings), this::recentUse);
+              .requested(action, key, force, id -> data.needFor(id, findings), this::usedRecently);
       Step.Block block =
           step.promotes() ? data.uniqueness().obstacle().orElse(step.block()) : step.block();
       if (block != null && !(force && block.overridable())) {
@@ -122,7 +103,7 @@ final class KeyRequests {
    * What this instance decrypted or verified with a key, if it did so recently. No count of
    * references finds what is stored elsewhere, such as a cookie.
    */
-  private Optional<Step.Block> recentUse(long key) {
+  private Optional<Step.Block> usedRecently(long key) {
     Instant now = clock.instant();
     registry.usage(name()).recordLastUses(now);
     Instant last = used(key).lastProcessed();

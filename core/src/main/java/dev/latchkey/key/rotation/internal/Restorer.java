@@ -21,29 +21,15 @@ import org.jspecify.annotations.Nullable;
  * Writes one keyset from the memory of this instance into a store that was restored from a backup,
  * merged with what that holds: no key is lost, and no destroyed or compromised key comes back.
  */
-final class Restorer {
+record Restorer(
+    FollowedKeyset keyset,
+    KeysetWriter writer,
+    KeysetRepository repository,
+    Receipts receipts,
+    RotationEvents events) {
 
   /** How often it is tried if other instances write at the same time. */
   private static final int ATTEMPTS = 5;
-
-  private final FollowedKeyset keyset;
-  private final KeysetWriter writer;
-  private final KeysetRepository repository;
-  private final Receipts receipts;
-  private final RotationEvents events;
-
-  Restorer(
-      FollowedKeyset keyset,
-      KeysetWriter writer,
-      KeysetRepository repository,
-      Receipts receipts,
-      RotationEvents events) {
-    this.keyset = keyset;
-    this.writer = writer;
-    this.repository = repository;
-    this.receipts = receipts;
-    this.events = events;
-  }
 
   /**
    * Restores the keyset.
