@@ -14,7 +14,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: 'Keyset {{ $labels.keyset }} is frozen: the store was rolled back'
+          summary: 'Keyset {{ $labels.keyset }} is frozen: the store was rolled back, or holds a newer format'
           description: 'Do not restart any instance. The rotation endpoint shows what to do.'
       - alert: LatchkeyRotationOverdue
         expr: max without (instance, pod) (latchkey_next_step_seconds) < -3600

@@ -1,6 +1,7 @@
 package dev.latchkey.actuate;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.latchkey.internal.DurationText;
 import dev.latchkey.secret.SecretStatus;
 import java.time.Instant;
@@ -34,6 +35,18 @@ public record SecretDescriptor(
     boolean stale,
     @Nullable Lease lease,
     @Nullable String problem) {
+
+  /**
+   * Another name of {@link #stale()}.
+   *
+   * @deprecated use {@link #stale()}
+   */
+  @Deprecated
+  @JsonProperty(access = JsonProperty.Access.READ_ONLY)
+  @SuppressWarnings("InlineMeSuggester")
+  public boolean withheld() {
+    return stale;
+  }
 
   /** Describes a secret. */
   public static SecretDescriptor of(SecretStatus status) {

@@ -3,11 +3,13 @@ package dev.latchkey.actuate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.crypto.tink.Aead;
+import dev.latchkey.actuate.internal.RotationHealthIndicator;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.Closing;
 import dev.latchkey.key.document.Erased;
 import dev.latchkey.key.document.KekVersion;
 import dev.latchkey.key.document.KeyEncryptionKeys;
+import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.OperatorNeededException;
 import dev.latchkey.key.document.internal.ReferenceNames;
 import dev.latchkey.key.rotation.RotationEvent;
@@ -29,6 +31,7 @@ import java.net.http.HttpResponse;
 import java.security.Principal;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -102,6 +105,27 @@ class RotationEndpointEndOfLifeTests {
     act("rotate", null, 200);
     assertThat(act("schedule-destroy", key, 409).at("/error").asString())
         .isEqualTo("Keyset orders: 3 references are still encrypted with key " + key);
+  }
+
+  @Test
+  void showsAKeysetOfANewerFormatAsFrozen() {
+    RotationService rotation = application.getBean(RotationService.class);
+    KeysetId orders = rotation.keyset("orders").orElseThrow().id();
+    KeysetStore store = application.getBean(Backend.class).keysets();
+    byte[] document = Base64.getDecoder().decode(store.load(orders).orElseThrow().content());
+    document[8]++; // the format
+    store.save(orders, Base64.getEncoder().encodeToString(document), 1);
+
+    rotation.refresh();
+
+    assertThat(application.getBean(RotationEndpoint.class).rotation().attention())
+        .singleElement()
+        .asString()
+        .contains("Keyset orders", "has format 3", "Upgrade Latchkey", "DO NOT RESTART");
+    JsonNode health =
+        json.valueToTree(application.getBean(RotationHealthIndicator.class).health().getDetails());
+    assertThat(health.at("/orders/frozen").asBoolean()).isTrue();
+    assertThat(health.at("/orders/problem").asString()).contains("Upgrade Latchkey");
   }
 
   @Test

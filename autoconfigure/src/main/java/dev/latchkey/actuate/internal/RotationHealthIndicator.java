@@ -49,6 +49,9 @@ public final class RotationHealthIndicator extends AbstractHealthIndicator {
     Map<String, Object> detail = new LinkedHashMap<>();
     detail.put("generation", status.generation());
     detail.put("freshness", RotationDescriptor.Freshness.of(status.freshness()));
+    if (status.frozen()) {
+      detail.put("frozen", true);
+    }
     if (status.problem() != null) {
       detail.put("problem", status.problem());
     }
@@ -61,6 +64,7 @@ public final class RotationHealthIndicator extends AbstractHealthIndicator {
     detail.put("confirmed", status.confirmedAt());
     if (status.stale()) {
       detail.put("stale", true);
+      detail.put("withheld", true);
     }
     if (status.problem() != null) {
       detail.put("problem", status.problem());

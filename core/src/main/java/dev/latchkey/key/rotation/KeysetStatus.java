@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  * @param next the next step, and what blocks it
  * @param freshness how far the keys in use may lag behind the store
  * @param frozen whether the store was rolled back or replaced, so that it no longer follows the
- *     keys in use. Nothing is written until it does
+ *     keys in use, or holds a document of the keyset that only a newer version of Latchkey can
+ *     read. Nothing is written over what it holds
  * @param problem why it is frozen, or why the last attempt to read or rotate failed; or null
  * @param counts what this instance has done since it started
  * @param usage how often this instance used each key, by key id

@@ -214,6 +214,29 @@ class EmbeddedStoreTests {
             });
   }
 
+  @Test
+  void freezesKeysetsWhileTheFileHasANewerFormat() {
+    application("home")
+        .run(
+            context -> {
+              byte[] readable = Files.readAllBytes(store);
+              Files.writeString(store, "latchkey-store/2 more");
+              RotationService rotation = context.getBean(RotationService.class);
+
+              rotation.refresh();
+
+              assertThat(rotation.keyset("orders").orElseThrow().frozen()).isTrue();
+              assertThat(rotation.keyset("orders").orElseThrow().problem())
+                  .contains("Upgrade Latchkey");
+              assertThat(store).hasContent("latchkey-store/2 more");
+
+              Files.write(store, readable);
+              rotation.refresh();
+
+              assertThat(rotation.keyset("orders").orElseThrow().frozen()).isFalse();
+            });
+  }
+
   private ApplicationContextRunner application(String home) {
     return application().withBean(Backend.class, () -> open(home));
   }

@@ -133,4 +133,9 @@ record JobState(
   static JobState read(String content) {
     return JSON.readValue(content, JobState.class);
   }
+
+  /** Whether it has a later format. Further fields alone change nothing that this version does. */
+  static boolean isNewer(String content) {
+    return JSON.readTree(content).path("format").asInt(0) > FORMAT;
+  }
 }

@@ -10,6 +10,7 @@ import dev.latchkey.follow.internal.Following;
 import dev.latchkey.follow.internal.Step;
 import dev.latchkey.internal.DaemonThreads;
 import dev.latchkey.internal.Durations;
+import dev.latchkey.internal.NewerFormatException;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.StoredDocument;
@@ -64,7 +65,7 @@ final class ReencryptionJob implements DataReencryption, Followed {
   private volatile @Nullable ReencryptionWork work;
   private @Nullable Thread worker;
   private @Nullable Instant loggedAt;
-  private @Nullable String problem;
+  private volatile @Nullable LatchkeyException failure;
 
   /** The newest known document. */
   private record Stored(JobState state, long generation, Duration age) {}
@@ -145,6 +146,11 @@ final class ReencryptionJob implements DataReencryption, Followed {
   }
 
   @Override
+  public @Nullable LatchkeyException failure() {
+    return failure;
+  }
+
+  @Override
   public void referencesRemain(long key) {
     Following engine = following;
     if (triggers.referencesRemain(key) && engine != null) {
@@ -166,13 +172,14 @@ final class ReencryptionJob implements DataReencryption, Followed {
       } else {
         resumeIfPossible();
       }
-      problem = null;
+      failure = null;
     } catch (WriteConflictException ex) {
       logger.debug("{}: another instance was first", description());
     } catch (LatchkeyException ex) {
-      if (!Objects.equals(problem, ex.getMessage())) {
-        problem = ex.getMessage();
-        logger.warn("{}: its progress is unknown: {}", description(), problem);
+      LatchkeyException before = failure;
+      failure = ex;
+      if (before == null || !Objects.equals(before.getMessage(), ex.getMessage())) {
+        logger.warn("{}: its progress is unknown: {}", description(), ex.getMessage());
       }
     }
     boolean open = stored != null && !stored.state().progress().complete();
@@ -390,13 +397,16 @@ final class ReencryptionJob implements DataReencryption, Followed {
   }
 
   private JobState parse(StoredDocument document) {
+    String unreadable =
+        "%s is not the progress of a re-encryption that this version of Latchkey can read"
+            .formatted(documents.location(keyset));
     try {
+      if (JobState.isNewer(document.content())) {
+        throw new NewerFormatException(unreadable);
+      }
       return JobState.read(document.content());
     } catch (JacksonException ex) {
-      throw new LatchkeyException(
-          "%s is not the progress of a re-encryption that this version of Latchkey can read"
-              .formatted(documents.location(keyset)),
-          "Update all instances to the same version.");
+      throw new LatchkeyException(unreadable, "Update all instances to the same version.");
     }
   }
 

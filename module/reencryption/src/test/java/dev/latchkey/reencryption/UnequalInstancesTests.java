@@ -8,6 +8,7 @@ import com.google.crypto.tink.Aead;
 import com.google.crypto.tink.DeterministicAead;
 import dev.latchkey.autoconfigure.RotatingKeyAutoConfiguration;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
+import dev.latchkey.internal.NewerFormatException;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.KeyEncryptionKeys;
@@ -91,6 +92,21 @@ class UnequalInstancesTests {
         .containsEntry("jars (bean pantry)", ReferenceNames.Kind.REENCRYPTED);
     assertThat(names.load(new KeysetId("shop", "other")).data())
         .containsOnlyKeys("references (bean cookies)", "references (bean files)");
+  }
+
+  @Test
+  void freezesTheKeysetWhileTheProgressHasANewerFormat() {
+    JobState requested = JobState.requested("alice", Instant.now());
+    store.save(JOB, requested.write().replace("\"format\":1", "\"format\":2"), 0);
+    AnnotationConfigApplicationContext web = start(Map.of("jars", jars));
+
+    soon().until(() -> orders(web).status().frozen());
+    assertThat(orders(web).status().problem()).contains("orders.reencryption", "Upgrade Latchkey");
+    assertThatExceptionOfType(NewerFormatException.class)
+        .isThrownBy(() -> orders(web).perform(KeyAction.REENCRYPT, null, false, "bob"));
+
+    store.save(JOB, requested.write(), 1);
+    soon().until(() -> !orders(web).status().frozen());
   }
 
   @Test

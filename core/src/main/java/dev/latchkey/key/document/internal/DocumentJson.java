@@ -1,9 +1,12 @@
 package dev.latchkey.key.document.internal;
 
 import java.util.Map;
+import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.cfg.DateTimeFeature;
+import tools.jackson.databind.exc.InvalidFormatException;
+import tools.jackson.databind.exc.UnrecognizedPropertyException;
 import tools.jackson.databind.json.JsonMapper;
 
 /** How documents are written in JSON. */
@@ -28,6 +31,24 @@ final class DocumentJson {
           .build();
 
   private DocumentJson() {}
+
+  /**
+   * Whether a document in plaintext could not be read because a newer version wrote it: its format
+   * is above 1, or it has a field or a constant that this version does not know.
+   */
+  static boolean isNewer(String document, RuntimeException failure) {
+    int format;
+    try {
+      format = LONG.readTree(document).path("format").asInt(0);
+    } catch (JacksonException ex) {
+      return false;
+    }
+    boolean hasUnknownName =
+        failure instanceof UnrecognizedPropertyException
+            || (failure instanceof InvalidFormatException invalid
+                && invalid.getTargetType().isEnum());
+    return format > 1 || (format == 1 && hasUnknownName);
+  }
 
   private static final class ShortNames extends PropertyNamingStrategies.NamingBase {
 

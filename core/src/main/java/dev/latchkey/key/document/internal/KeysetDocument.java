@@ -5,6 +5,7 @@ import com.google.crypto.tink.InsecureSecretKeyAccess;
 import com.google.crypto.tink.KeysetHandle;
 import com.google.crypto.tink.TinkProtoKeysetFormat;
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.NewerFormatException;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.document.StoredDocument;
@@ -106,10 +107,9 @@ final class KeysetDocument {
       KeysetHandle handle = TinkProtoKeysetFormat.parseKeyset(keys, InsecureSecretKeyAccess.get());
       return snapshot(new KeysetDraft(described, handle), stored);
     } catch (GeneralSecurityException | JacksonException | IllegalArgumentException ex) {
-      throw new LatchkeyException(
+      throw new NewerFormatException(
           "%s, generation %s, holds keys that this version of Latchkey cannot read"
-              .formatted(location, stored.generation()),
-          "Upgrade Latchkey in this application. Nothing was changed.");
+              .formatted(location, stored.generation()));
     } finally {
       Arrays.fill(keys, (byte) 0);
       Arrays.fill(plaintext, (byte) 0);
@@ -149,10 +149,9 @@ final class KeysetDocument {
     }
     byte format = take(envelope, 1)[0];
     if (format < 1 || format > FORMAT) {
-      throw new LatchkeyException(
+      throw new NewerFormatException(
           "%s has format %s; this version of Latchkey reads formats up to %s"
-              .formatted(location, format, FORMAT),
-          "Upgrade Latchkey in this application. Nothing was changed.");
+              .formatted(location, format, FORMAT));
     }
     return new Envelope(
         format, take(envelope, length(envelope)), take(envelope, envelope.remaining()));

@@ -2,6 +2,7 @@ package dev.latchkey.key.document.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.WriteConflictException;
+import dev.latchkey.internal.NewerFormatException;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.document.KekVersion;
@@ -107,7 +108,8 @@ public final class KeysetRepository implements KeysetLoader {
       return new StoredState(stored.generation(), stored.proved(), opened, null, null);
     } catch (LatchkeyException ex) {
       KeysetMetadata older = older(keyset, stored, held).orElse(null);
-      if (older == null && !(ex instanceof UnopenedDocumentException)) {
+      if (ex instanceof NewerFormatException
+          || (older == null && !(ex instanceof UnopenedDocumentException))) {
         throw ex;
       }
       return new StoredState(stored.generation(), stored.proved(), null, ex, older);

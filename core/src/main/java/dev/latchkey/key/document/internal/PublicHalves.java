@@ -1,6 +1,7 @@
 package dev.latchkey.key.document.internal;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.NewerFormatException;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.StoredDocument;
@@ -44,8 +45,10 @@ public final class PublicHalves implements KeysetLoader {
   private StoredState state(KeysetId keyset, StoredDocument stored) {
     try {
       return StoredState.of(document(keyset).open(stored));
+    } catch (NewerFormatException ex) {
+      return new StoredState(stored.generation(), null, ex);
     } catch (LatchkeyException ex) {
-      return new StoredState(stored.generation(), null);
+      return new StoredState(stored.generation(), null, null);
     }
   }
 
@@ -54,11 +57,13 @@ public final class PublicHalves implements KeysetLoader {
    *
    * @param generation the generation
    * @param half the public half; null if the document is not that of this keyset at this location
+   * @param newer why the document must not be replaced, or null
    */
-  public record StoredState(long generation, @Nullable PublicKeyset half) {
+  public record StoredState(
+      long generation, @Nullable PublicKeyset half, @Nullable NewerFormatException newer) {
 
     static StoredState of(PublicKeyset half) {
-      return new StoredState(half.snapshot().generation(), half);
+      return new StoredState(half.snapshot().generation(), half, null);
     }
   }
 

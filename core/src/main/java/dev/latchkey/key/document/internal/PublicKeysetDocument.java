@@ -3,6 +3,7 @@ package dev.latchkey.key.document.internal;
 import com.google.crypto.tink.KeysetHandle;
 import com.google.crypto.tink.TinkProtoKeysetFormat;
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.NewerFormatException;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.document.StoredDocument;
@@ -55,10 +56,10 @@ final class PublicKeysetDocument {
   PublicKeyset open(StoredDocument stored) {
     Content content = parsed(stored);
     if (content.format() != FORMAT) {
-      throw new LatchkeyException(
-          "%s has format %s; this version of Latchkey reads format %s"
-              .formatted(location, content.format(), FORMAT),
-          "Upgrade Latchkey in this application. Nothing was changed.");
+      String what =
+          "has format %s; this version of Latchkey reads format %s"
+              .formatted(content.format(), FORMAT);
+      throw content.format() > FORMAT ? newer(what) : damaged(what);
     }
     if (!content.location().equals(location) || content.generation() != stored.generation()) {
       throw damaged(
@@ -79,17 +80,29 @@ final class PublicKeysetDocument {
     try {
       return DocumentJson.LONG.readValue(stored.content(), Content.class);
     } catch (JacksonException | IllegalArgumentException ex) {
-      throw damaged("is not a public half of a keyset that this version of Latchkey can read");
+      String what = "is not a public half of a keyset that this version of Latchkey can read";
+      throw DocumentJson.isNewer(stored.content(), ex) ? newer(what) : damaged(what);
     }
   }
 
   private KeysetHandle keys(Content content) {
     try {
       TinkKeys.register(content.metadata());
+    } catch (IllegalArgumentException ex) {
+      throw newer("holds keys of a template that this version of Latchkey does not know");
+    }
+    try {
       return TinkProtoKeysetFormat.parseKeysetWithoutSecret(content.keys());
     } catch (GeneralSecurityException | IllegalArgumentException ex) {
       throw damaged("holds keys that this version of Latchkey cannot read");
     }
+  }
+
+  private NewerFormatException newer(String what) {
+    return new NewerFormatException(
+        "%s %s".formatted(location, what),
+        "Find out who did, and replace it with any text. The owner of keyset %s then writes it again."
+            .formatted(keyset));
   }
 
   private LatchkeyException damaged(String what) {

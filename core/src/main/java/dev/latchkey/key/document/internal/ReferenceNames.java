@@ -30,8 +30,7 @@ public final class ReferenceNames {
             new ProvenReads(new CompanionDocuments(keysets, "references")),
             Names.class,
             "a list of encrypted data",
-            "If a newer version wrote it, upgrade this instance. Otherwise restore it from a backup,"
-                + " or remove it and start every variant of the application once.");
+            "Restore it from a backup, or remove it and start every variant of the application once.");
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.latchkey.key.document.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.WriteConflictException;
+import dev.latchkey.internal.NewerFormatException;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.StoredDocument;
@@ -65,16 +66,16 @@ record SharedDocument<T>(KeysetStore store, Class<T> type, String name, String r
   private T parse(KeysetId keyset, StoredDocument stored) {
     try {
       return Optional.ofNullable(DocumentJson.COMPACT.readValue(stored.content(), type))
-          .orElseThrow(() -> unreadable(keyset));
+          .orElseThrow(() -> new LatchkeyException(unreadable(keyset), remedy));
     } catch (JacksonException ex) {
-      throw unreadable(keyset);
+      throw DocumentJson.isNewer(stored.content(), ex)
+          ? new NewerFormatException(unreadable(keyset), remedy)
+          : new LatchkeyException(unreadable(keyset), remedy);
     }
   }
 
-  private LatchkeyException unreadable(KeysetId keyset) {
-    return new LatchkeyException(
-        "%s is not %s that this version of Latchkey can read"
-            .formatted(store.location(keyset), name),
-        remedy);
+  private String unreadable(KeysetId keyset) {
+    return "%s is not %s that this version of Latchkey can read"
+        .formatted(store.location(keyset), name);
   }
 }

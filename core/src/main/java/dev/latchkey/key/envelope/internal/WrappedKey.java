@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
-import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.NewerFormatException;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.List;
@@ -78,16 +78,15 @@ public record WrappedKey(
    * Parses the header of an envelope.
    *
    * @throws GeneralSecurityException if it is none
-   * @throws LatchkeyException if a later version of Latchkey wrote it
+   * @throws NewerFormatException if a later version of Latchkey wrote it
    */
   static WrappedKey parse(byte[] header) throws GeneralSecurityException {
     try {
       int format = JSON.readTree(header).path("format").asInt(0);
       if (format > FORMAT) {
-        throw new LatchkeyException(
+        throw new NewerFormatException(
             "A keyset is wrapped in format %s; this version of Latchkey reads format %s"
-                .formatted(format, FORMAT),
-            "Upgrade Latchkey in this application. Nothing was changed.");
+                .formatted(format, FORMAT));
       }
       return JSON.readValue(header, WrappedKey.class);
     } catch (JacksonException ex) {

@@ -1,5 +1,6 @@
 package dev.latchkey.key.rotation.internal;
 
+import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
@@ -113,6 +114,11 @@ public final class DataChecks implements DataReencryption.Keyset {
   KeysetStatus.@Nullable Reencryption reencryptionStatus() {
     DataReencryption job = reencryption;
     return job == null ? null : job.status();
+  }
+
+  @Nullable LatchkeyException reencryptionFailure() {
+    DataReencryption job = reencryption;
+    return job == null ? null : job.failure();
   }
 
   void reencrypt(String by) {

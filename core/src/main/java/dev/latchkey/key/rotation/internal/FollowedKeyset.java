@@ -3,6 +3,7 @@ package dev.latchkey.key.rotation.internal;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.WriteConflictException;
+import dev.latchkey.internal.NewerFormatException;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.document.KekVersion;
@@ -38,7 +39,15 @@ final class FollowedKeyset {
   private final Consumer<Instant> storeTimes;
   private volatile @Nullable Held held;
   private volatile @Nullable KekVersion wrappedBy;
-  private volatile @Nullable String divergence;
+  private volatile @Nullable Frozen frozen;
+
+  /**
+   * Why nothing is written: the store holds no successor of what is held, or none that can be read.
+   *
+   * @param reason in a few words
+   * @param problem in full, with the fix
+   */
+  record Frozen(String reason, String problem) {}
 
   /**
    * @param clock this instance's clock
@@ -95,9 +104,8 @@ final class FollowedKeyset {
     return wrappedBy;
   }
 
-  /** Why nothing is written, or null: the store holds no successor of what is held. */
-  @Nullable String divergence() {
-    return divergence;
+  @Nullable Frozen frozen() {
+    return frozen;
   }
 
   /**
@@ -132,7 +140,7 @@ final class FollowedKeyset {
       reportFreshness();
       return false;
     }
-    if (divergence == null) { // a response that is not proven does not end a divergence
+    if (frozen == null) { // only a response that is proven ends that
       events.succeeded();
     }
     reportFreshness();
@@ -176,6 +184,12 @@ final class FollowedKeyset {
       return loader
           .load(id(), now == null ? null : now.snapshot())
           .orElseThrow(() -> diverged("Keyset %s is gone from %s".formatted(name(), location())));
+    } catch (NewerFormatException ex) {
+      throw freeze(
+          "the store holds a format that this version cannot read",
+          String.valueOf(ex.getMessage()),
+          ex.action()
+              + " The keys in memory stay in use, and newer ones may be missing. DO NOT RESTART with this version: it cannot open the keyset.");
     } catch (RolledBackException ex) {
       throw doesNotFollow(ex.generation());
     } catch (UnopenedDocumentException ex) {
@@ -208,7 +222,7 @@ final class FollowedKeyset {
     }
     held = now == null ? Held.first(reading, askedAt) : now.followedBy(reading, askedAt);
     if (reading.proved()) {
-      divergence = null;
+      frozen = null;
     }
     if (next != before) {
       events.followed(
@@ -240,19 +254,22 @@ final class FollowedKeyset {
         answer.provedAt());
   }
 
-  /** Stops all writes: each one follows a response that was accepted, and this one was not. */
   private RotationRefusedException diverged(String what) {
-    RotationRefusedException ex =
-        new RotationRefusedException(
-            what,
-            "The keys in memory stay in use, and nothing is written. DO NOT RESTART: a new process"
-                + " would use what the store holds. "
-                + (definition.access().owns()
-                    ? "The action 'restore', on the instance that holds the newest keys, writes"
-                        + " them back."
-                    : "Ask the operators of %s, its owner.".formatted(definition.id().owner())),
-            null);
-    divergence = RotationEvents.text(ex);
+    return freeze(
+        "the store was rolled back or replaced",
+        what,
+        "The keys in memory stay in use, and nothing is written. DO NOT RESTART: a new process"
+            + " would use what the store holds. "
+            + (definition.access().owns()
+                ? "The action 'restore', on the instance that holds the newest keys, writes"
+                    + " them back."
+                : "Ask the operators of %s, its owner.".formatted(definition.id().owner())));
+  }
+
+  /** Stops all writes: each one follows a response that was accepted, and this one was not. */
+  private RotationRefusedException freeze(String reason, String what, String fix) {
+    RotationRefusedException ex = new RotationRefusedException(what, fix, null);
+    frozen = new Frozen(reason, RotationEvents.text(ex));
     return ex;
   }
 

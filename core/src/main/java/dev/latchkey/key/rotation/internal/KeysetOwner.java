@@ -2,6 +2,7 @@ package dev.latchkey.key.rotation.internal;
 
 import com.google.crypto.tink.Parameters;
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.NewerFormatException;
 import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.internal.KeysetErasure;
 import dev.latchkey.key.document.internal.KeysetRepository;
@@ -14,13 +15,17 @@ import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.RotationEvent;
 import dev.latchkey.key.rotation.internal.DataChecks.Findings;
+import dev.latchkey.key.rotation.internal.FollowedKeyset.Frozen;
 import dev.latchkey.key.rotation.internal.plan.ClockTrust;
+import dev.latchkey.key.rotation.internal.plan.PromotionRule;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,17 +93,15 @@ public final class KeysetOwner implements Rotator {
     oldGenerations = new OldGenerations(keyset, writer, erasure);
     rewrapper = new Rewrapper(keyset, writer, repository, keyEncryptionKeys, events, clock);
     restorer = new Restorer(keyset, writer, repository, receipts, events);
-    steps =
-        new KeysetSteps(
-            definition,
-            keyset,
-            writer,
+    PromotionRule rule =
+        new PromotionRule(
+            definition.id(),
             documents.keysets(),
-            publicHalf,
-            usage,
-            data,
-            trust,
-            events);
+            definition.policy().emergencyPropagation(),
+            definition.maxStaleness(),
+            definition.reach().drain());
+    steps =
+        new KeysetSteps(definition, keyset, writer, rule, publicHalf, usage, data, trust, events);
     requests = new KeyRequests(keyset, steps, data, destroyer, registry, recentUse, events, clock);
   }
 
@@ -244,7 +247,8 @@ public final class KeysetOwner implements Rotator {
         rewrapper.checkIfFailing(); // the write may have resolved it
         return note;
       } catch (LatchkeyException ex) {
-        if (RotationEvents.text(ex).equals(keyset.divergence())) {
+        Frozen frozen = keyset.frozen();
+        if (frozen != null && frozen.problem().equals(RotationEvents.text(ex))) {
           events.failed(ex);
         }
         rewrapper.checkIfWriteWasRefused();
@@ -305,7 +309,8 @@ public final class KeysetOwner implements Rotator {
   @Override
   public KeysetStatus status() {
     KeysetSnapshot held = keyset.held().snapshot();
-    String divergence = keyset.divergence();
+    Frozen frozen = keyset.frozen();
+    List<String> newer = newerFormats();
     return new KeysetStatus(
         definition.id(),
         definition.access(),
@@ -316,8 +321,8 @@ public final class KeysetOwner implements Rotator {
         receipts.in(held.metadata()),
         steps.shown(),
         keyset.freshness(),
-        divergence != null,
-        divergence != null ? divergence : problem(),
+        frozen != null || !newer.isEmpty(),
+        frozen != null ? frozen.problem() : problem(newer),
         events.counts(),
         usage.counters().usage(),
         usage.total(held.metadata().active().id()),
@@ -328,9 +333,31 @@ public final class KeysetOwner implements Rotator {
         data.attention());
   }
 
-  private @Nullable String problem() {
-    String failures = rewrapper.problemBeside(events.problem());
-    if (failures != null) {
+  /**
+   * The documents next to the keyset that only a newer version can read. They hold back what
+   * depends on them, but no other write: anyone with write access could prevent the replacement of
+   * a key.
+   */
+  private List<String> newerFormats() {
+    return Stream.of(
+            publicHalf.failure(),
+            usage.failure(),
+            receipts.failure(),
+            data.registered().failure(),
+            data.reencryptionFailure())
+        .filter(NewerFormatException.class::isInstance)
+        .map(NewerFormatException.class::cast)
+        .map(RotationEvents::text)
+        .toList();
+  }
+
+  private @Nullable String problem(List<String> newerFormats) {
+    String failures =
+        Stream.concat(
+                Stream.ofNullable(rewrapper.problemBeside(events.problem())), newerFormats.stream())
+            .distinct()
+            .collect(Collectors.joining("\n"));
+    if (!failures.isEmpty()) {
       return failures;
     }
     String doubt = trust.doubt();

@@ -14,6 +14,7 @@ import dev.latchkey.key.rotation.KeysetStatus.NextStep;
 import dev.latchkey.key.rotation.KeysetStatus.Wrapping;
 import dev.latchkey.key.rotation.RotationEvent;
 import dev.latchkey.key.rotation.RotationRefusedException;
+import dev.latchkey.key.rotation.internal.FollowedKeyset.Frozen;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -96,7 +97,7 @@ public final class KeysetReader implements Rotator {
   @Override
   public KeysetStatus status() {
     KeysetSnapshot held = keyset.held().snapshot();
-    String divergence = keyset.divergence();
+    Frozen frozen = keyset.frozen();
     KekVersion wrappedBy = keyset.wrappedBy();
     return new KeysetStatus(
         definition.id(),
@@ -108,8 +109,8 @@ public final class KeysetReader implements Rotator {
         held.metadata(),
         new NextStep(NextStep.Action.NONE, null, null, null),
         keyset.freshness(),
-        divergence != null,
-        divergence != null ? divergence : events.problem(),
+        frozen != null,
+        frozen != null ? frozen.problem() : events.problem(),
         events.counts(),
         counters.usage(),
         OptionalLong.empty(),

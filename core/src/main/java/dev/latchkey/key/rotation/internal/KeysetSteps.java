@@ -3,11 +3,11 @@ package dev.latchkey.key.rotation.internal;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.WriteConflictException;
 import dev.latchkey.key.PrimitiveFamily;
-import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.rotation.KeysetStatus.NextStep;
 import dev.latchkey.key.rotation.KeysetStatus.NextStep.Action;
 import dev.latchkey.key.rotation.RotationPolicy;
 import dev.latchkey.key.rotation.internal.DataChecks.Findings;
+import dev.latchkey.key.rotation.internal.FollowedKeyset.Frozen;
 import dev.latchkey.key.rotation.internal.plan.ClockTrust;
 import dev.latchkey.key.rotation.internal.plan.PromotionRule;
 import dev.latchkey.key.rotation.internal.plan.RotationPlanner;
@@ -18,44 +18,16 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Plans the steps of one keyset with what this instance knows, and takes those that are due. */
-final class KeysetSteps {
-
-  private final KeysetDefinition definition;
-  private final FollowedKeyset keyset;
-  private final KeysetWriter writer;
-  private final PromotionRule rule;
-  private final PublicHalfPublisher publicHalf;
-  private final SharedUsage usage;
-  private final DataChecks data;
-  private final ClockTrust trust;
-  private final RotationEvents events;
-
-  KeysetSteps(
-      KeysetDefinition definition,
-      FollowedKeyset keyset,
-      KeysetWriter writer,
-      KeysetStore store,
-      PublicHalfPublisher publicHalf,
-      SharedUsage usage,
-      DataChecks data,
-      ClockTrust trust,
-      RotationEvents events) {
-    this.definition = definition;
-    this.keyset = keyset;
-    this.writer = writer;
-    this.rule =
-        new PromotionRule(
-            definition.id(),
-            store,
-            definition.policy().emergencyPropagation(),
-            definition.maxStaleness(),
-            definition.reach().drain());
-    this.publicHalf = publicHalf;
-    this.usage = usage;
-    this.data = data;
-    this.trust = trust;
-    this.events = events;
-  }
+record KeysetSteps(
+    KeysetDefinition definition,
+    FollowedKeyset keyset,
+    KeysetWriter writer,
+    PromotionRule rule,
+    PublicHalfPublisher publicHalf,
+    SharedUsage usage,
+    DataChecks data,
+    ClockTrust trust,
+    RotationEvents events) {
 
   RotationPlanner planner(Instant storeNow) {
     boolean breaksOutputs = definition.template().family().outputsChange() && !outputsFollow();
@@ -106,8 +78,9 @@ final class KeysetSteps {
   /** The next step, as the status shows it. */
   NextStep shown() {
     NextStep next = next(keyset.storeTime()).shown();
-    if (keyset.divergence() != null) {
-      return next.blocked("the store was rolled back or replaced: nothing is written");
+    Frozen frozen = keyset.frozen();
+    if (frozen != null) {
+      return next.blocked(frozen.reason() + ": nothing is written");
     }
     if (!keyset.held().reading().proved()) {
       return next.blocked("the last read is not proven to be the store's newest");

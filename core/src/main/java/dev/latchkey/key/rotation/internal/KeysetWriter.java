@@ -135,7 +135,7 @@ final class KeysetWriter {
       }
       keyset.accept(now, askedAt); // the write succeeded, only its response was lost
     } catch (LatchkeyException ex) {
-      refusedWrite = keyset.divergence() == null;
+      refusedWrite = keyset.frozen() == null;
       throw ex;
     }
   }

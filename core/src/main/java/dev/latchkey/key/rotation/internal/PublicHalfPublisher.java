@@ -36,7 +36,7 @@ final class PublicHalfPublisher {
   private final boolean createIfAbsent;
   private final RotationEvents events;
   private final Clock clock;
-  private @Nullable LatchkeyException failure;
+  private volatile @Nullable LatchkeyException failure;
   private volatile @Nullable StoredState stored;
   private @Nullable Intact intact;
   private @Nullable Claim claim;
@@ -65,7 +65,9 @@ final class PublicHalfPublisher {
     StoredState now = halves.storedState(keyset.id(), half()).orElse(null);
     stored = now;
     KeysetReading owned = keyset.held().reading();
-    if (isIntact(now, owned.snapshot())) {
+    if (now != null && now.newer() != null) {
+      failure = now.newer(); // not thrown, since anyone with write access could prevent startup
+    } else if (isIntact(now, owned.snapshot())) {
       foundIntact(owned.snapshot());
     } else if (owned.proved() && mustBeWritten(now, owned)) {
       try {
@@ -102,10 +104,16 @@ final class PublicHalfPublisher {
     }
   }
 
+  /** What the last attempt has failed with, or null. */
+  @Nullable LatchkeyException failure() {
+    return failure;
+  }
+
   /** Throws what the last attempt has failed with, if anything. */
   void requireFollowed() {
-    if (failure != null) {
-      throw failure;
+    LatchkeyException failed = failure;
+    if (failed != null) {
+      throw failed;
     }
   }
 

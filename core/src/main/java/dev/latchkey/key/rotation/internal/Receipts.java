@@ -1,11 +1,13 @@
 package dev.latchkey.key.rotation.internal;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.NewerFormatException;
 import dev.latchkey.key.DestroyedKeys;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.document.internal.DestructionReceipts;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The receipts of one keyset's destroyed keys. Its document only keeps their ids: every write moves
@@ -18,6 +20,7 @@ final class Receipts {
   private final RotationEvents events;
 
   private volatile List<KeyMetadata> known = List.of();
+  private volatile @Nullable LatchkeyException failure;
   private DestroyedKeys read = DestroyedKeys.NONE;
 
   Receipts(KeysetDefinition definition, DestructionReceipts store, RotationEvents events) {
@@ -43,11 +46,18 @@ final class Receipts {
         return List.of();
       }
       known = stored;
+      failure = null;
       return erased;
     } catch (LatchkeyException ex) {
+      failure = ex;
       events.receiptsRemain(ex);
       return List.of();
     }
+  }
+
+  /** Why the receipts could not be read or written the last time, or null. */
+  @Nullable LatchkeyException failure() {
+    return failure;
   }
 
   /** The keyset with the newest destroyed keys and their receipts. */
@@ -60,10 +70,12 @@ final class Receipts {
    * previous call. Never throws because of the store: the next refresh tries again.
    */
   void follow(KeysetMetadata keyset) {
-    if (!knowsAll(keyset.destroyed())) {
+    if (failure instanceof NewerFormatException || !knowsAll(keyset.destroyed())) {
       try {
         known = store.load(definition.id());
+        failure = null;
       } catch (LatchkeyException ex) {
+        failure = ex;
         events.receiptsUnknown(ex);
         return;
       }

@@ -2,7 +2,9 @@ package dev.latchkey.key.rotation.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
+import dev.latchkey.internal.Backoff;
 import dev.latchkey.internal.Durations;
+import dev.latchkey.internal.NewerFormatException;
 import dev.latchkey.key.document.internal.ReferenceNames;
 import dev.latchkey.key.document.internal.ReferenceNames.Kind;
 import dev.latchkey.key.document.internal.ReferenceNames.Names;
@@ -49,7 +51,7 @@ final class RegisteredData {
   private volatile @Nullable LatchkeyException failure;
   private boolean mustExist;
   private @Nullable Read read;
-  private int pause;
+  private long pauses;
   private int skipped;
 
   /** The circumstances of the last read. */
@@ -89,12 +91,13 @@ final class RegisteredData {
         || last.generation() != keyset.generation()
         || !last.own().equals(references.listed().keySet())
         || failure instanceof StoreUnavailableException
+        || failure instanceof NewerFormatException
         || (failure == null && !withOwn(known).equals(known))) {
       exchange();
     } else if (gap().isPresent()
-        && (skipped++ >= pause
+        && (++skipped >= Backoff.doubled(1, pauses, LONGEST_PAUSE)
             || !Durations.isWithin(LONGEST_INTERVAL, last.at(), clock.instant()))) {
-      pause = Math.min(LONGEST_PAUSE, 2 * pause + 1);
+      pauses++;
       exchange();
     }
   }
@@ -129,7 +132,7 @@ final class RegisteredData {
     Optional<Block> gap = gap();
     Optional<String> reason = gap.map(Block::reason);
     if (read == null || !read.gap().equals(reason)) {
-      pause = 0;
+      pauses = 0;
       gap.ifPresent(it -> logger.warn("Keyset {}: {}", keyset.id().name(), text(it)));
     }
     skipped = 0;

@@ -2,6 +2,7 @@ package dev.latchkey.key.rotation.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
+import dev.latchkey.internal.NewerFormatException;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.document.internal.UsageTotals;
@@ -43,6 +44,7 @@ public final class SharedUsage {
   private final UsageTotals store;
   private final UsageCounters counters;
   private final RotationEvents events;
+  private volatile @Nullable LatchkeyException failure;
   private volatile Known known = new Known(Map.of(), null);
 
   SharedUsage(
@@ -66,7 +68,7 @@ public final class SharedUsage {
   Optional<String> counterThatShowsUses() {
     try {
       return store.used(definition.id());
-    } catch (StoreUnavailableException ex) {
+    } catch (StoreUnavailableException | NewerFormatException ex) {
       throw ex;
     } catch (LatchkeyException ex) {
       return Optional.empty(); // the application may lack permission to read it
@@ -119,12 +121,19 @@ public final class SharedUsage {
   private boolean share(KeysetMetadata keys, Map<Long, Long> next) {
     try {
       add(keys, next);
+      failure = null;
     } catch (LatchkeyException ex) {
+      failure = ex;
       events.usageUnknown(ex);
       return false;
     }
     reportRate(keys.active());
     return true;
+  }
+
+  /** Why the counter could not be read or written the last time, or null. */
+  @Nullable LatchkeyException failure() {
+    return failure;
   }
 
   /** Warns if the active key will reach its usage limit before a spare can replace it. */

@@ -9,6 +9,7 @@ import com.google.crypto.tink.subtle.AesGcmJce;
 import com.google.crypto.tink.subtle.Bytes;
 import com.google.crypto.tink.subtle.Random;
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.NewerFormatException;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.Base64;
@@ -78,7 +79,7 @@ class EnvelopeAeadTests {
   @Test
   void saysThatALaterVersionWroteTheEnvelope() {
     assertThatThrownBy(() -> aead.decrypt("{\"format\":2,\"new\":{}}\n".getBytes(UTF_8), BOUND))
-        .isInstanceOf(LatchkeyException.class)
+        .isInstanceOf(NewerFormatException.class)
         .hasMessage("A keyset is wrapped in format 2; this version of Latchkey reads format 1");
   }
 

@@ -443,7 +443,7 @@ class SharedKeysetTests {
         List.<UnaryOperator<String>>of(
             half -> "garbage",
             half -> "{\"format\":1}",
-            half -> half.replace("\"format\":1", "\"format\":2"),
+            half -> half.replace("\"format\":1", "\"format\":0"),
             half -> half.replace("billing/invoices", "billing/receipts"),
             half -> withKeys(half, SharedKeysetTests::withDisabledPrimary),
             half -> withKeys(half, keys -> keys.toBuilder().addKey(keys.getKey(0)).build()))) {

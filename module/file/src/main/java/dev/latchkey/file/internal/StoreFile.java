@@ -6,6 +6,7 @@ import com.google.crypto.tink.subtle.Random;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.file.internal.PendingChanges.Change;
+import dev.latchkey.internal.NewerFormatException;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
@@ -170,7 +171,8 @@ final class StoreFile {
     } catch (GeneralSecurityException ex) {
       throw damaged(directory, "is damaged: truncated or modified since it was written");
     } catch (JacksonException ex) {
-      throw damaged(directory, "has contents that this version of Latchkey cannot read");
+      throw new NewerFormatException(
+          path() + " has contents that this version of Latchkey cannot read");
     } finally {
       Arrays.fill(json, (byte) 0);
     }
@@ -195,11 +197,11 @@ final class StoreFile {
               if (file.length == 0) {
                 return damaged(directory, "is empty");
               }
-              return damaged(
-                  directory,
-                  StoreHeader.isOfAnotherFormat(file)
-                      ? "has a format that this version of Latchkey does not support"
-                      : "is not an embedded store of Latchkey");
+              return StoreHeader.isOfAnotherFormat(file)
+                  ? new NewerFormatException(
+                      directory.storeFile()
+                          + " has a format that this version of Latchkey does not support")
+                  : damaged(directory, "is not an embedded store of Latchkey");
             });
   }
 

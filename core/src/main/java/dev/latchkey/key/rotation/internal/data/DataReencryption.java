@@ -1,5 +1,6 @@
 package dev.latchkey.key.rotation.internal.data;
 
+import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.rotation.KeysetStatus;
 import java.util.List;
@@ -13,7 +14,7 @@ public interface DataReencryption {
    * Starts on this instance, unless an instance is working on it.
    *
    * @param by who requests it
-   * @throws dev.latchkey.LatchkeyException if the request cannot be stored
+   * @throws LatchkeyException if the request cannot be stored
    */
   void start(String by);
 
@@ -23,6 +24,11 @@ public interface DataReencryption {
   /** What an operator has to do about it. Does not access the store. */
   default List<String> attention() {
     return List.of();
+  }
+
+  /** Why its progress could not be read or written the last time, or null. */
+  default @Nullable LatchkeyException failure() {
+    return null;
   }
 
   /** A count has found data that is still encrypted with an older key. Returns immediately. */
