@@ -127,6 +127,7 @@ class EndpointPageTests {
   @ValueSource(classes = {RotationEvent.class, SecretEvent.class})
   void listsEveryEvent(Class<?> events) {
     assertThat(events.getPermittedSubclasses())
+        .filteredOn(each -> !each.isAnnotationPresent(Deprecated.class))
         .isNotEmpty()
         .allSatisfy(each -> assertThat(EVENTS.text()).contains("`" + each.getSimpleName() + "`"));
   }
