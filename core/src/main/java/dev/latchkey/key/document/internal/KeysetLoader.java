@@ -5,9 +5,7 @@ import dev.latchkey.key.internal.KeysetSnapshot;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Loads keysets, or their public halves: all that an application does with another one's keyset.
- */
+/** Loads keysets, or their public halves, for an application that does not own them. */
 public interface KeysetLoader {
 
   /**
