@@ -41,7 +41,7 @@ record Name(String text, List<String> words) {
           """
           api secret private access signing sign signature signer encryption encrypt encryptor
           decrypt decryption crypto cipher server account shared master me hmac jwt aes des rsa
-          write auth license sdk service mch merchant pay v3 security subscription import
+          write auth license sdk service mch merchant pay v3 security subscription
           """);
 
   /** What is random, but public. */
@@ -117,9 +117,7 @@ record Name(String text, List<String> words) {
 
   /** Whether the value is a password, a key or a token. */
   boolean isOfSecret() {
-    return isOfSecret(0)
-        || tail(3).equals(List.of("store", "file", "key"))
-        || (last(0).equals("id") && last(1).equals("secret") && has("role", 3));
+    return isOfSecret(0) || (last(0).equals("id") && last(1).equals("secret") && has("role", 3));
   }
 
   private boolean isOfSecret(int index) {
