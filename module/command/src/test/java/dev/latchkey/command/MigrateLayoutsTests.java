@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Projects that are built, named or laid out in other ways. */
 class MigrateLayoutsTests {
@@ -113,6 +114,18 @@ class MigrateLayoutsTests {
         .contains("application.properties:1 spring.datasource.password: in a comment")
         .contains("application.properties:2 mail.password: looks like an example")
         .doesNotContain("No secret to move");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "\\u5546\\u5e97"})
+  void asksForAPathWhenTheNameOfTheApplicationYieldsNone(String name) {
+    app.resource("application.properties", "spring.application.name=" + name + "\n" + SECRET);
+
+    assertThat(run(app, "migrate", "--apply").err()).contains("choose a path with --path");
+    assertThat(app.resource("application.properties")).content().contains(SECRET);
+
+    run(app, "migrate", "--apply", "--path", "secret/shop");
+    assertThat(run(app, "check").out()).contains("password: exists");
   }
 
   @Test
