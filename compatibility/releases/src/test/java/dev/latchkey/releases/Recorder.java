@@ -7,7 +7,6 @@ import dev.latchkey.releases.keysets.KeysetRecording;
 import dev.latchkey.releases.keysets.ShiftedVault;
 import dev.latchkey.releases.stores.Store;
 import dev.latchkey.test.internal.software.Software;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,8 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,11 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 class Recorder {
 
   private static final String KINDS = "embedded,vault,jdbc,jdbc-aws,jdbc-pkcs11,fields";
-
-  /** Modules that the recorded applications do not use. */
-  private static final Pattern UNUSED =
-      Pattern.compile(
-          "latchkey-(test|command|maven|jwks|security|aws-secrets|sample|bench|docs|compat).*|.*-tests.jar");
 
   private final String release = Objects.requireNonNull(System.getProperty("release"), "-Drelease");
 
@@ -81,7 +73,8 @@ class Recorder {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(List.of("-Daws.accessKeyId=test", "-Daws.secretAccessKey=test"));
-    command.addAll(List.of("-cp", classPath(), main.getName(), step, recording.toString()));
+    command.addAll(
+        List.of("-cp", ReleaseClassPath.of(checkout), main.getName(), step, recording.toString()));
     command.addAll(List.of(store.arguments()));
     Path log = Path.of("target/recorder.log");
     ProcessBuilder builder =
@@ -89,27 +82,5 @@ class Recorder {
     builder.environment().putAll(environment);
     int exitCode = builder.start().waitFor();
     assertThat(exitCode).as("%s of %s:%n%s", step, recording, Files.readString(log)).isZero();
-  }
-
-  /** These classes, the libraries of this build, and the jars of the release. */
-  private String classPath() throws Exception {
-    Path project = Path.of("../..").toRealPath();
-    List<Path> entries = new ArrayList<>();
-    entries.add(
-        Path.of(Recorder.class.getProtectionDomain().getCodeSource().getLocation().toURI()));
-    Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-        .map(entry -> Path.of(entry).toAbsolutePath())
-        .filter(
-            entry ->
-                !entry.startsWith(project)
-                    && !entry.getFileName().toString().startsWith("latchkey-"))
-        .forEach(entries::add);
-    try (Stream<Path> files = Files.walk(checkout, 4)) {
-      files
-          .filter(file -> file.toString().matches(".*/target/latchkey-[^/]*\\.jar"))
-          .filter(file -> !UNUSED.matcher(file.getFileName().toString()).matches())
-          .forEach(entries::add);
-    }
-    return entries.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
   }
 }

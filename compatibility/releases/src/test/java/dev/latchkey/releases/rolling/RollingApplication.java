@@ -1,0 +1,109 @@
+package dev.latchkey.releases.rolling;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.latchkey.actuate.RotationEndpoint;
+import dev.latchkey.fields.BlindIndexes;
+import dev.latchkey.fields.annotation.Normalization;
+import dev.latchkey.releases.keysets.KeysetApplication;
+import dev.latchkey.releases.keysets.Primitives;
+import jakarta.persistence.EntityManagerFactory;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.security.GeneralSecurityException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.SpringBootConfiguration;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.data.jdbc.autoconfigure.DataJdbcRepositoriesAutoConfiguration;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Import;
+import org.springframework.core.NestedExceptionUtils;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The application that both versions run, so it uses only the API of the release. It answers each
+ * line of its input with one line, and stops at the end of its input.
+ */
+@SpringBootConfiguration(proxyBeanMethods = false)
+@EnableAutoConfiguration(exclude = DataJdbcRepositoriesAutoConfiguration.class)
+@Import(Primitives.class)
+public class RollingApplication {
+
+  /** Marks answers among the lines of the log. */
+  static final String ANSWER = "answer: ";
+
+  private final ApplicationContext context;
+
+  RollingApplication(ApplicationContext context) {
+    this.context = context;
+  }
+
+  public static void main(String[] arguments) throws IOException {
+    try (ConfigurableApplicationContext context =
+        SpringApplication.run(RollingApplication.class, arguments)) {
+      BufferedReader input = new BufferedReader(new InputStreamReader(System.in, UTF_8));
+      for (String line = input.readLine(); line != null; line = input.readLine()) {
+        Object answer;
+        try {
+          answer = context.getBean(RollingApplication.class).answer(line.split("\t", -1));
+        } catch (GeneralSecurityException | RuntimeException ex) {
+          answer = Map.of("failure", ex + ", caused by " + NestedExceptionUtils.getRootCause(ex));
+        }
+        System.out.println(ANSWER + JsonMapper.shared().writeValueAsString(answer));
+      }
+    }
+  }
+
+  private Object answer(String[] request) throws GeneralSecurityException {
+    return switch (request[0]) {
+      case "version" ->
+          RotationEndpoint.class.getProtectionDomain().getCodeSource().getLocation().getPath();
+      case "status" -> KeysetApplication.status(context, request[1]);
+      case "perform" ->
+          context
+              .getBean(RotationEndpoint.class)
+              .perform(
+                  request[1],
+                  request[2],
+                  request.length > 3 ? request[3] : null,
+                  request[2].equals("reencrypt") ? null : true);
+      case "protect" -> context.getBean(Primitives.class).protect(request[1], request[2]);
+      case "check" -> context.getBean(Primitives.class).check(request[1]);
+      case "insert" -> insert(request[1]);
+      case "find" -> find(request[1]);
+      default -> throw new IllegalArgumentException(request[0]);
+    };
+  }
+
+  private String insert(String email) {
+    context
+        .getBean(EntityManagerFactory.class)
+        .runInTransaction(entities -> entities.persist(Customer.of(email)));
+    return email;
+  }
+
+  /** Searches by the blind index, and returns whether each match has the values it was given. */
+  private List<Boolean> find(String email) {
+    List<byte[]> index =
+        context
+            .getBean(BlindIndexes.class)
+            .of("index", Normalization.IGNORE_CASE)
+            .of(email.toUpperCase(Locale.ROOT));
+    return context
+        .getBean(EntityManagerFactory.class)
+        .callInTransaction(
+            entities ->
+                entities
+                    .createQuery("from Customer where emailIndex in :index", Customer.class)
+                    .setParameter("index", index)
+                    .getResultList()
+                    .stream()
+                    .map(found -> found.values().equals(Customer.of(email).values()))
+                    .toList());
+  }
+}
