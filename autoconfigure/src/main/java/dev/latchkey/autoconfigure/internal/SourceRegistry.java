@@ -66,7 +66,7 @@ public final class SourceRegistry {
       Supplier<Backend> backend,
       ListableBeanFactory beans) {
     if (storeHas(prefix) && !beans.containsBean("latchkeyBackend")) {
-      use(backend); // the application's own store is open anyway, and is reported whoever answers
+      use(backend); // the application's own store is reported even if a bean replaces it
     }
     return own.filter(each -> each.prefix().equals(prefix))
         .findFirst()
