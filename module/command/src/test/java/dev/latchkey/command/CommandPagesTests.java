@@ -65,7 +65,8 @@ class CommandPagesTests {
 
     DocumentedOutput.assertIn(
         "move-from-another-library.md#jasypt",
-        run("migrate", "--jasypt-password-file", password.toString()));
+        run("migrate", "--jasypt-password-file", password.toString())
+            .replace(password.toString(), "jasypt-password"));
   }
 
   @Test
