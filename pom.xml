@@ -265,7 +265,7 @@
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <systemPropertyVariables>
               <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
-              <latchkey.test.not-run>${not-run.directory}</latchkey.test.not-run>
+              <tests.not-run.directory>${not-run.directory}</tests.not-run.directory>
             </systemPropertyVariables>
           </configuration>
         </plugin>
@@ -281,7 +281,7 @@
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <systemPropertyVariables>
               <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
-              <latchkey.test.not-run>${not-run.directory}</latchkey.test.not-run>
+              <tests.not-run.directory>${not-run.directory}</tests.not-run.directory>
             </systemPropertyVariables>
           </configuration>
           <executions>

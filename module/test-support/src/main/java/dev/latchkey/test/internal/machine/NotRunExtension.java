@@ -23,7 +23,7 @@ public final class NotRunExtension
         LifecycleMethodExecutionExceptionHandler {
 
   /** The configuration parameter that names the directory. */
-  static final String DIRECTORY = "latchkey.test.not-run";
+  static final String DIRECTORY = "tests.not-run.directory";
 
   @Override
   public <T> T interceptTestClassConstructor(
