@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.data.jpa.autoconfigure.DataJpaRepositoriesAutoConfiguration;
 import org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Configuration;
@@ -30,7 +31,8 @@ class DatabaseCommandIntegrationTests {
   @TempDir private Path project;
 
   @Configuration(proxyBeanMethods = false)
-  @EnableAutoConfiguration(exclude = HibernateJpaAutoConfiguration.class)
+  @EnableAutoConfiguration(
+      exclude = {HibernateJpaAutoConfiguration.class, DataJpaRepositoriesAutoConfiguration.class})
   static class Shop {}
 
   @BeforeEach
@@ -97,7 +99,7 @@ class DatabaseCommandIntegrationTests {
   @ParameterizedTest
   @CsvSource({
     "jdbc:h2:mem:shop, Pass --url=",
-    "jdbc:postgresql://db/shop, Run `latchkey database postgres`",
+    "jdbc:postgresql://db/shop, Run `latchkey database postgres --url jdbc:postgresql://db/shop",
     "jdbc:mysql://shop:canary@db/shop, contains credentials",
     "jdbc:postgresql://db/shop?password=canary, contains credentials"
   })
