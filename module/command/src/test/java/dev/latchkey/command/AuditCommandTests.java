@@ -120,14 +120,39 @@ class AuditCommandTests {
 
   @Test
   void baselineAcceptsNoFurtherSecretOfTheSameProperty() throws IOException {
-    audit("--write-baseline");
+    assertThat(audit("--write-baseline").out()).startsWith("Wrote .latchkey-baseline");
     assertThat(audit().out())
         .containsPattern("Note: .latchkey-baseline is why \\d+ more are not listed")
-        .contains("No plaintext secrets found.\n");
+        .contains("No new plaintext secrets found; the baseline accepts 1.\n");
+    assertThat(json("--format=JSON", "--write-baseline").at("/acceptedCount").asInt()).isOne();
 
     write(CONFIGURATION, "spring.datasource.password: one1\n---\nspring.datasource.password: two2");
 
     assertThat(audit().out()).contains(CONFIGURATION + ":3").doesNotContain(CONFIGURATION + ":1");
+  }
+
+  @Test
+  void hidesSecretsInNamesAndAcceptsBaselinesThatHaveThem() throws IOException {
+    write(CONFIGURATION, "api-keys: {Key5ecret: mobile-2}");
+    write("k.json", "{\"https://u:Key5ecret@h/\": {\"password\": \"Zz1secret\"}}");
+
+    assertThat(audit("--format=SARIF").out())
+        .contains("https://u:****@h/.password", "api-keys.****")
+        .doesNotContain("Key5ecret");
+    assertThat(audit("--write-baseline", "--fail-on-findings").code()).isZero();
+    assertThat(project.resolve(".latchkey-baseline")).content().doesNotContain("Key5ecret");
+
+    write(
+        ".latchkey-baseline",
+        "k.json https://u:Key5ecret@h/.password\n" + CONFIGURATION + " api-keys.Key5ecret");
+    assertThat(audit("--fail-on-findings").code()).isZero();
+  }
+
+  @Test
+  void endsWithExitCode2WhenAnArgumentIsInvalid() {
+    assertThat(audit("--exclude", "[").code()).isEqualTo(2);
+    assertThat(Run.in(project.resolve("none"), "audit").code()).isEqualTo(2);
+    assertThat(audit("--cloud-platform", "moon").code()).isEqualTo(2);
   }
 
   @Test

@@ -75,6 +75,27 @@ class CheckCommandTests {
         .contains("ok       keyset orders: created by the first startup");
   }
 
+  @Test
+  void warnsOfAProfileThatNoDocumentHas() throws IOException {
+    configure(
+        "latchkey.store.type: memory\n"
+            + "---\n"
+            + "spring.config.activate.on-profile: [prod, 'eu & qa', dev]\n"
+            + "a: b");
+
+    assertThat(Run.in(project, "check", "--profiles", "prod,prdo").err())
+        .contains("has the profile prdo")
+        .hasLineCount(1);
+    assertThat(Run.in(project, "check", "--profiles", "prod,dev").err()).isEmpty();
+    assertThat(Run.in(project, "check", "--profiles", "eu,qa").err()).isEmpty();
+  }
+
+  @Test
+  void namesTheOptionForFilesWithAnotherName() {
+    assertThat(new TestProject(project).resource("shop.properties", "a=b").run("check").err())
+        .contains("--config-name");
+  }
+
   private void configure(String yaml) throws IOException {
     Path resources = Files.createDirectories(project.resolve("src/main/resources"));
     Files.writeString(resources.resolve("application.yml"), yaml);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.stream.Stream;
 import org.jasypt.encryption.pbe.StandardPBEStringEncryptor;
 import org.jasypt.iv.RandomIvGenerator;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -178,6 +180,15 @@ class MigrateLayoutsTests {
         build("app/pom.xml", "<project>" + parent + "</project>"),
         build(
             "app/pom.xml",
+            "<project><parent><artifactId>company</artifactId><relativePath/></parent>"
+                + "<properties><spring-boot.version>%s</spring-boot.version></properties></project>"),
+        build(
+            "app/build.gradle",
+            "plugins { id 'com.example.service' }",
+            "app/gradle.properties",
+            "springBootVersion=%s"),
+        build(
+            "app/pom.xml",
             "<project><parent><artifactId>root</artifactId></parent></project>",
             "pom.xml",
             "<project xmlns='http://maven.apache.org/POM/4.0.0'><artifactId>root</artifactId>"
@@ -198,8 +209,10 @@ class MigrateLayoutsTests {
             "version=0.0.1\nboot=%s"),
         build(
             "app/build.gradle",
-            "buildscript { ext { springBootVersion = '%s' }\ndependencies { classpath("
-                + "\"org.springframework.boot:spring-boot-gradle-plugin:${springBootVersion}\") } }"),
+            "buildscript { ext { springBootVersion = '%s' }\n"
+                + "dependencies {"
+                + " classpath(\"org.springframework.boot:spring-boot-gradle-plugin:${springBootVersion}\")"
+                + " } }"),
         build(
             "app/build.gradle.kts",
             "plugins { alias(libs.plugins.boot) }",
@@ -239,6 +252,57 @@ class MigrateLayoutsTests {
     assertThat(run(app, "migrate", "--apply", "--class-path", jar).err()).contains("3.5.1");
     assertThat(run(app, "migrate", "--apply", "--class-path", jar, "--ignore-boot-version").out())
         .contains("Changed src/main/resources/application.properties");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Hoxton.SR9, true", "2025.0.1, true", "2025.1.0, false"})
+  void refusesAReleaseTrainOfSpringCloudThatPrecedesSpringBoot4(String train, boolean isRefused) {
+    app.file("build.gradle", "ext { set('springCloudVersion', \"%s\") }".formatted(train));
+    assertThat(run(app, "migrate").out().contains("cannot use")).isEqualTo(isRefused);
+
+    app.file("build.gradle", "")
+        .file(
+            "pom.xml",
+            "<project><parent><groupId>org.springframework.cloud</groupId><version>%s</version></parent></project>"
+                .formatted(train));
+    assertThat(run(app, "migrate", "--apply").err().contains("cannot use")).isEqualTo(isRefused);
+  }
+
+  @Test
+  void readsTheVersionOfSpringBootFromAParentInTheLocalRepository() {
+    root.file(
+        "repository/com/example/company/7/company-7.pom",
+        "<project><parent>" + BOOT + "<version>2.7.18</version></parent></project>");
+    app.file(
+        "pom.xml",
+        "<project><parent><groupId>com.example</groupId><artifactId>company</artifactId>"
+            + "<version>7</version><relativePath/></parent></project>");
+    Properties before = (Properties) System.getProperties().clone();
+    System.setProperty("maven.repo.local", root.directory().resolve("repository").toString());
+    try {
+      assertThat(run(app, "migrate", "--apply").err()).startsWith("Spring Boot 2.7.18 cannot use");
+    } finally {
+      System.setProperties(before);
+    }
+  }
+
+  @Test
+  void namesTheOptionsForAModuleWhoseFilesHaveAnotherName() {
+    root.file("b/src/main/resources/shop.properties", SECRET);
+
+    assertThat(run(root, "migrate").out())
+        .containsPattern("b/src/main/resources/shop.properties:1 .*--config-name.*--project");
+  }
+
+  @Test
+  void leavesASettingWhoseNameContainsASecret() {
+    app.resource(
+        "application.properties",
+        "spring.application.name=shop\na[https\\://u\\:Key5ecret@h/].password=Zk48qLp2");
+
+    assertThat(run(app, "migrate").out())
+        .contains("its name contains a secret")
+        .doesNotContain("Key5ecret");
   }
 
   private void write(List<String> files, String version) {

@@ -1,6 +1,5 @@
 package dev.latchkey.command.audit;
 
-import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.audit.internal.Audit;
 import dev.latchkey.command.audit.internal.Baseline;
 import dev.latchkey.command.audit.internal.Finding;
@@ -12,6 +11,7 @@ import dev.latchkey.command.audit.internal.Table;
 import dev.latchkey.command.audit.internal.rule.PropertyMetadata;
 import dev.latchkey.command.audit.internal.rule.SecretRules;
 import dev.latchkey.command.internal.Console;
+import dev.latchkey.command.internal.InvalidArgumentException;
 import dev.latchkey.command.internal.Project;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -105,6 +105,11 @@ public final class AuditCommand implements Callable<Integer> {
     Scan scan = Scan.of(directory, includeTests, exclusions(directory), rules);
     if (writeBaseline) {
       Baseline.write(directory.resolve(BASELINE), scan.hits());
+      if (format == Report.TABLE || output != null) {
+        console.line("Wrote %s", BASELINE);
+      } else {
+        console.note("Wrote " + BASELINE);
+      }
     }
     Audit audit = audit(directory, scan);
     if (output == null) {
@@ -138,7 +143,13 @@ public final class AuditCommand implements Callable<Integer> {
             .toList();
     List<Finding> examples = scan.examples().stream().map(hit -> hit.finding(null)).toList();
     return new Audit(
-        directory.toRealPath(), findings, examples, showExamples, notes, scan.coverage());
+        directory.toRealPath(),
+        findings,
+        scan.hits().size() - remaining.size(),
+        examples,
+        showExamples,
+        notes,
+        scan.coverage());
   }
 
   private Predicate<Path> exclusions(Path directory) {
@@ -148,7 +159,7 @@ public final class AuditCommand implements Callable<Integer> {
         String pattern = glob.replaceAll("^\\./|/$", "");
         matchers.add(directory.getFileSystem().getPathMatcher("glob:" + pattern));
       } catch (PatternSyntaxException ex) {
-        throw new LatchkeyException(
+        throw new InvalidArgumentException(
             "Invalid --exclude '%s': %s".formatted(glob, ex.getDescription()),
             "Use a path in the project, or a pattern such as data/*.csv or **.log.");
       }

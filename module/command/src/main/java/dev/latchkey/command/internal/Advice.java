@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.springframework.boot.cloud.CloudPlatform;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -16,8 +17,10 @@ public final class Advice {
   private static final String PROFILES = "--profiles";
   private static final String PROJECT = "--project";
 
+  private static final String PLATFORM = "--cloud-platform";
+
   /** The options that select the configuration, which every subcommand has. */
-  private static final List<String> SHARED = List.of(PROFILES, "--config-name", PROJECT);
+  private static final List<String> SHARED = List.of(PROFILES, PLATFORM, "--config-name", PROJECT);
 
   private static final String POLICY_FILE = "target/latchkey-policy.hcl";
 
@@ -53,6 +56,20 @@ public final class Advice {
   public Advice with(String option, String... value) {
     Map<String, List<String>> changed = new LinkedHashMap<>(options);
     changed.put(option, List.of(value));
+    return new Advice(launcher, subcommand, changed);
+  }
+
+  /** The same advice for other profiles, or another platform. */
+  public Advice with(Selection selection) {
+    Map<String, List<String>> changed = new LinkedHashMap<>(options);
+    changed.keySet().removeAll(List.of(PROFILES, PLATFORM));
+    if (!selection.profiles().isEmpty()) {
+      changed.put(PROFILES, List.of(String.join(",", selection.profiles())));
+    }
+    CloudPlatform platform = selection.platform();
+    if (platform != null) {
+      changed.put(PLATFORM, List.of(Selection.name(platform)));
+    }
     return new Advice(launcher, subcommand, changed);
   }
 

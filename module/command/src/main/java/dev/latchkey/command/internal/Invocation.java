@@ -20,7 +20,9 @@ public record Invocation(Launcher launcher, Map<String, String> variables) {
         .setExecutionExceptionHandler(
             (ex, failed, parsed) -> {
               Failures.print(ex, err);
-              return failed.getCommandSpec().exitCodeOnExecutionException();
+              return ex instanceof InvalidArgumentException
+                  ? failed.getCommandSpec().exitCodeOnInvalidInput()
+                  : failed.getCommandSpec().exitCodeOnExecutionException();
             })
         .execute(arguments);
   }

@@ -10,6 +10,7 @@ import dev.latchkey.store.Backend;
 import dev.latchkey.store.SecretSources;
 import dev.latchkey.store.StoreContext;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,11 +19,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.cloud.CloudPlatform;
 import org.springframework.core.env.ConfigurableEnvironment;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+import picocli.CommandLine.TypeConversionException;
 
 /** The application in a directory, with its configuration as Spring Boot reads it. */
 public final class Project {
@@ -43,6 +48,13 @@ public final class Project {
   private List<String> profiles = List.of();
 
   @Option(
+      names = "--cloud-platform",
+      paramLabel = "PLATFORM",
+      converter = PlatformName.class,
+      description = "Platform for spring.config.activate.on-cloud-platform, such as kubernetes.")
+  private @Nullable CloudPlatform platform;
+
+  @Option(
       names = "--config-name",
       paramLabel = "NAME",
       split = ",",
@@ -54,16 +66,16 @@ public final class Project {
 
   public Path directory() {
     if (!Files.isDirectory(directory)) {
-      throw new LatchkeyException(
+      throw new InvalidArgumentException(
           "There is no directory " + directory,
           "Correct --project, the directory of the application.");
     }
     return directory.toAbsolutePath().normalize();
   }
 
-  /** The profiles that the user named. */
-  public List<String> profiles() {
-    return profiles;
+  /** The profiles and the platform that the user named. */
+  public Selection selection() {
+    return new Selection(profiles, platform);
   }
 
   /** The names of the configuration files, without profile and extension. */
@@ -78,26 +90,48 @@ public final class Project {
     return Advice.of(requireNonNull(command));
   }
 
-  /** Fails in the root of a build whose applications are in its modules. */
+  /**
+   * Fails in the root of a build whose applications are in its modules, and warns if the options
+   * select less than the user expects.
+   */
   public void requireApplication() {
-    List<String> modules = new ProjectLayout(configurationNames()).applicationsBelow(directory());
+    ProjectLayout layout = new ProjectLayout(configurationNames());
+    List<String> modules = layout.applicationsBelow(directory());
     if (!modules.isEmpty()) {
       throw new LatchkeyException(
           "There is no configuration of an application in %s itself".formatted(directory()),
           String.join("\n", modules.stream().map(advice()::forModule).toList()));
     }
+    if (layout.hasOnlyOtherNames(directory())) {
+      warn(
+          "no configuration file is named %s. If the files have another name, name it with --config-name."
+              .formatted(String.join(" or ", configurationNames())));
+    }
+    for (String each :
+        new UnusedProfiles(active -> environment(new Selection(active, platform)))
+            .among(profiles)) {
+      warn(
+          "no file or document of the configuration has the profile %s. Check --profiles."
+              .formatted(each));
+    }
+  }
+
+  private void warn(String text) {
+    PrintWriter err = requireNonNull(command).commandLine().getErr();
+    err.println("Warning: " + Printable.text(text));
+    err.flush();
   }
 
   /** Reads the configuration files; resolves no reference to a secret. */
   public ConfigurableEnvironment environment() {
-    return environment(profiles);
+    return environment(selection());
   }
 
   /** Reads the configuration files for other profiles. */
-  public ConfigurableEnvironment environment(List<String> profiles) {
+  public ConfigurableEnvironment environment(Selection selection) {
     try {
       return new ProjectConfiguration(directory(), configurationNames(), variables())
-          .read(profiles);
+          .read(selection);
     } catch (IOException ex) {
       throw new UncheckedIOException(ex);
     }
@@ -162,6 +196,17 @@ public final class Project {
             : "embedded store in " + embedded(environment));
   }
 
+  /**
+   * A text that is the same for two configurations if they have their secrets in the same store.
+   */
+  public String location(ConfigurableEnvironment environment) {
+    return isVault(null, environment)
+        ? Environments.text("latchkey.vault.uri", environment).replaceFirst("/$", "")
+            + " "
+            + Environments.text("latchkey.vault.namespace", environment)
+        : Environments.text(EMBEDDED, environment);
+  }
+
   /** Where an open store has its keysets, and its secrets if they are elsewhere. */
   public String describeOpen(Backend backend, ConfigurableEnvironment environment) {
     String type = backend.type();
@@ -193,5 +238,19 @@ public final class Project {
   /** The configured directory, relative to the project. */
   private String embedded(ConfigurableEnvironment environment) {
     return directory().resolve(environment.getProperty(EMBEDDED, ".latchkey")).toString();
+  }
+
+  /** Accepts the spellings that Spring Boot accepts. */
+  static final class PlatformName implements ITypeConverter<CloudPlatform> {
+
+    @Override
+    public CloudPlatform convert(String name) {
+      return Selection.platform(name)
+          .orElseThrow(
+              () ->
+                  new TypeConversionException(
+                      "expected one of "
+                          + Stream.of(CloudPlatform.values()).map(Selection::name).toList()));
+    }
   }
 }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.springframework.boot.cloud.CloudPlatform;
 import org.springframework.boot.context.config.ConfigDataEnvironmentPostProcessor;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
@@ -27,10 +28,7 @@ record ProjectConfiguration(Path directory, List<String> names, Map<String, Stri
   private static final String VARIABLES =
       StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
 
-  /**
-   * @param profiles replace {@code spring.profiles.active}, unless there are none
-   */
-  ConfigurableEnvironment read(List<String> profiles) throws IOException {
+  ConfigurableEnvironment read(Selection selection) throws IOException {
     String root = directory.toUri().toString();
     URL resources = directory.toUri().resolve("src/main/resources/").toURL();
     Map<String, Object> settings = new HashMap<>();
@@ -42,8 +40,12 @@ record ProjectConfiguration(Path directory, List<String> names, Map<String, Stri
         "optional:%2$s;optional:%2$sconfig/,optional:%1$s;optional:%1$sconfig/;optional:%1$sconfig/*/"
             .formatted(root, root + "src/main/resources/")
             .replace(root, root.replace(",", "%2C").replace(";", "%3B").replace("*", "%2A")));
-    if (!profiles.isEmpty()) {
-      settings.put("spring.profiles.active", String.join(",", profiles));
+    if (!selection.profiles().isEmpty()) {
+      settings.put("spring.profiles.active", String.join(",", selection.profiles()));
+    }
+    CloudPlatform platform = selection.platform();
+    if (platform != null) {
+      settings.put("spring.main.cloud-platform", platform.name());
     }
     StandardEnvironment environment = new StandardEnvironment();
     Map<String, Object> visible = new VaultVariables(variables).others();

@@ -34,6 +34,16 @@ public record ProjectLayout(List<String> names) {
                     .anyMatch(it -> file.startsWith(it + ".") || file.startsWith(it + "-")));
   }
 
+  /** Whether a directory has files with properties, but none that Spring Boot would find. */
+  boolean hasOnlyOtherNames(Path directory) {
+    return !hasConfiguration(directory)
+        && LOCATIONS.stream()
+            .flatMap(each -> children(directory.resolve(each)))
+            .anyMatch(
+                file ->
+                    file.getName().matches("(?!gradle\\.|.*compose\\.).*\\.(?:properties|ya?ml)"));
+  }
+
   /** The modules with a configuration, if the directory is the root of a build and has none. */
   List<String> applicationsBelow(Path root) {
     return hasConfiguration(root) || BUILDS.stream().map(root::resolve).noneMatch(Files::exists)

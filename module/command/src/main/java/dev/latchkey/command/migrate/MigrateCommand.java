@@ -12,6 +12,7 @@ import dev.latchkey.command.audit.internal.rule.SecretRules;
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.migrate.internal.BootVersions;
+import dev.latchkey.command.migrate.internal.Deployments;
 import dev.latchkey.command.migrate.internal.Jasypt;
 import dev.latchkey.command.migrate.internal.Migration;
 import dev.latchkey.command.migrate.internal.NewPolicies;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.util.PlaceholderResolutionException;
@@ -100,7 +102,7 @@ public final class MigrateCommand implements Callable<Integer> {
     List<String> manual = new ArrayList<>(plan.manual());
     if (!plan.isEmpty()) {
       if (apply) {
-        apply(plan, environment);
+        manual.addAll(apply(plan, environment));
       } else {
         show(plan, environment, canApply);
       }
@@ -140,13 +142,21 @@ public final class MigrateCommand implements Callable<Integer> {
   private void show(Plan plan, ConfigurableEnvironment environment, boolean canApply) {
     String obstacle = "";
     try {
-      failWithoutStore(environment);
+      failWithoutStore(plan, environment);
       printTarget(project.describe(null, environment), environment);
     } catch (LatchkeyException | PlaceholderResolutionException ex) {
       printTarget("none yet", environment);
       obstacle = "set latchkey.vault.uri, and ";
     }
     print(plan.diff());
+    warnOfOtherStores(plan);
+    if (canApply
+        && !obstacle.isEmpty()
+        && !environment.containsProperty("latchkey.vault.uri")
+        && !plan.deployments().withVault().isEmpty()) {
+      console.print("\nNothing was changed. %s\n".formatted(profilesWithVault(plan)));
+      return;
+    }
     console.print(
         canApply
             ? "\nNothing was changed. To make the changes, %srun:\n\n    %s\n"
@@ -154,16 +164,35 @@ public final class MigrateCommand implements Callable<Integer> {
             : "\nNothing was changed.\n");
   }
 
-  private void apply(Plan plan, ConfigurableEnvironment environment) {
-    failWithoutStore(environment);
+  /** Returns what remains to do by hand. */
+  private List<String> apply(Plan plan, ConfigurableEnvironment environment) {
+    failWithoutStore(plan, environment);
     try (Backend backend = project.open(null, true)) {
       printTarget(project.describe(null, environment), environment);
       new Migration(backend.secrets(), line -> console.print(line + "\n")).run(plan);
     }
-    if (environment.containsProperty("latchkey.vault.uri")) {
-      String name = Plan.name(path(environment).replaceFirst(".*/", ""));
-      new NewPolicies(project, console).print(name, plan.profiles());
+    warnOfOtherStores(plan);
+    String name = Plan.name(path(environment).replaceFirst(".*/", ""));
+    return environment.containsProperty("latchkey.vault.uri")
+        ? new NewPolicies(project, console).print(name, plan)
+        : List.of();
+  }
+
+  private void warnOfOtherStores(Plan plan) {
+    for (String each : plan.unresolved()) {
+      console.print(
+          "\nWarning: %s, and cannot resolve the references that it shares.\nGive it this store, or override these properties for it.\n"
+              .formatted(each));
     }
+  }
+
+  private String profilesWithVault(Plan plan) {
+    return plan.deployments().withVault().stream()
+        .map(
+            each ->
+                "latchkey.vault.uri is set with %s. Run:\n\n    %s"
+                    .formatted(each, project.advice().with(each).again()))
+        .collect(Collectors.joining("\n\n"));
   }
 
   private void printTarget(String store, ConfigurableEnvironment environment) {
@@ -211,19 +240,19 @@ public final class MigrateCommand implements Callable<Integer> {
         : null;
   }
 
-  /** The embedded store would be the default, but only this machine can read it. */
-  private static void failWithoutStore(ConfigurableEnvironment environment) {
-    if (!environment.containsProperty("latchkey.vault.uri")
-        && !environment.getProperty("latchkey.store.type", "").strip().equalsIgnoreCase("file")) {
+  private void failWithoutStore(Plan plan, ConfigurableEnvironment environment) {
+    if (!Deployments.namesStore(environment)) {
       throw new LatchkeyException(
           "latchkey.vault.uri is not set, so there is no store to move secrets to",
-          """
-          Set it in the application's configuration or as an environment variable:
+          !plan.deployments().withVault().isEmpty()
+              ? profilesWithVault(plan)
+              : """
+              Set it in the application's configuration or as an environment variable:
 
-              latchkey.vault.uri=https://vault.example.org:8200
+                  latchkey.vault.uri=https://vault.example.org:8200
 
-          To use the embedded store of this machine instead, set latchkey.store.type=file.\
-          """);
+              To use the embedded store of this machine instead, set latchkey.store.type=file.\
+              """);
     }
   }
 }

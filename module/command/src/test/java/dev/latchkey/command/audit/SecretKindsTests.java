@@ -8,11 +8,14 @@ import dev.latchkey.command.audit.internal.Scan;
 import dev.latchkey.command.audit.internal.rule.PropertyMetadata;
 import dev.latchkey.command.audit.internal.rule.SecretRules;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.security.KeyStore;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -124,6 +127,24 @@ class SecretKindsTests {
   }
 
   @Test
+  void findsPrivateKeysInDerAndBase64ButNoPublicOnes() throws Exception {
+    KeyPair pair = KeyPairGenerator.getInstance("EC").generateKeyPair();
+    Files.write(project.resolve("private.der"), pair.getPrivate().getEncoded());
+    Files.write(project.resolve("public.der"), pair.getPublic().getEncoded());
+    KeyStore store = KeyStore.getInstance("PKCS12");
+    store.load(null, null);
+    try (OutputStream out = Files.newOutputStream(project.resolve("server.cert"))) {
+      store.store(out, "tiger".toCharArray());
+    }
+    String pem =
+        "-----BEGIN PRIVATE KEY-----\n"
+            + Base64.getEncoder().encodeToString(pair.getPrivate().getEncoded());
+
+    assertThat(scan("key.b64", Base64.getMimeEncoder().encode(pem.getBytes(UTF_8))).hits())
+        .hasToString("[key.b64:1 (text), private.der:1 (file), server.cert:1 (file)]");
+  }
+
+  @Test
   void neverNamesASecretByAnother() throws IOException {
     String token = "ghp_" + "a1B2".repeat(9);
 
@@ -142,6 +163,9 @@ class SecretKindsTests {
         "a.json | '[' | '\n\"password\": \"tiger\"'",
         "a.xml | '<a ' | '<password>tiger</password>'",
         "a.sh | 'a=\"' | '\nPASSWORD=tiger'",
+        "a.sh | 'a \\\n' | '\nPASSWORD=tiger'",
+        "a.sh | ' -Aa ' | '\nPASSWORD=tiger'",
+        "a.sh | ' #a' | '\nPASSWORD=tiger'",
         "a.properties | '${a:' | '\npassword=tiger'",
         ".env | a. | '\nPASSWORD=tiger'",
         ".env | /a | '\nPASSWORD=tiger'",

@@ -8,6 +8,7 @@ import java.util.Map;
  * What a report shows.
  *
  * @param directory the project's directory, to which the names of files are relative
+ * @param accepted how many more secrets the baseline accepts
  * @param examples the values that are not findings, since they are likely examples
  * @param listsExamples whether the report lists them, or only counts them
  * @param notes what was not as expected, by its subject
@@ -15,6 +16,7 @@ import java.util.Map;
 public record Audit(
     Path directory,
     List<Finding> findings,
+    int accepted,
     List<Finding> examples,
     boolean listsExamples,
     Map<String, String> notes,

@@ -3,12 +3,14 @@ package dev.latchkey.command.audit.internal;
 import dev.latchkey.command.audit.internal.file.FileKind;
 import dev.latchkey.command.audit.internal.file.Setting.Form;
 import dev.latchkey.command.audit.internal.file.TextFile;
+import dev.latchkey.command.audit.internal.rule.SecretRules;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
@@ -48,7 +50,12 @@ public final class Baseline {
         .lines()
         .forEach(line -> accepted.merge(comparable(line), 1, Integer::sum));
     List<Function<Hit, String>> spellings =
-        List.of(Baseline::property, hit -> hit.setting().name(), Baseline::formerProperty);
+        List.of(
+            Baseline::property,
+            hit -> hit.setting().name(),
+            Baseline::formerProperty,
+            Baseline::asText,
+            hit -> hit.file().path().getFileName().toString().toLowerCase(Locale.ROOT));
     List<Hit> remaining = hits;
     for (Function<Hit, String> property : spellings) {
       List<Hit> unaccepted = new ArrayList<>();
@@ -91,9 +98,23 @@ public final class Baseline {
         : "";
   }
 
-  /** Older baselines have control characters and byte order marks, and slashes for backslashes. */
+  /**
+   * A secret that its format gives away has no name in a baseline from before its line was
+   * understood.
+   */
+  private static String asText(Hit hit) {
+    return hit.found().why().endsWith("named like a secret") ? property(hit) : Hit.TEXT;
+  }
+
+  /**
+   * Older baselines have control characters, byte order marks and secrets in names, and slashes for
+   * backslashes.
+   */
   private static String comparable(String line) {
-    return Printable.of(line.replace("\uFEFF", "").replace("\u00EF\u00BB\u00BF", "").strip())
-        .replace('\\', '/');
+    String text =
+        Printable.of(line.replace("\uFEFF", "").replace("\u00EF\u00BB\u00BF", "").strip())
+            .replace('\\', '/');
+    int property = text.lastIndexOf(' ') + 1;
+    return text.substring(0, property) + SecretRules.withoutSecrets(text.substring(property));
   }
 }

@@ -41,6 +41,7 @@ final class FileScan {
     FileScan scan = new FileScan(file, rules);
     settings.forEach(each -> scan.judge(each, false));
     file.listedCommands().forEach(each -> scan.judge(each, false));
+    file.longCommands().forEach(scan::judgeCommand);
     file.comments().forEach(each -> scan.judge(each, true));
     scan.searchText(settings);
     return scan.hits.stream()
@@ -64,6 +65,23 @@ final class FileScan {
                 add(setting.withForm(Form.COMMENT), found.within(0, "commented out"));
               } else {
                 add(setting, found);
+              }
+            });
+  }
+
+  /** The finding is on the line of the secret, unless that line has one already. */
+  private void judgeCommand(Setting command) {
+    rules
+        .find(command)
+        .ifPresent(
+            found -> {
+              int start = command.start() + found.start();
+              int line = lines.at(start);
+              if (!linesWithSecret.get(line) && !linesWithExample.get(line)) {
+                String value = command.value().substring(found.start(), found.end());
+                add(
+                    new Setting(Form.TEXT, 0, "", value, line, start, start + value.length()),
+                    new PlaintextSecret(0, value.length(), found.why(), isExample));
               }
             });
   }
@@ -112,7 +130,7 @@ final class FileScan {
     boolean isSecret =
         (isArgument && values.contains(name) && name.chars().anyMatch(Character::isDigit))
             || !Tokens.in(name).isEmpty();
-    return name.isEmpty() || isSecret ? Hit.TEXT : name;
+    return name.isEmpty() || isSecret ? Hit.TEXT : SecretRules.withoutSecrets(name);
   }
 
   /** A real token in an example file is first taken for an example. */

@@ -34,6 +34,7 @@ public enum Report {
     Map<String, Object> members = new LinkedHashMap<>();
     members.put("findings", audit.findings());
     members.put("notes", audit.notes());
+    members.put("acceptedCount", audit.accepted());
     members.put("exampleCount", audit.examples().size());
     if (audit.listsExamples()) {
       members.put("examples", audit.examples());

@@ -44,7 +44,11 @@ public record Scan(
   private static final Set<FileKind> CONFIGURATION =
       Set.of(FileKind.PROPERTIES, FileKind.YAML, FileKind.VARIABLES);
 
-  private static final Pattern JASYPT = Pattern.compile("jasypt|JASYPT");
+  /**
+   * What in one file affects the judgment of others: jasypt's markers, and references to
+   * properties.
+   */
+  private static final Pattern CONTEXT = Pattern.compile("jasypt|JASYPT|\\$\\{[a-z]");
 
   private static final Pattern TRUST_STORE = Pattern.compile("(?i)(?:trust|cacerts)[^/]*+\\z");
 
@@ -60,7 +64,7 @@ public record Scan(
     ProjectFiles project =
         ProjectFiles.below(
             directory, isExcluded.or(path -> !includeTests && path.endsWith("src/test")));
-    SecretRules rules = general.in(jasyptSettings(project));
+    SecretRules rules = general.in(context(project));
     List<TextFile> files = new ArrayList<>();
     List<Hit> found = new ArrayList<>();
     Map<String, String> notes = new TreeMap<>();
@@ -94,13 +98,15 @@ public record Scan(
         rules);
   }
 
-  private static List<Setting> jasyptSettings(ProjectFiles project) {
+  private static List<Setting> context(ProjectFiles project) {
     List<Setting> settings = new ArrayList<>();
     project.read(
         name -> CONFIGURATION.contains(FileKind.of(name)),
         file -> {
-          if (JASYPT.matcher(file.text()).find()) {
-            settings.addAll(settings(file, new HashMap<>()));
+          if (CONTEXT.matcher(file.text()).find()) {
+            settings(file, new HashMap<>()).stream()
+                .filter(each -> CONTEXT.matcher(each.name() + each.value()).find())
+                .forEach(settings::add);
           }
         });
     return settings;

@@ -12,9 +12,12 @@ public final class Table {
 
   static String of(Audit audit) {
     List<Finding> examples = audit.listedExamples();
-    return rows(audit.findings())
-        + (examples.isEmpty() ? "" : "%nLikely examples:%n".formatted() + rows(examples))
-        + closing(audit);
+    String rows =
+        rows(audit.findings())
+            + (examples.isEmpty() ? "" : "%nLikely examples:%n".formatted() + rows(examples));
+    // a summary of findings begins with an empty line
+    boolean isApart = rows.isEmpty() || (audit.notes().isEmpty() && !audit.findings().isEmpty());
+    return rows + (isApart ? "" : System.lineSeparator()) + closing(audit);
   }
 
   /** The notes, how much was found, and what was read. */
@@ -50,9 +53,11 @@ public final class Table {
   private static String summary(Audit audit) {
     List<Finding> findings = audit.findings();
     if (findings.isEmpty()) {
-      return audit.coverage().skipped().isEmpty()
-          ? "No plaintext secrets found.\n"
-          : "No plaintext secrets found in the files that could be read.\n";
+      return "No %splaintext secrets found%s%s.\n"
+          .formatted(
+              audit.accepted() == 0 ? "" : "new ",
+              audit.coverage().skipped().isEmpty() ? "" : " in the files that could be read",
+              audit.accepted() == 0 ? "" : "; the baseline accepts " + audit.accepted());
     }
     long committed = findings.stream().filter(Table::isCommitted).count();
     long files = findings.stream().map(Finding::file).distinct().count();

@@ -5,13 +5,16 @@ import dev.latchkey.command.audit.internal.file.TextFile;
 import dev.latchkey.command.internal.Advice;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
@@ -71,6 +74,13 @@ record ConfigurationFile(
 
   private static ConfigurationFile of(TextFile file, String folder, Matcher name) {
     return new ConfigurationFile(file, file.settings(), folder, name.group("profile"));
+  }
+
+  /** The settings of each document. */
+  Collection<List<Setting>> documents() {
+    return settings.stream()
+        .collect(Collectors.groupingBy(Setting::document, TreeMap::new, Collectors.toList()))
+        .values();
   }
 
   /** An import also brings the variants of a file for profiles. */

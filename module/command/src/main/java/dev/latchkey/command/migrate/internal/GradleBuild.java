@@ -39,6 +39,14 @@ record GradleBuild(String text) {
           "org\\.springframework\\.boot(?:(?::spring-boot[\\w-]*)?:(?=[\\d$]|[\"']\\s*\\+)"
               + "|(?::spring-boot[\\w-]*)?[\"'][^;\\n]{0,80}?\\bversion\\b(?:\\.ref)?)([^;\\n]*)");
 
+  /** A plugin of the company can apply Spring Boot in the version that a property names. */
+  private static final Pattern PROPERTY =
+      Pattern.compile("(?i)(?<![\\w.-])spring[._-]?boot(?:[._-]?version)?(?![\\w.-])");
+
+  private static final Pattern TRAIN =
+      Pattern.compile(
+          "(?i:spring[._-]?cloud(?:[._-]?version|-dependencies)?)[\"'\\]\\s=:,]++(\\w++\\.[\\w.]++)");
+
   private static final Pattern WORD = Pattern.compile("\\d+\\.[\\w.+-]+|[A-Za-z][\\w-]*");
 
   static GradleBuild in(Path directory) {
@@ -64,7 +72,23 @@ record GradleBuild(String text) {
         .results()
         .flatMap(each -> WORD.matcher(each.group(1)).results())
         .flatMap(word -> value(word.group()).stream())
-        .findFirst();
+        .findFirst()
+        .or(
+            () ->
+                PROPERTY
+                    .matcher(text)
+                    .results()
+                    .map(each -> each.group())
+                    .distinct()
+                    .flatMap(name -> value(name).stream())
+                    .findFirst())
+        .or(
+            () ->
+                TRAIN
+                    .matcher(text)
+                    .results()
+                    .flatMap(each -> ReleaseTrains.bootVersion(each.group(1)).stream())
+                    .findFirst());
   }
 
   /** A version, or the version that is assigned to a name. */

@@ -19,13 +19,17 @@ import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
 
 /**
- * The POM of a project, and its parents as far as they are files of the build.
+ * The POM of a project, and its parents as far as they are files of the build or in the local
+ * repository.
  *
  * @param poms the project first
  */
 record MavenBuild(List<Element> poms) {
 
   private static final int MAX_DEPTH = 16;
+
+  private static final Pattern BOOT_PROPERTY =
+      Pattern.compile("(?i)(?:version[._-])?spring[._-]?boot(?:[._-]?version)?");
 
   private static final Pattern PROPERTY = Pattern.compile("\\$\\{([^}]+)}");
 
@@ -43,20 +47,65 @@ record MavenBuild(List<Element> poms) {
       next =
           expected.isEmpty()
               ? Optional.empty()
-              : read(file).filter(each -> text(each, "artifactId").equals(expected));
+              : read(file)
+                  .filter(each -> text(each, "artifactId").equals(expected))
+                  .or(() -> parent.flatMap(MavenBuild::downloaded));
     }
     return new MavenBuild(poms);
   }
 
-  /** That of an imported BOM, else of the parent, else of a plugin or a dependency. */
+  /** Spring Boot's own parent says all that is needed by its version. */
+  private static Optional<Element> downloaded(Element parent) {
+    String group = text(parent, "groupId").orElse("");
+    String artifact = text(parent, "artifactId").orElse("");
+    String version = text(parent, "version").orElse("");
+    if (group.equals("org.springframework.boot")
+        || !Stream.of(group, artifact, version).allMatch(each -> each.matches("\\w[\\w.+-]*"))) {
+      return Optional.empty();
+    }
+    String repository =
+        System.getProperty("maven.repo.local", System.getProperty("user.home") + "/.m2/repository");
+    return read(
+        Path.of(
+            repository,
+            group.replace('.', '/'),
+            artifact,
+            version,
+            "%s-%s.pom".formatted(artifact, version)));
+  }
+
+  /**
+   * That of an artifact of Spring Boot, else of a property for a parent, else what Spring Cloud
+   * implies.
+   */
   Optional<String> bootVersion() {
+    return versions("org.springframework.boot")
+        .findFirst()
+        .or(this::bootProperty)
+        .or(
+            () ->
+                versions("org.springframework.cloud")
+                    .flatMap(each -> ReleaseTrains.bootVersion(each).stream())
+                    .findFirst());
+  }
+
+  private Optional<String> bootProperty() {
+    return poms.stream()
+        .flatMap(pom -> children(pom, "properties"))
+        .flatMap(properties -> all(properties.getChildNodes()))
+        .filter(each -> BOOT_PROPERTY.matcher(each.getTagName()).matches())
+        .flatMap(each -> resolved(each.getTextContent().strip(), MAX_DEPTH).stream())
+        .findFirst();
+  }
+
+  /** Those of imported BOMs, then of parents, then of plugins and dependencies. */
+  private Stream<String> versions(String group) {
     return Stream.of("dependencyManagement", "parent", "build", "dependencies")
         .flatMap(section -> poms.stream().flatMap(pom -> children(pom, section)))
         .flatMap(
             section -> Stream.concat(Stream.of(section), all(section.getElementsByTagName("*"))))
-        .filter(each -> text(each, "groupId").orElse("").equals("org.springframework.boot"))
-        .flatMap(each -> text(each, "version").flatMap(it -> resolved(it, MAX_DEPTH)).stream())
-        .findFirst();
+        .filter(each -> text(each, "groupId").orElse("").equals(group))
+        .flatMap(each -> text(each, "version").flatMap(it -> resolved(it, MAX_DEPTH)).stream());
   }
 
   private Optional<String> resolved(String text, int depth) {

@@ -21,7 +21,7 @@ record OtherFiles(Scan scan, Pattern named, List<String> configuration) {
       Pattern.compile("(?:.*/)?bootstrap(?:-.+)?\\.(?:properties|ya?ml)");
 
   private static final Pattern RESOURCE =
-      Pattern.compile("src/main/resources/(?:config/)?[^/]+\\.(?:properties|ya?ml)");
+      Pattern.compile("(?:(.+)/)?src/main/resources/(?:config/)?[^/]+\\.(?:properties|ya?ml)");
 
   private static final Pattern IN_MODULE = Pattern.compile("(.+?)/(src/main/resources/.+)");
 
@@ -60,12 +60,7 @@ record OtherFiles(Scan scan, Pattern named, List<String> configuration) {
           && !named.matcher(file).matches()
           && module(file).isEmpty()) {
         manual.add(
-            "%s: not in the configuration of the application%s"
-                .formatted(
-                    hit,
-                    RESOURCE.matcher(file).matches()
-                        ? "; if it sets spring.config.name, pass that as --config-name"
-                        : ""));
+            "%s: not in the configuration of the application%s".formatted(hit, otherName(file)));
       }
     }
     scan.examples().stream()
@@ -73,6 +68,17 @@ record OtherFiles(Scan scan, Pattern named, List<String> configuration) {
         .filter(each -> each.setting().form() != Form.COMMENT)
         .forEach(each -> manual.add(each + ": looks like an example; if it is a secret, move it"));
     return manual;
+  }
+
+  private static String otherName(String file) {
+    Matcher resource = RESOURCE.matcher(file);
+    if (!resource.matches()) {
+      return "";
+    }
+    return resource.group(1) == null
+        ? "; if it sets spring.config.name, pass that as --config-name"
+        : "; if the module sets spring.config.name, pass that as --config-name, with the module as"
+            + " --project";
   }
 
   private Optional<String> module(String file) {

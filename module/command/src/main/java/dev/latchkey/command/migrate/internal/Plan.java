@@ -10,18 +10,16 @@ import dev.latchkey.command.audit.internal.rule.SecretRules;
 import dev.latchkey.command.internal.Advice;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.Version;
+import dev.latchkey.command.migrate.internal.Deployments.Deployment;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,9 +29,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Plan {
 
-  private static final List<String> PROFILE =
-      List.of("spring.config.activate.on-profile", "spring.config.activate.onProfile");
-
   private static final int MAX_SECRETS = 10;
 
   private final String path;
@@ -41,7 +36,9 @@ public final class Plan {
   private final @Nullable Jasypt jasypt;
   private final List<ChangedFile> files = new ArrayList<>();
   private final Map<String, Secret> secrets = new LinkedHashMap<>();
-  private final Set<String> profiles = new TreeSet<>();
+  private final Set<String> unresolved = new LinkedHashSet<>();
+
+  private final Deployments deployments;
   private final List<String> manual = new ArrayList<>();
   private final EarlyProperties early;
   private final JasyptMarkers markers;
@@ -64,6 +61,7 @@ public final class Plan {
         configuration.stream().flatMap(each -> each.settings().stream()).toList();
     this.early = EarlyProperties.among(settings);
     this.markers = JasyptMarkers.of(settings, project.environment());
+    this.deployments = new Deployments(project, configuration);
     configuration.forEach(this::add);
     Optional<BuildFile> build = BuildFile.in(project.directory());
     if (build.isPresent()) {
@@ -92,9 +90,18 @@ public final class Plan {
     return paths;
   }
 
-  /** The profiles that have secrets of their own. */
-  public Set<String> profiles() {
-    return profiles;
+  /** The path for secrets without a profile. */
+  String path() {
+    return path;
+  }
+
+  public Deployments deployments() {
+    return deployments;
+  }
+
+  /** Which profiles will have references that they cannot resolve, and why. */
+  public List<String> unresolved() {
+    return List.copyOf(unresolved);
   }
 
   /** Secrets that an operator has to move, and why. */
@@ -114,23 +121,18 @@ public final class Plan {
   private void add(ConfigurationFile configuration) {
     TextFile file = configuration.file();
     List<Edit> edits = new ArrayList<>();
-    for (List<Setting> document : documents(configuration.settings())) {
-      String condition =
-          document.stream()
-              .filter(each -> PROFILE.contains(each.name()))
-              .map(Setting::value)
-              .findFirst()
-              .orElse(null);
-      String target =
-          path + configuration.folder() + segment(configuration.profile()) + segment(condition);
+    for (List<Setting> document : configuration.documents()) {
+      Activation activation = Activation.of(configuration.profile(), document);
       for (Setting setting : document) {
-        Edit edit = edit(configuration, setting, document, target);
+        Edit edit = edit(configuration, setting, document, activation);
         needsJasypt |= markers.occurIn(edit.value()) && !setting.name().startsWith("jasypt.");
         if (!edit.isEmpty()) {
           edits.add(edit);
-          Stream.of(configuration.profile(), condition)
-              .filter(each -> each != null && each.matches("[\\w.-]+"))
-              .forEach(profiles::add);
+          if (edit.value().contains("${vault@") && !edit.value().equals(setting.value())) {
+            deployments
+                .brokenByMoving(setting, activation)
+                .forEach(each -> unresolved.add(each.obstacle()));
+          }
         }
       }
     }
@@ -139,16 +141,15 @@ public final class Plan {
     }
   }
 
-  private static Collection<List<Setting>> documents(List<Setting> settings) {
-    return settings.stream()
-        .collect(Collectors.groupingBy(Setting::document, TreeMap::new, Collectors.toList()))
-        .values();
-  }
-
   private Edit edit(
-      ConfigurationFile configuration, Setting setting, List<Setting> document, String target) {
+      ConfigurationFile configuration,
+      Setting setting,
+      List<Setting> document,
+      Activation activation) {
     TextFile file = configuration.file();
-    String location = "%s:%s %s".formatted(file, setting.line(), setting.name());
+    String location =
+        "%s:%s %s".formatted(file, setting.line(), SecretRules.withoutSecrets(setting.name()));
+    String target = path + configuration.folder() + activation.folder();
     configuration.unread(setting, path, advice).forEach(each -> manual.add(location + ": " + each));
     Edit edit = SpringCloudVault.edit(setting, document, path);
     boolean isRenamed = !edit.name().equals(setting.name());
@@ -160,13 +161,8 @@ public final class Plan {
     }
     SpringCloudVault.advice(edit).ifPresent(each -> manual.add(location + ": " + each));
     return edit.value().equals(setting.value())
-        ? new Edit(setting, edit.name(), moved(setting, target, location))
+        ? new Edit(setting, edit.name(), moved(setting, activation, target, location))
         : edit;
-  }
-
-  /** A part of the path for a profile or an expression of profiles. */
-  private static String segment(@Nullable String profile) {
-    return profile == null ? "" : "/" + name(profile.replace("!", "not-"));
   }
 
   /** Latchkey's starter replaces the first one that is no longer necessary. */
@@ -189,14 +185,14 @@ public final class Plan {
   }
 
   /** The value with references instead of secrets. */
-  private String moved(Setting setting, String target, String location) {
+  private String moved(Setting setting, Activation activation, String target, String location) {
     String value = setting.value();
     Optional<String> encrypted = markers.ciphertext(value);
     if (encrypted.isPresent()) {
       Optional<String> obstacle =
           jasypt == null
               ? Optional.of("encrypted with jasypt; add --jasypt-password to move it")
-              : obstacle(setting, value);
+              : obstacle(setting, activation, value);
       obstacle.ifPresent(each -> manual.add(location + ": " + each));
       return jasypt == null || obstacle.isPresent()
           ? value
@@ -218,7 +214,7 @@ public final class Plan {
         return value;
       }
       String secret = value.substring(found.get().start(), found.get().end());
-      Optional<String> obstacle = obstacle(setting, secret);
+      Optional<String> obstacle = obstacle(setting, activation, secret);
       if (obstacle.isPresent()) {
         manual.add(location + ": " + obstacle.get());
         return value;
@@ -235,10 +231,23 @@ public final class Plan {
     return value;
   }
 
-  private Optional<String> obstacle(Setting setting, String secret) {
+  private Optional<String> obstacle(Setting setting, Activation activation, String secret) {
     if (early.contains(setting)) {
       return Optional.of(
           "read before secrets are looked up; use an environment variable or a file");
+    }
+    if (!SecretRules.withoutSecrets(setting.name()).equals(setting.name())) {
+      return Optional.of("its name contains a secret too; rename it");
+    }
+    List<Deployment> broken = deployments.brokenByMoving(setting, activation);
+    if (!broken.isEmpty() && !deployments.isUsedWithTargetStore(setting, activation)) {
+      Deployment first = broken.get(0);
+      return Optional.of(
+          "not moved, since %s; %srun `%s`"
+              .formatted(
+                  first.obstacle(),
+                  first.namesStore() ? "" : "to move it, set that and ",
+                  advice.with(first.selection()).again()));
     }
     boolean isEditable =
         List.of(Form.PROPERTIES, Form.YAML, Form.YAML_FLOW).contains(setting.form());
@@ -265,7 +274,8 @@ public final class Plan {
     if (other != null && !other.value().equals(secret.value())) {
       throw new LatchkeyException(
           "%s and %s have different values".formatted(other.location(), secret.location()),
-          "Remove the one that the application does not use, or put it in a profile.");
+          "Both would be stored as %s. If the application never uses one of them, remove it. If it uses both, give each a profile or a file with a name of its own."
+              .formatted(secret));
     }
     return secret.reference();
   }

@@ -12,6 +12,12 @@ final class Comments {
   /** The marks of properties, YAML, shell scripts, INI files, JSON and batch files. */
   static final Pattern MARK = Pattern.compile("[ \\t]*+(?:[#!;][#!; \\t]*+|// |::|(?i:@?rem) )");
 
+  /** After a value, most comments are prose: only a short note whose value has a digit counts. */
+  private static final Pattern TRAILING =
+      Pattern.compile(
+          "[ \\t]#[ \\t]?((?:\\w{1,30}+ ){0,4}[\\w.-]{1,100}+ ?[:=] ?(?=\\S{0,64}\\d)\\S{1,256}+)["
+              + " \\t]*+$");
+
   private final String text;
   private final char[] kept;
 
@@ -27,9 +33,12 @@ final class Comments {
     Comments comments = new Comments(text);
     Lines lines = new Lines(text);
     Matcher mark = MARK.matcher(text);
+    Matcher trailing = TRAILING.matcher(text);
     for (int line = 1; line <= lines.count(); line++) {
       if (mark.region(lines.start(line), lines.end(line)).lookingAt()) {
         comments.keep(mark.end(), lines.end(line));
+      } else if (trailing.region(lines.start(line), lines.end(line)).find()) {
+        comments.keep(trailing.start(1), trailing.end(1));
       }
     }
     return new String(comments.kept);

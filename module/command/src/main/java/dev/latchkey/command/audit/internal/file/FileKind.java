@@ -20,13 +20,17 @@ public enum FileKind {
   VARIABLES(".env", "\\.env(?:[._-].*)?|.*\\.env(?:\\.\\w+)?"),
   CONFIGURATION(
       "other configuration",
-      ".*\\.(?:conf|config|cfg|cnf|ini|toml)|\\.(?:npmrc|pypirc|s3cfg|git-credentials)|credentials"),
+      ".*\\.(?:conf|config|cfg|cnf|ini|toml)|\\.(?:npmrc|pypirc|s3cfg|git-credentials)|credentials"
+          + "|[._]netrc|\\.pgpass|.*\\.http|.*(?:password|secret|credential)s\\.txt"),
   SQL("SQL", ".*\\.(?:sql|cql)"),
   /** Any other text, which is only searched for private keys and tokens. */
   OTHER("other text", ".*");
 
   private static final Pattern EXAMPLE =
       Pattern.compile("\\.(?:example|sample|template|dist|tmpl)(?=(?:\\.\\w+)?\\z)");
+
+  private static final Pattern BACKUP =
+      Pattern.compile("(?<=.)(?:\\.(?:bak|backup|old|orig|save)|~)\\z");
 
   private static final Pattern TRANSLATIONS =
       Pattern.compile(
@@ -74,8 +78,11 @@ public enum FileKind {
             || (locale.find() && LANGUAGES.contains(locale.group(1))));
   }
 
+  /** The lowercase name of a file, or of the file that it is a backup of. */
   static String lastPart(String path) {
-    return path.substring(path.lastIndexOf('/') + 1).toLowerCase(Locale.ROOT);
+    return BACKUP
+        .matcher(path.substring(path.lastIndexOf('/') + 1).toLowerCase(Locale.ROOT))
+        .replaceFirst("");
   }
 
   public String label() {

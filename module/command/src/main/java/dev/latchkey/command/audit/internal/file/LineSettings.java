@@ -29,6 +29,18 @@ final class LineSettings {
               + QUOTED
               + "|[^\\s\"']++)");
 
+  /** In a Makefile, a value needs no quotes, and the sign has variants. */
+  private static final Pattern MAKE =
+      Pattern.compile(
+          "^(?:(?:export|override) ++)?([A-Za-z_][\\w.-]*+)"
+              + "(?:[ \\t]++(?:[?:+]{1,2}=|=(?![ \\t]++[\"']))|[?:+]{1,2}=|=(?=[ \\t]))[ \\t]*+"
+              + REST);
+
+  private static final Pattern NETRC =
+      Pattern.compile("(?<!\\S)(password)[ \\t]++(" + QUOTED + "|\\S++)");
+
+  private static final Pattern PGPASS = Pattern.compile("^(?:[^:]*+:){4}()(.++)");
+
   private static final Pattern INSTRUCTION =
       Pattern.compile("^[ \\t]*+(?i:ENV|LABEL|setx|setenv)[ \\t]++([\\w.-]++)[ \\t]++([^=]++)$");
 
@@ -36,7 +48,9 @@ final class LineSettings {
   private static final Pattern PROMPT = Pattern.compile("(?i)\\bset /p ");
 
   private static final Pattern EXPANSION =
-      Pattern.compile("\\$(?:env:)?(?:\\w++|[@*])|%~?\\d|%\\w++%|!\\w++!|(?:\\$\\(|`).*+");
+      Pattern.compile(
+          "(?<![\\\\`])\\$(?:env:)?(?:\\w++|[@*])|%~?\\d|%\\w++%|!\\w++!"
+              + "|(?:\\$\\(|`(?!\\$)).*+|^\\\\\\$\\w++\\W*+$");
 
   private static final Pattern LISTED_COMMAND =
       Pattern.compile("(?i)\\b(?:test|command|cmd|entrypoint|args):? ?\\[");
@@ -72,14 +86,26 @@ final class LineSettings {
   }
 
   /** Reads shell scripts, batch files and Dockerfiles. Variables become placeholders. */
-  static List<Setting> ofScript(String text) {
+  static List<Setting> ofScript(String text, boolean isMakefile) {
     LineSettings script = new LineSettings(text).find(INSTRUCTION).find(ASSIGNMENT);
+    if (isMakefile) {
+      script.find(MAKE);
+    }
     script.settings.replaceAll(
         each ->
             text.charAt(each.start()) == '\''
                 ? each
                 : each.withValue(EXPANSION.matcher(each.value()).replaceAll("\\${}")));
     return script.wholeLines().settings;
+  }
+
+  static List<Setting> ofNetrc(String text) {
+    return new LineSettings(text).find(NETRC).settings;
+  }
+
+  static List<Setting> ofPgpass(String text) {
+    return new LineSettings(text)
+        .find(PGPASS).settings.stream().map(each -> each.withName("password")).toList();
   }
 
   static List<Setting> ofUnknown(String text) {

@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /**
  * All files of a project, by their paths in it.
@@ -36,8 +37,13 @@ public record ProjectFiles(
 
   private static final long MAX_SIZE = 5L << 20;
 
-  /** How the formats JKS and JCEKS begin. */
-  private static final List<String> KEY_STORES = List.of("feedfeed", "cececece");
+  /**
+   * How JKS and JCEKS begin, and PKCS #12 and private keys in DER: with a sequence whose first
+   * element is its version. That of a certificate is another sequence.
+   */
+  private static final Pattern KEY_STORES =
+      Pattern.compile(
+          "feedfeed|cececece|30(?:[0-7].|80|81..|82....|83......)0201(?:0[01](?:30|02|04)|0330)");
 
   /**
    * Lists the files below a directory, but follows no symbolic link: a link within the project
@@ -92,7 +98,9 @@ public record ProjectFiles(
   }
 
   private static boolean isKeyStore(String name, byte[] head) {
-    return KEY_STORES.contains(HexFormat.of().formatHex(head, 0, Math.min(4, head.length)))
+    return KEY_STORES
+            .matcher(HexFormat.of().formatHex(head, 0, Math.min(16, head.length)))
+            .lookingAt()
         || name.endsWith(".key")
         || FileKind.lastPart(name).equals("keystore");
   }

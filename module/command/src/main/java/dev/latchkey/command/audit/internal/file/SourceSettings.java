@@ -32,6 +32,19 @@ final class SourceSettings {
       Pattern.compile(
           "put|set\\w*|getProperty|getOrDefault|entry|asMap|systemProperty|environment");
 
+  /** Calls that yield their argument if there is no other value. */
+  private static final Pattern FALLBACKS = Pattern.compile("getOrElse|orElse|extra");
+
+  /** Calls that give their receiver a value. */
+  private static final Pattern SETTERS = Pattern.compile("set|convention");
+
+  private static final Pattern COMPARISONS =
+      Pattern.compile("equals|equalsIgnoreCase|contentEquals");
+
+  /** What is compared with a secret. A token is more often that of a parser. */
+  private static final Pattern COMPARED =
+      Pattern.compile("(?i)\\w*(?:password|passwd|pwd|secret|api_?key)");
+
   private static final Pattern KEYWORD = Pattern.compile("return|case|else|in|throw|yield|assert");
 
   private static final Pattern UNICODE = Pattern.compile("\\\\u++([0-9a-fA-F]{4})");
@@ -50,6 +63,12 @@ final class SourceSettings {
 
   /** The variable that was last assigned to. */
   private String assigned = "";
+
+  /** Whether the statement of that assignment has not ended. */
+  private boolean isAssigning;
+
+  /** The name of Terraform's last {@code variable} block. */
+  private String block = "";
 
   private SourceSettings(String text, boolean isJava) {
     this.lines = new Lines(text);
@@ -73,10 +92,24 @@ final class SourceSettings {
   }
 
   private void read(Token token) {
+    isAssigning &= !endsStatement(token);
     if (token.isLiteral() && !token.text().isBlank()) {
+      block = !isJava && before[0].is("variable") ? name(token) : block;
       settings.add(setting(token));
-    } else if (token.is("=")) {
-      assigned = target();
+    } else if (token.is("=") || (!isJava && token.is("by"))) {
+      assigned = before[0].is("default") && !block.isEmpty() ? block : target();
+      isAssigning = true;
+    } else if (token.is("toCharArray")
+        && follows(1)
+        && !calls.isEmpty()
+        && calls.element().argument() > 0) {
+      // APIs take passwords as characters, such as KeyStore.load
+      renameLast(Form.CREDENTIAL, "password");
+    } else if (token.isWord()
+        && follows(3)
+        && COMPARISONS.matcher(before[1].text()).matches()
+        && COMPARED.matcher(name(token)).matches()) {
+      renameLast(Form.SOURCE, name(token));
     } else if (token.is("(")) {
       Token receiver = before[2].is(")") ? before[4] : before[2];
       calls.push(new Call(before[1].is(".") ? name(receiver) : "", name(before[0]), 0));
@@ -88,6 +121,26 @@ final class SourceSettings {
     }
     System.arraycopy(before, 0, before, 1, before.length - 1);
     before[0] = token;
+  }
+
+  private boolean endsStatement(Token token) {
+    boolean isOnNewLine = lines.at(token.start()) > lines.at(before[0].start());
+    return token.is(";")
+        || (isOnNewLine && !token.is(".") && !before[0].is("=") && !before[0].is("("));
+  }
+
+  /** Whether the token at a distance is a literal that is the receiver of a call. */
+  private boolean follows(int distance) {
+    return before[distance].isLiteral()
+        && !before[distance].text().isBlank()
+        && before[distance - 1].is(".");
+  }
+
+  private void renameLast(Form form, String name) {
+    Setting last = settings.get(settings.size() - 1);
+    if (last.form() != Form.CREDENTIAL) {
+      settings.set(settings.size() - 1, last.withForm(form).withName(name));
+    }
   }
 
   /** The target of an assignment: {@code a}, {@code a: Type?} or {@code map["a"]}. */
@@ -103,6 +156,9 @@ final class SourceSettings {
     Token previous = before[0];
     if (previous.is("=") || previous.is("?:")) {
       return setting(Form.SOURCE, assigned, literal);
+    }
+    if ((previous.is("==") || previous.is("!=")) && COMPARED.matcher(name(before[1])).matches()) {
+      return setting(Form.SOURCE, name(before[1]), literal);
     }
     if ((previous.is("(") || previous.is(",")) && !calls.isEmpty()) {
       return argument(calls.element(), literal);
@@ -126,13 +182,24 @@ final class SourceSettings {
       return setting(Form.CREDENTIAL, name, literal);
     }
     if (before[0].is("(")) {
-      return setting(Form.SOURCE, call.name(), literal);
+      return setting(Form.SOURCE, subject(call), literal);
     }
     boolean isValue =
         call.argument() % 2 == 1
             && (PAIRS.matcher(call.name()).matches() || call.receiver().endsWith("Map"));
     return setting(
         isValue ? Form.SOURCE : Form.TEXT, before[1].isLiteral() ? name(before[1]) : "", literal);
+  }
+
+  /** What the first argument of a call is the value of. */
+  private String subject(Call call) {
+    if (SETTERS.matcher(call.name()).matches() && !call.receiver().isEmpty() && !isJava) {
+      return call.receiver();
+    }
+    if (COMPARISONS.matcher(call.name()).matches() && COMPARED.matcher(call.receiver()).matches()) {
+      return call.receiver();
+    }
+    return isAssigning && FALLBACKS.matcher(call.name()).matches() ? assigned : call.name();
   }
 
   private Setting setting(Form form, String name, Token literal) {

@@ -61,11 +61,28 @@ public record TextFile(Path path, String name, String text, Charset charset) {
       case JSON -> inContext(JsonSettings.of(content));
       case XML -> inContext(XmlSettings.of(content));
       case SOURCE -> SourceSettings.of(content, isJava());
-      case SCRIPT -> LineSettings.ofScript(content);
+      case SCRIPT -> script(content);
       case VARIABLES -> LineSettings.ofVariables(content);
-      case CONFIGURATION -> lines();
+      case CONFIGURATION -> configuration(content);
       case SQL -> LineSettings.ofText(content);
       case KEY_STORE, OTHER -> LineSettings.ofValue(FileKind.lastPart(name), content);
+    };
+  }
+
+  private List<Setting> script(String content) {
+    return LineSettings.ofScript(content, FileKind.lastPart(name).matches("makefile|.*\\.mk"));
+  }
+
+  private List<Setting> configuration(String content) {
+    String file = FileKind.lastPart(name);
+    if (file.endsWith(".txt")) {
+      List<Setting> single = LineSettings.ofValue(file, content);
+      return single.isEmpty() ? LineSettings.ofProse(content) : single;
+    }
+    return switch (file) {
+      case ".netrc", "_netrc" -> LineSettings.ofNetrc(content);
+      case ".pgpass" -> LineSettings.ofPgpass(content);
+      default -> lines();
     };
   }
 
@@ -81,13 +98,24 @@ public record TextFile(Path path, String name, String text, Charset charset) {
         : List.of();
   }
 
+  /**
+   * The commands that span several lines. Each character of a value is at its offset in the file.
+   */
+  public List<Setting> longCommands() {
+    return switch (kind()) {
+      case SCRIPT -> LongCommands.continued(text);
+      case YAML -> LongCommands.listed(text);
+      default -> List.of();
+    };
+  }
+
   /** The settings that are commented out, in the form that they would have otherwise. */
   public List<Setting> comments() {
     String content = Encoding.withoutMark(text);
     return switch (kind()) {
       case XML -> inContext(XmlSettings.of(Comments.inXml(content)));
       case SOURCE -> SourceSettings.of(Comments.inSource(content), isJava());
-      case SCRIPT -> LineSettings.ofScript(Comments.inLines(content));
+      case SCRIPT -> script(Comments.inLines(content));
       case PROPERTIES, YAML, JSON, VARIABLES, CONFIGURATION ->
           inContext(LineSettings.ofProse(Comments.inLines(content)));
       case SQL, KEY_STORE, OTHER -> List.of();

@@ -87,7 +87,14 @@ final class YamlSettings {
     if (!seen.add(node)) {
       return;
     }
-    if (node instanceof MappingNode mapping) {
+    int start = node.getStartMark().getIndex();
+    if (node instanceof MappingNode template
+        && isFlow(template.getFlowStyle())
+        && text.startsWith("{{", start)) {
+      // an expression of a template, which happens to be valid YAML
+      int end = node.getEndMark().getIndex();
+      add(Form.VARIABLE, name, text.substring(start, end), lines.at(start), start, end);
+    } else if (node instanceof MappingNode mapping) {
       visit(
           name,
           mapping,

@@ -13,7 +13,7 @@ final class Examples {
           "<[\\p{L} _./'-]++\\d{0,3}+[\\p{L} _-]*+>|\\[[\\p{L} _.-]*+]|\\{[\\p{L} _.-]*+}|\\$[a-z]++_[a-z_]++"
               + "|[*xX.?#_ -]++|([a-z])\\1{4,}+|[\"']{2}|[|>][+-]?|~"
               + "|(?i:none|null|nil|n/a|unset|undefined|empty|string|(?:en|dis)abled|required)"
-              + "|(?:[A-Z][A-Z0-9]*+_)++(?:PASSWORD|PASS|PWD|SECRET|KEY|TOKEN)"
+              + "|(?:[A-Z][A-Z0-9]*+_)++(?:PASSWORD|PASSPHRASE|PASS|PWD|SECRET|KEY|TOKEN)"
               + "|(?i:your)[a-zA-Z]*(?i:password|pass|secret|key|token)(?i:here)?"
               + "|[\\p{IsHan}\\p{IsHangul}][\\p{L} ]*+");
 

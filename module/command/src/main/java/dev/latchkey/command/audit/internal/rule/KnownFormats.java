@@ -23,6 +23,11 @@ final class KnownFormats {
               "://",
               "://[^\\s:/?#@]{0,256}+:(?!\\d++[?;,])"
                   + "([^\\s/@]{1,512}+(?:@[^\\s/@,?:\"']{1,64}+(?=@)){0,4}+)@"),
+          format(
+              "password in a URL",
+              "://",
+              "(?<!https?)://[\\w.-]{0,256}+:(?!\\d++/)([^\\s/@?#]{1,64}+(?:/[^\\s/@?#]{0,64}+){1,3}+)@\\w"),
+          format("key in a URL", "key=", "[?&]key=(?=[\\w-]{0,64}\\d[A-Za-z])([\\w-]{8,}+)"),
           format("password in a URL", "jdbc:oracle", "jdbc:oracle:\\w++:\\w++/([^\\s@]{1,128}+)@"),
           format(
               "JSON Web Token", "eyj", "(?<![\\w-])(eyJ[\\w-]{8,}+\\.eyJ[\\w-]{8,}+\\.[\\w-]*+)"),
@@ -39,17 +44,36 @@ final class KnownFormats {
                   + "|(?:--)?requirepass|sshpass -p) ++|-pass(?:in|out|word)? pass:)"
                   + "(?!-|(?:to|is|or|and|for|option|flag|must)\\s)"
                   + ARGUMENT),
-          format(ON_COMMAND_LINE, " -p", "\\b(?:mysql|mariadb)[^|;\\n]{0,200}? -p" + ARGUMENT),
+          option("mysql|mariadb", "-p"),
+          option("[a-z]{2,10} login\\b|mongo(?:sh|dump|restore)? -", "-p "),
+          option("redis-cli", "-a "),
+          option("sqlcmd|bcp ", "-P "),
+          option("ldap[a-z]{3,6} ", "-w "),
           format(
               ON_COMMAND_LINE,
-              " -p ",
-              "\\b(?:(?:docker|podman) login|mongo(?:sh|dump|restore)? -)[^|;\\n]{0,200}? -p ++"
-                  + ARGUMENT),
-          format(ON_COMMAND_LINE, " -a ", "\\bredis-cli[^|;\\n]{0,200}? -a ++" + ARGUMENT),
+              "-stdin",
+              "\\becho (?:-n )?"
+                  + ARGUMENT
+                  + "[\"']? *+\\|[^|;\\n]{0,200}? --(?:password|token)-stdin"),
+          format(
+              ON_COMMAND_LINE,
+              "-asplaintext",
+              "(?i)\\bConvertTo-SecureString(?: ++-\\w++){0,3}+ ++[\"']([^\"'\\n]{1,256}+)"),
+          format(
+              ON_COMMAND_LINE,
+              "-asplaintext",
+              "(?i)[\"']([^\"'\\n]{1,256}+)[\"'] *+\\| *+ConvertTo-SecureString"),
+          format(
+              "password in SQL",
+              "identified by",
+              "(?i)\\b(?:create|alter) user [^;\\n"
+                  + "]{1,100}? identified by ++\"?+(?!(?:values|random|password) )([^\\s\"';]++)"),
+          format("password in SQL", "n'", "(?i)\\bpassword ?= ?N'([^']{1,256}+)'"),
           format(
               ON_COMMAND_LINE,
               "-u",
-              "(?:^|\\s)(?:-u|--user)[ =][\"']?+(?!\\d++:|([\\w-]++):\\1(?!\\S))[\\w.@-]++:([^\\s\"']++)"),
+              "(?:^|\\s)(?:-u|--user)["
+                  + " =][\"']?+(?!\\d++:|([\\w-]++):\\1(?!\\S))[\\w.@-]++:([^\\s\"']++)"),
           format(
               ON_COMMAND_LINE,
               "chpasswd",
@@ -60,19 +84,34 @@ final class KnownFormats {
               "(?i)\\b(?:identified (?:with \\w++ )?by|(?:user|role) [^;\\n]{1,100}? password)"
                   + " ++'([^']{1,256}+)'"));
 
-  /** A name before its value: in a URL, a command, a connection string or JSON. */
+  /**
+   * A name before its value: in a URL, a command, a connection string, JSON, or the arguments of a
+   * call.
+   */
   private static final Pattern NAME =
       Pattern.compile(
-          "(?<![\\w.-])([\\w.-]++)(?:=(?!=)| ?= ?(?=[\"'])|\\\\?[\"'] ?: ?(?=\\\\?[\"']))");
+          "(?<![\\w.-])([\\w.-]++)(?:=(?!=)| ?= ?(?=[\"'])|\\\\?[\"'] ?: ?(?=\\\\?[\"']))"
+              + "|\\((?<!\\bGet\\w{0,30}\\()[\"']([\\w.-]++)[\"'], ?(?=[\"'])"
+              + "|(?<!\\S)(?:(-[A-Z]\\w++|--[a-z-]++)|set ([\\w.]++)) ++(?![-=<>|])");
 
   private static final Pattern VALUE =
-      Pattern.compile("\\\\?\"([^\"\\\\\\n]*+)\\\\?\"|'([^'\\n]*+)'|([^\\s\"'&;,]++)");
+      Pattern.compile(
+          "\\\\?\"([^\"\\\\\\n"
+              + "]*+)\\\\?\"|'([^'\\n"
+              + "]*+)'|\\{([^{}\\s]++)}(?=;|$)|([^\\s\"'&;,]++)");
+
+  /** A command continues on the next line. */
+  private static final Pattern CONTINUATION = Pattern.compile("[\\\\`^]\\r?\\n");
 
   /** Where a program fills in the value: a variable, a parameter of SQL, or a format. */
   private static final Pattern GAP =
       Pattern.compile(
           "(?s)\\\\?\\${1,2}[\\w(@{].*|[`\\\\({^+].*|\\.[*+].*|%(?:\\d\\$)?[sd]\\W*+|%~?\\w++%.*|%\\d|[:@][A-Za-z_]++\\W*+"
               + "|\\?\\d*+\\W*+|\\W++|(?:\\w++\\.)?\\w++\\(.*|\\s.*");
+
+  /** As in {@code --secret id=m2}, and in the name of a resource such as {@code db-v2}. */
+  private static final Pattern OPTIONS =
+      Pattern.compile("^(?:id|src|source|type)=|^[a-z]++\\d?(?:[-_][a-z]++\\d?)++$");
 
   private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/]{8,}+={0,2}");
 
@@ -84,10 +123,23 @@ final class KnownFormats {
     return new Format(name, hint, Pattern.compile(pattern));
   }
 
+  /** A tool whose option for the password is a single letter. */
+  private static Format option(String tools, String option) {
+    return format(
+        ON_COMMAND_LINE,
+        " " + option.toLowerCase(Locale.ROOT),
+        "\\b(?:%s)[^|;\\n]{0,200}? %s%s"
+            .formatted(tools, option.replace(" ", " ++(?!-)"), ARGUMENT));
+  }
+
   /**
-   * @param value a value whose placeholders are masked
+   * @param masked a value whose placeholders are masked
    */
-  static Optional<PlaintextSecret> find(String value) {
+  static Optional<PlaintextSecret> find(String masked) {
+    String value =
+        masked.indexOf('\n') < 0
+            ? masked
+            : CONTINUATION.matcher(masked).replaceAll(each -> " ".repeat(each.group().length()));
     Optional<PlaintextSecret> found = Optional.empty();
     for (PlaintextSecret token : Tokens.in(value)) {
       found = PlaintextSecret.either(found, () -> Optional.of(token));
@@ -109,11 +161,20 @@ final class KnownFormats {
     int position = 0;
     while (!PlaintextSecret.isCertain(found) && name.find(position)) {
       position = name.end();
-      Name named = Name.of(name.group(1));
+      int syntax = firstGroup(name);
+      Name named = Name.of(name.group(syntax));
       if (named.isOfSecret() && value.region(position, text.length()).lookingAt()) {
         position = value.end();
-        int group = value.start(1) >= 0 ? 1 : value.start(2) >= 0 ? 2 : 3;
-        if (!isOrdinary(named, value.group(group))) {
+        int group = firstGroup(value);
+        // in braces, a word is a variable of a template; after a space, it can be prose
+        boolean mustBeMixed = group == 3 || (syntax > 2 && (group == 4 || !named.isOfPassword()));
+        boolean isPossible =
+            !mustBeMixed
+                || (Values.isMixed(value.group(group))
+                    && !OPTIONS.matcher(value.group(group)).find());
+        if (isPossible
+            && !isOrdinary(named, value.group(group))
+            && !(syntax > 2 && named.isOfReference())) {
           found =
               PlaintextSecret.either(
                   found, () -> secret(value, group, "password or key within a value"));
@@ -121,6 +182,14 @@ final class KnownFormats {
       }
     }
     return found;
+  }
+
+  private static int firstGroup(Matcher match) {
+    int group = 1;
+    while (match.start(group) < 0) {
+      group++;
+    }
+    return group;
   }
 
   /** Whether a parameter such as {@code token=next} is something else than its name says. */

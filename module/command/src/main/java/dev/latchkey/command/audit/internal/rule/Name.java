@@ -31,7 +31,19 @@ record Name(String text, List<String> words) {
 
   private static final Pattern SECRET =
       Pattern.compile(
-          "(?:\\w*secret|(?:api|secret|access|private|signing|license|master|encryption)key)\\d*");
+          "(?:\\w*secret|(?:api|secret|access|private|signing|licen[cs]e|master|encryption)key)\\d*");
+
+  /**
+   * Several secrets. Other plurals, such as {@code secrets} and {@code tokens}, are often names or
+   * amounts.
+   */
+  private static final Pattern PLURAL =
+      Pattern.compile(
+          "(?:.* )?(?:passwords|(?:api|secret|access|private|signing|licen[cs]e|encryption)"
+              + " ?keys|(?:api|access|auth|bearer) tokens|client secrets)");
+
+  private static final Pattern ACCOUNT =
+      Pattern.compile("(?:.* )?(?:auth|authentication|login|user ?info)");
 
   private static final Pattern TOKEN = Pattern.compile("(?:\\w*token|credentials?)\\d*");
 
@@ -41,7 +53,7 @@ record Name(String text, List<String> words) {
           """
           api secret private access signing sign signature signer encryption encrypt encryptor
           decrypt decryption crypto cipher server account shared master me hmac jwt aes des rsa
-          write auth license sdk service mch merchant pay v3 security subscription
+          write auth license licence sdk service mch merchant pay v3 security subscription
           """);
 
   /** What is random, but public. */
@@ -125,7 +137,32 @@ record Name(String text, List<String> words) {
     return PASSWORD.matcher(word).matches()
         || SECRET.matcher(word).matches()
         || TOKEN.matcher(word).matches()
-        || (word.equals("key") && KEYS.contains(last(index + 1)));
+        || (word.equals("key") && KEYS.contains(last(index + 1)))
+        || (word.equals("cookie") && last(index + 1).equals("erlang"))
+        || (word.endsWith("s") && isOfSeveral(index));
+  }
+
+  private boolean isOfSeveral(int index) {
+    return PLURAL.matcher(last(index + 1) + " " + last(index)).matches();
+  }
+
+  /** Whether the value is an entry in a map of secrets, as in {@code api-keys.mobile}. */
+  boolean isOfEntry() {
+    return isOfSeveral(1) && isNearSecret();
+  }
+
+  /** Whether the value can be a username with its password. */
+  boolean isOfAccount() {
+    return ACCOUNT.matcher(last(1) + " " + last(0)).matches();
+  }
+
+  boolean isOfUser() {
+    return Set.of("user", "username", "email").contains(last(0));
+  }
+
+  /** Whether it is spelled like an environment variable. */
+  boolean isOfVariable() {
+    return text.substring(text.lastIndexOf('.') + 1).chars().noneMatch(Character::isLowerCase);
   }
 
   boolean isOfPassword() {
@@ -146,7 +183,8 @@ record Name(String text, List<String> words) {
 
   /** Whether the value is a secret if it looks generated, and otherwise the name of something. */
   boolean isOfKey() {
-    return (last(0).endsWith("key") || Set.of("auth", "sk", "salt", "license").contains(last(0)))
+    return (last(0).endsWith("key")
+            || Set.of("auth", "sk", "salt", "license", "login").contains(last(0)))
         && !isOfPublic();
   }
 

@@ -24,7 +24,7 @@ final class Placeholders {
         open.push(i);
       } else if (value.charAt(i) == '}' && !open.isEmpty()) {
         int brace = open.pop();
-        boolean hasSign = brace > 0 && "$#%".indexOf(value.charAt(brace - 1)) >= 0;
+        boolean hasSign = opensPlaceholder(value, brace, i);
         if (hasSign || value.charAt(brace + 1) == '{') {
           while (!outermost.isEmpty() && outermost.element().start() > brace) {
             outermost.pop();
@@ -36,6 +36,19 @@ final class Placeholders {
     char[] masked = value.toCharArray();
     outermost.forEach(each -> Arrays.fill(masked, each.start(), each.end(), MASK));
     return new String(masked);
+  }
+
+  /**
+   * An escaped placeholder within a value is text. As a whole value, it is meant for a later step.
+   */
+  private static boolean opensPlaceholder(String value, int brace, int end) {
+    if (brace == 0 || "$#%".indexOf(value.charAt(brace - 1)) < 0) {
+      return false;
+    }
+    boolean isGlued =
+        (brace > 2 && Character.isLetterOrDigit(value.charAt(brace - 3)))
+            || (end + 1 < value.length() && Character.isLetterOrDigit(value.charAt(end + 1)));
+    return !(isGlued && value.startsWith("\\$", brace - 2));
   }
 
   static boolean areIn(String masked) {

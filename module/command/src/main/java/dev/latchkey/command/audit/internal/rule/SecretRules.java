@@ -21,21 +21,45 @@ public final class SecretRules {
   private static final Set<Form> CONFIGURATION =
       Set.of(Form.PROPERTIES, Form.YAML, Form.YAML_FLOW, Form.EMBEDDED, Form.VARIABLE);
 
+  /** The forms of the files that Spring Boot reads. */
+  static final Set<Form> OF_SPRING = Set.of(Form.PROPERTIES, Form.YAML, Form.YAML_FLOW);
+
+  /** A literal that an expression of SpEL, a template or a CI service yields. */
+  private static final Pattern LITERAL =
+      Pattern.compile(
+          "(?:\\?:|\\|\\||\\bdefault[ (]|\\{\\{-?|#\\{) *+(['\"])([^'\"\\n]{1,512}+)\\1");
+
+  private static final Pattern ACCOUNT = Pattern.compile("[\\w.@-]++([:/])([^\\s/:]{3,}+)");
+
+  /** What says how the rest of a value is encoded. */
+  private static final Pattern MARKER = Pattern.compile("^(?:\\{\\w++}|ENC\\(|\\w++:)");
+
+  private final Aliases aliases;
+
   private final PropertyMetadata metadata;
   private final JasyptMarks jasypt;
 
   public SecretRules(PropertyMetadata metadata) {
-    this(metadata, JasyptMarks.among(List.of()));
+    this(metadata, List.of());
   }
 
-  private SecretRules(PropertyMetadata metadata, JasyptMarks jasypt) {
+  private SecretRules(PropertyMetadata metadata, List<Setting> configuration) {
     this.metadata = metadata;
-    this.jasypt = jasypt;
+    this.jasypt = JasyptMarks.among(configuration);
+    this.aliases = Aliases.among(configuration);
   }
 
-  /** Rules that know how the configuration of a project marks encrypted values. */
+  /**
+   * Rules that know how the configuration of a project marks encrypted values, and refers to
+   * secrets.
+   */
   public SecretRules in(List<Setting> configuration) {
-    return new SecretRules(metadata, JasyptMarks.among(configuration));
+    return new SecretRules(metadata, configuration);
+  }
+
+  /** The name of a setting as it can be printed. */
+  public static String withoutSecrets(String name) {
+    return SecretsInNames.hidden(name);
   }
 
   /** The first secret in a setting. */
@@ -45,12 +69,13 @@ public final class SecretRules {
 
   /** The first secret in a setting, or else the first likely example of one. */
   public Optional<PlaintextSecret> findOrExample(Setting setting) {
-    Name name = Name.of(setting.name());
+    Name name = aliases.of(setting);
     Optional<PlaintextSecret> found = Optional.empty();
     Matcher withDefault = DEFAULT.matcher(setting.value());
     while (!PlaintextSecret.isCertain(found) && withDefault.find()) {
       found = PlaintextSecret.either(found, () -> inDefault(withDefault, name, setting.form()));
     }
+    found = PlaintextSecret.either(found, () -> inExpression(name, setting));
     return PlaintextSecret.either(found, () -> decide(name, setting.value(), setting.form()))
         .map(each -> name.isOfDocumentation() ? each.asExample() : each);
   }
@@ -63,9 +88,47 @@ public final class SecretRules {
         .map(each -> each.within(placeholder.start(2), "default of ${%s}".formatted(variable)));
   }
 
+  private Optional<PlaintextSecret> inExpression(Name name, Setting setting) {
+    Optional<PlaintextSecret> found = Optional.empty();
+    if (name.isOfSecret() && setting.value().indexOf('{') >= 0) {
+      String masked = Placeholders.masked(setting.value());
+      Matcher literal = LITERAL.matcher(setting.value());
+      while (!PlaintextSecret.isCertain(found) && literal.find()) {
+        if (masked.charAt(literal.start()) == Placeholders.MASK) {
+          found =
+              PlaintextSecret.either(
+                  found,
+                  () ->
+                      decide(name, literal.group(2), setting.form())
+                          .map(each -> each.within(literal.start(2), "in an expression")));
+        }
+      }
+    }
+    return found;
+  }
+
+  /** Only a tool that runs before Spring Boot replaces {@code $NAME} and {@code @name@}. */
+  private static Verdict ofReference(Name name, String value, Form form) {
+    if (!OF_SPRING.contains(form)
+        || !name.isOfSecret()
+        || name.isOfVariable()
+        || name.isOfReference()) {
+      return Verdict.NONE;
+    }
+    if (Values.isDoubtfulReference(value)) {
+      return Verdict.SECRET;
+    }
+    return form == Form.PROPERTIES && Values.isShellVariable(value)
+        ? Verdict.EXAMPLE
+        : Verdict.NONE;
+  }
+
   private Optional<PlaintextSecret> decide(Name name, String value, Form form) {
-    if (Values.isNone(value) || jasypt.enclose(value.strip())) {
+    if (jasypt.enclose(value.strip())) {
       return Optional.empty();
+    }
+    if (Values.isNone(value)) {
+      return ofReference(name, value.strip(), form).on(value, "named like a secret");
     }
     String masked = Placeholders.masked(value);
     Optional<PlaintextSecret> known = KnownFormats.find(masked);
@@ -95,12 +158,51 @@ public final class SecretRules {
     Optional<PlaintextSecret> found;
     if (Placeholders.areIn(value)) {
       String rest = value.replace(String.valueOf(Placeholders.MASK), "");
-      boolean hasSecret = isNamed && Values.isMixed(rest) && !rest.contains("/");
-      found = (hasSecret ? Verdict.of(name, rest, form) : Verdict.NONE).on(masked, why);
+      found = (isNamed ? besidePlaceholders(name, rest, form) : Verdict.NONE).on(masked, why);
     } else {
       found = isNamed ? Verdict.of(name, value, form).on(masked, why) : byValue(name, masked, form);
     }
     return found.filter(each -> !name.isOfReference());
+  }
+
+  /**
+   * The text around placeholders is usually a part of a name or a path, unless the value is a
+   * password.
+   */
+  private static Verdict besidePlaceholders(Name name, String rest, Form form) {
+    if (rest.contains("/")) {
+      return Verdict.NONE;
+    }
+    if (Values.isMixed(rest)) {
+      return Verdict.of(name, rest, form);
+    }
+    String text = MARKER.matcher(rest).replaceFirst("");
+    if (!name.isOfPassword()
+        || form == Form.TEXT
+        || Values.isMessage(text)
+        || text.chars().noneMatch(Character::isLetter)) {
+      return Verdict.NONE;
+    }
+    return text.chars().anyMatch(Character::isDigit)
+        ? Verdict.of(name, text, form)
+        : Verdict.EXAMPLE;
+  }
+
+  /** A value such as {@code user:password}. With words only, it can also be a scope. */
+  private static Verdict ofAccount(Name name, String value, Verdict ifSecret) {
+    Matcher account = ACCOUNT.matcher(value);
+    if (!account.matches()
+        || Values.isQuantity(account.group(2))
+        || Values.isLocation(value)
+        || Values.isNone(account.group(2))) {
+      return Verdict.NONE;
+    }
+    boolean hasColon = account.group(1).equals(":");
+    if (name.isOfVariable()
+        || (hasColon && (name.last(0).endsWith("info") || Values.isMixed(account.group(2))))) {
+      return Examples.isLikely(account.group(2)) ? Verdict.EXAMPLE : ifSecret;
+    }
+    return hasColon ? Verdict.EXAMPLE : Verdict.NONE;
   }
 
   /** A value whose name is not that of a secret has to look like one. */
@@ -112,8 +214,22 @@ public final class SecretRules {
     if (form == Form.KUBERNETES_SECRET) {
       boolean isOrdinary =
           Values.isWords(value) || Values.isQuantity(value) || Values.isLocation(value);
-      return (name.isOfDescription() ? Verdict.NONE : isOrdinary ? Verdict.EXAMPLE : verdict)
+      boolean isNone = name.isOfDescription() && (name.isOfUser() || !Values.isMixed(value));
+      return (isNone ? Verdict.NONE : isOrdinary ? Verdict.EXAMPLE : verdict)
           .on(value, "value of a Kubernetes Secret");
+    }
+    Verdict ofAccount =
+        name.isOfAccount() && form != Form.TEXT && form != Form.SOURCE
+            ? ofAccount(name, value.strip(), verdict)
+            : Verdict.NONE;
+    if (ofAccount != Verdict.NONE) {
+      return ofAccount.on(value, "username and password");
+    }
+    if (name.isOfEntry()
+        && CONFIGURATION.contains(form)
+        && !Values.isMessage(value)
+        && !Values.isMixed(value)) {
+      return Verdict.EXAMPLE.on(value, "named like a secret");
     }
     if (name.isNearSecret() && Values.isMixed(value)) {
       return verdict.on(value, "named like a secret");

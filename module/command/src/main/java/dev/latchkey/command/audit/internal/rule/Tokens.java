@@ -1,6 +1,8 @@
 package dev.latchkey.command.audit.internal.rule;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -16,6 +18,13 @@ public final class Tokens {
           "-----BEGIN [A-Z0-9 ]{0,20}PRIVATE KEY(?: BLOCK)?-----"
               + "(?:[\\s\"'+#*>),;]|\\\\{1,2}[nr]?|//|\\w{0,20}\\.append\\(|&#1[03];){0,200}+"
               + "(?:Proc-Type|Version:|Comment:|(?=[\\w+/]{0,40}(?:\\d|[A-Z]{3}))[A-Za-z0-9+/]{16})");
+
+  /** A text in PEM format, encoded in Base64 as a whole. */
+  private static final Pattern ENCODED_PEM =
+      Pattern.compile("LS0tLS1CRUdJTi(?:[A-Za-z0-9+/]{40,}+\\s*+)++[A-Za-z0-9+/=]*+");
+
+  /** So many characters encode the label. */
+  private static final int ENCODED_HEAD = 52;
 
   private static final Pattern PEM_END = Pattern.compile("-----END [A-Z0-9 ]{1,40}-----");
 
@@ -78,6 +87,23 @@ public final class Tokens {
       return List.of();
     }
     List<PlaintextSecret> found = new ArrayList<>(privateKeys(text));
+    if (text.contains("LS0tLS1CRUdJTi")) {
+      ENCODED_PEM
+          .matcher(text)
+          .results()
+          .filter(
+              each ->
+                  new String(
+                          Base64.getDecoder()
+                              .decode(text.substring(each.start(), each.start() + ENCODED_HEAD)),
+                          StandardCharsets.ISO_8859_1)
+                      .contains("PRIVATE KEY"))
+          .forEach(
+              each ->
+                  found.add(
+                      new PlaintextSecret(
+                          each.start(), each.end(), "private key in Base64", false)));
+    }
     for (Format format : FORMATS) {
       format.in(text).forEach(found::add);
     }

@@ -19,8 +19,13 @@ final class Values {
           "(?s)\\$\\$?(?:2[abxy]?|1|5|6|apr1|argon2\\w*+|scrypt|pbkdf2[\\w-]*+|y)\\$.{20,}"
               + "|ENC\\(.*\\)|ENC\\[.*]|\\$ANSIBLE_VAULT;.*|vault:v\\d++:.*|SCRAM-SHA-256\\$.*"
               + "|\\{(?i:cipher|enc|encrypted|aes|b?crypt|scrypt|argon2|pbkdf2|s?sha|md[45]|ldap)"
-              + "[\\w@-]*+}.+|\\{[A-Za-z0-9+/]{40,}+={0,2}}"
-              + "|-----(?:BEGIN|END) [A-Z ]++-----\\s*+|-----BEGIN (?:PUBLIC KEY|CERTIFICATE)-----.*");
+              + "[\\w@-]*+}.+|\\{[A-Za-z0-9+/]{40,}+={0,2}}|-----(?:BEGIN|END) [A-Z"
+              + " ]++-----\\s*+|-----BEGIN (?:PUBLIC KEY|CERTIFICATE)-----.*");
+
+  private static final Pattern DOUBTFUL =
+      Pattern.compile("\\$[A-Z]++\\d{0,2}|@(?=[A-Za-z]*+\\d++[A-Za-z])[A-Za-z0-9]++@");
+
+  private static final Pattern SUBJECT = Pattern.compile("(?i)pass|pw|secret|key|token|cred");
 
   private static final Pattern FLAG = Pattern.compile("(?i)(?:true|false)\\.?|yes|no|on|off");
 
@@ -51,6 +56,18 @@ final class Values {
         || FLAG.matcher(text).matches()
         || REFERENCE.matcher(text).matches()
         || (PROTECTED.matcher(text).matches() && !hasKey(text));
+  }
+
+  /**
+   * Whether a value has the syntax of a reference, but nothing in it says that it names a secret.
+   */
+  static boolean isDoubtfulReference(String value) {
+    return DOUBTFUL.matcher(value).matches() && !SUBJECT.matcher(value).find();
+  }
+
+  /** Whether a value refers to a variable as a shell does. Spring Boot takes that literally. */
+  static boolean isShellVariable(String value) {
+    return value.startsWith("$") && !value.startsWith("$(") && REFERENCE.matcher(value).matches();
   }
 
   /** A bundle has a private key after its certificates. */

@@ -1,0 +1,118 @@
+package dev.latchkey.command.migrate.internal;
+
+import static java.util.stream.Collectors.joining;
+
+import dev.latchkey.command.audit.internal.file.Setting;
+import dev.latchkey.command.internal.Selection;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.cloud.CloudPlatform;
+import org.springframework.core.env.Environment;
+import org.springframework.core.env.Profiles;
+
+/**
+ * The conditions under which Spring Boot uses a document.
+ *
+ * @param profile the profile in the name of its file
+ * @param expressions those of {@code on-profile}, one of which has to match
+ * @param platform that of {@code on-cloud-platform}; empty if there is none
+ */
+record Activation(@Nullable String profile, List<String> expressions, String platform) {
+
+  private static final Pattern PROFILE = Pattern.compile("[^\\s!&|()]++");
+
+  /** Each combination of the profiles in an expression is tried. */
+  private static final int MAX_PROFILES = 10;
+
+  static Activation of(@Nullable String profile, List<Setting> document) {
+    return new Activation(
+        profile,
+        values("onprofile", document),
+        String.join(",", values("oncloudplatform", document)));
+  }
+
+  /** The elements of a list or of a text with commas, under any spelling of the name. */
+  private static List<String> values(String condition, List<Setting> document) {
+    return document.stream()
+        .filter(
+            each ->
+                each.name()
+                    .toLowerCase(Locale.ROOT)
+                    .replaceAll("[-_]|\\[\\d+]$", "")
+                    .equals("spring.config.activate." + condition))
+        .flatMap(each -> Stream.of(each.value().split(",")))
+        .map(String::strip)
+        .filter(each -> !each.isEmpty())
+        .toList();
+  }
+
+  /** Where the secrets of the document belong below those of its file without a profile. */
+  String folder() {
+    String condition =
+        String.join("|", expressions)
+            .replace("!", "not-")
+            .replaceAll("\\s*&\\s*", "-and-")
+            .replaceAll("\\s*\\|\\s*", "-or-");
+    return Stream.of(profile, condition, platform.isEmpty() ? "" : "on-" + platform)
+        .filter(each -> each != null && !each.isEmpty())
+        .map(each -> "/" + Plan.name(each).replaceAll("-*-(and|or|not)-+", "-$1-"))
+        .collect(joining());
+  }
+
+  /** The ways to activate the document with no more profiles than necessary. */
+  List<Selection> selections() {
+    CloudPlatform required = Selection.platform(platform).orElse(null);
+    return (expressions.isEmpty()
+            ? Stream.of(List.<String>of())
+            : expressions.stream().flatMap(each -> smallestMatches(each).stream()))
+        .map(each -> Stream.concat(Stream.ofNullable(profile), each.stream()).distinct().toList())
+        .map(each -> new Selection(each, required))
+        .toList();
+  }
+
+  private static List<List<String>> smallestMatches(String expression) {
+    List<String> names =
+        PROFILE
+            .matcher(expression)
+            .results()
+            .map(MatchResult::group)
+            .distinct()
+            .limit(MAX_PROFILES)
+            .toList();
+    List<List<String>> matches = new ArrayList<>();
+    for (int combination = 0; combination < 1 << names.size(); combination++) {
+      int bits = combination;
+      List<String> active =
+          IntStream.range(0, names.size())
+              .filter(i -> ((bits >> i) & 1) == 1)
+              .mapToObj(names::get)
+              .toList();
+      if (matches.stream().noneMatch(active::containsAll) && matches(expression, active)) {
+        matches.add(active);
+      }
+    }
+    return matches;
+  }
+
+  boolean holdsIn(Environment environment) {
+    String[] named = environment.getActiveProfiles();
+    List<String> active = List.of(named.length == 0 ? environment.getDefaultProfiles() : named);
+    return (profile == null || active.contains(profile))
+        && (expressions.isEmpty() || expressions.stream().anyMatch(each -> matches(each, active)))
+        && Selection.platform(platform).map(each -> each.isActive(environment)).orElse(true);
+  }
+
+  private static boolean matches(String expression, List<String> active) {
+    try {
+      return Profiles.of(expression).matches(active::contains);
+    } catch (IllegalArgumentException ex) {
+      return false; // Spring Boot refuses the expression if it reads the file
+    }
+  }
+}

@@ -1,0 +1,124 @@
+package dev.latchkey.command.migrate.internal;
+
+import dev.latchkey.command.audit.internal.file.Setting;
+import dev.latchkey.command.internal.Project;
+import dev.latchkey.command.internal.Selection;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.core.env.ConfigurableEnvironment;
+
+/**
+ * The ways in which the application can be started. Profiles can name different stores, and a
+ * reference works only with the store to which the migration writes.
+ */
+public final class Deployments {
+
+  private static final Pattern GROUP =
+      Pattern.compile("spring\\.profiles\\.group\\.([\\w.-]+)(?:\\[\\d+])?");
+
+  private final Set<Selection> selections = new LinkedHashSet<>();
+
+  private final List<Deployment> readable = new ArrayList<>();
+
+  private final Deployment target;
+
+  Deployments(Project project, List<ConfigurationFile> configuration) {
+    target = Deployment.of(project, project.selection());
+    selections.addAll(List.of(project.selection(), Selection.DEFAULT));
+    for (ConfigurationFile file : configuration) {
+      file.documents()
+          .forEach(each -> selections.addAll(Activation.of(file.profile(), each).selections()));
+      file.settings().stream()
+          .map(each -> GROUP.matcher(each.name()))
+          .filter(Matcher::matches)
+          .forEach(group -> selections.add(new Selection(List.of(group.group(1)), null)));
+    }
+    for (Selection each : selections) {
+      try {
+        readable.add(Deployment.of(project, each));
+      } catch (RuntimeException ex) {
+        // it does not start on this machine, so that its store is unknown
+      }
+    }
+  }
+
+  /**
+   * Whether a configuration names a store. The embedded one would be the default, but only this
+   * machine can read it.
+   */
+  public static boolean namesStore(ConfigurableEnvironment environment) {
+    return environment.containsProperty("latchkey.vault.uri")
+        || environment.getProperty("latchkey.store.type", "").strip().equalsIgnoreCase("file");
+  }
+
+  /** Those with the address of a Vault server. */
+  public List<Selection> withVault() {
+    return readable.stream().filter(Deployment::hasVault).map(Deployment::selection).toList();
+  }
+
+  /** Those that are not known to have another store, that of the user first. */
+  List<Selection> withTargetStore() {
+    List<Selection> others =
+        readable.stream().filter(this::hasOtherStore).map(Deployment::selection).toList();
+    return selections.stream().filter(each -> !others.contains(each)).toList();
+  }
+
+  /** Those that use a setting, and could not resolve a reference in it. */
+  List<Deployment> brokenByMoving(Setting setting, Activation activation) {
+    return readable.stream()
+        .filter(each -> hasOtherStore(each) && each.uses(setting, activation))
+        .toList();
+  }
+
+  boolean isUsedWithTargetStore(Setting setting, Activation activation) {
+    return readable.stream()
+        .anyMatch(each -> !hasOtherStore(each) && each.uses(setting, activation));
+  }
+
+  private boolean hasOtherStore(Deployment deployment) {
+    return target.namesStore() && !deployment.store().equals(target.store());
+  }
+
+  /**
+   * @param store where its references are resolved
+   */
+  record Deployment(Selection selection, ConfigurableEnvironment environment, String store) {
+
+    static Deployment of(Project project, Selection selection) {
+      ConfigurableEnvironment environment = project.environment(selection);
+      return new Deployment(selection, environment, project.location(environment));
+    }
+
+    boolean namesStore() {
+      return Deployments.namesStore(environment);
+    }
+
+    boolean hasVault() {
+      return environment.containsProperty("latchkey.vault.uri");
+    }
+
+    /** Why it cannot resolve a reference, as a clause. */
+    String obstacle() {
+      return selection + (namesStore() ? " has another store" : " has no latchkey.vault.uri");
+    }
+
+    /** Whether the document of a setting is active, and no other one overrides the value. */
+    private boolean uses(Setting setting, Activation activation) {
+      return activation.holdsIn(environment)
+          && environment.getPropertySources().stream()
+              .filter(
+                  each -> !ConfigurationPropertySources.isAttachedConfigurationPropertySource(each))
+              .map(each -> each.getProperty(setting.name()))
+              .filter(Objects::nonNull)
+              .findFirst()
+              .filter(value -> value.toString().equals(setting.value()))
+              .isPresent();
+    }
+  }
+}
