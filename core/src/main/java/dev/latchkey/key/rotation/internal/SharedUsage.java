@@ -39,6 +39,12 @@ public final class SharedUsage {
   /** The number of uses from which on their rate is meaningful. */
   private static final long MIN_OPERATIONS_FOR_RATE = 100_000;
 
+  /**
+   * The least part of the propagation time over which a rate is taken. Over less, what instances
+   * have counted ahead for a key that was just promoted would look like a burst.
+   */
+  private static final int SHORTEST_FOR_RATE = 16;
+
   private final KeysetDefinition definition;
   private final FollowedKeyset keyset;
   private final UsageTotals store;
@@ -145,7 +151,8 @@ public final class SharedUsage {
     }
     long operations = atLeast(active.id());
     double age = Duration.between(since, keyset.storeTime()).toMillis();
-    double inPropagation = operations / Math.max(age, 1) * policy.propagation().toMillis();
+    double propagations = policy.propagation().toMillis() / Math.max(age, 1);
+    double inPropagation = operations * Math.min(propagations, SHORTEST_FOR_RATE);
     if (operations > MIN_OPERATIONS_FOR_RATE && inPropagation > policy.maxOperations() / 2.0) {
       events.approachesUsageLimit(active.id(), operations, policy.maxOperations());
     }

@@ -452,6 +452,19 @@ class SharedUsageTests {
         .hasSize(2);
   }
 
+  @Test
+  void doesNotWarnOfWhatIsCountedAheadRightAfterARotation() {
+    Instance one = new Instance(1L << 32, Duration.ofMinutes(10));
+    Instance other = new Instance(1L << 32, Duration.ofMinutes(10));
+    other.rotator.usage().share();
+
+    one.rotator.perform(KeyAction.ROTATE, null, true, "unknown");
+    one.rotator.usage().share();
+
+    assertThat(total(one.activeKey())).isGreaterThan(1_000_000);
+    assertThat(one.keysNearLimit()).isEmpty();
+  }
+
   private long total(long key) {
     return totals.add(ORDERS, Map.of(), Set.of(), false).orElseThrow().getOrDefault(key, 0L);
   }
