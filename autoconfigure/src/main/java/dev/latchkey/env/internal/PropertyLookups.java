@@ -5,6 +5,7 @@ import dev.latchkey.env.internal.imports.ImportedFields;
 import dev.latchkey.env.internal.imports.ImportedPropertySource;
 import dev.latchkey.env.internal.imports.SecretConfigDataResource;
 import dev.latchkey.env.internal.imports.SecretImport;
+import dev.latchkey.env.internal.text.NearReferences;
 import dev.latchkey.env.internal.text.Placeholders;
 import dev.latchkey.env.internal.text.SecretLookupException;
 import dev.latchkey.env.internal.text.SecretLookupException.Place;

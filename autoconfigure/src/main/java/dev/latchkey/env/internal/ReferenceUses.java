@@ -2,6 +2,7 @@ package dev.latchkey.env.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.env.internal.imports.ImportedPropertySource;
+import dev.latchkey.env.internal.text.NearReferences;
 import dev.latchkey.env.internal.text.Placeholders;
 import dev.latchkey.env.internal.text.Placeholders.Placeholder;
 import dev.latchkey.env.internal.text.SecretLookupException;

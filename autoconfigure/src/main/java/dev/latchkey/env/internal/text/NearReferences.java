@@ -1,16 +1,15 @@
-package dev.latchkey.env.internal;
+package dev.latchkey.env.internal.text;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.env.internal.text.SecretLookupException;
 import dev.latchkey.env.internal.text.SecretLookupException.Place;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Rejects text that is nearly a reference: Spring would use it as the value. */
-final class NearReferences {
+public final class NearReferences {
 
-  static final String OF_CONFIG_SERVER = "{vault}:";
+  public static final String OF_CONFIG_SERVER = "{vault}:";
 
   private static final String PREFIX = "(?:vault|dir|aws)@";
 
@@ -73,7 +72,7 @@ final class NearReferences {
    *
    * @throws SecretLookupException with the way to write it
    */
-  static void refuse(CharSequence written, Place place) {
+  public static void refuse(CharSequence written, Place place) {
     if (written.toString().contains(OF_CONFIG_SERVER)) {
       refuseFormOfConfigServer(written, place);
     }
@@ -123,7 +122,7 @@ final class NearReferences {
   }
 
   /** Rejects a reference in a file of a configuration tree, which Spring does not resolve. */
-  static void refuseUnresolved(CharSequence text, Place place) {
+  public static void refuseUnresolved(CharSequence text, Place place) {
     Matcher unresolved = UNRESOLVED.matcher(text);
     if (!(text instanceof String) && unresolved.find()) {
       throw new SecretLookupException(
