@@ -23,6 +23,7 @@ final class Keyset implements AutoCloseable {
           .run(
               "--latchkey.store.type=memory",
               "--spring.cloud.vault.enabled=false",
+              "--spring.cloud.compatibility-verifier.enabled=false",
               "--latchkey.keysets.orders.template=AES256_GCM",
               "--spring.main.banner-mode=off",
               "--logging.level.root=warn");

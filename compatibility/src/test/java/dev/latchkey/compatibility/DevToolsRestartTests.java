@@ -76,6 +76,7 @@ final class DevToolsRestartTests {
           .web(WebApplicationType.NONE)
           .run(
               "--spring.cloud.vault.enabled=false",
+              "--spring.cloud.compatibility-verifier.enabled=false",
               "--latchkey.keysets.orders.template=AES256_GCM",
               "--latchkey.store.file.directory=" + directory + "/store",
               "--latchkey.store.file.key=" + directory + "/key");

@@ -97,6 +97,7 @@ final class SpringCloudIntegrationTests {
     String theirs =
         """
         spring.application.name=shop
+        spring.cloud.compatibility-verifier.enabled=false
         spring.cloud.vault.uri=%s
         spring.cloud.vault.token=%s
         spring.cloud.vault.kv.backend=%s
