@@ -12,7 +12,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 import org.springframework.boot.convert.DurationUnit;
 
 /**
- * Refuses a number without a unit that is too large for a property that counts days. It is meant as
+ * Refuses a number without a unit that is too large for a property that counts days. It stands for
  * milliseconds, the unit of every other duration, and as days would turn off what it configures.
  */
 final class DaysWithoutUnit extends AbstractBindHandler {
