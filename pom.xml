@@ -260,6 +260,8 @@
             </includes>
             <excludes>
               <exclude>${integration-tests}</exclude>
+              <!-- Nested classes run with their outer class, which decides on the phase. -->
+              <exclude>**/*$*</exclude>
             </excludes>
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
@@ -491,7 +493,6 @@
                 <latchkey.fleet.rotations>20</latchkey.fleet.rotations>
                 <latchkey.race.keysets>100</latchkey.race.keysets>
                 <latchkey.race.rotations>100</latchkey.race.rotations>
-                <latchkey.policies.namespace>true</latchkey.policies.namespace>
                 <latchkey.test.values>200</latchkey.test.values>
                 <latchkey.test.every-zone>true</latchkey.test.every-zone>
                 <latchkey.test.rows>20000</latchkey.test.rows>

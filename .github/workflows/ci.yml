@@ -19,6 +19,7 @@ jobs:
       matrix:
         script:
           - run
+          - long-tests
           - java-25
           - newest-spring-boot
           - older-spring-boot

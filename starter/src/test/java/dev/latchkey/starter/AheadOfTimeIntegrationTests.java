@@ -18,6 +18,7 @@ import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplicationAotProcessor;
@@ -121,6 +122,7 @@ class AheadOfTimeIntegrationTests {
   }
 
   @Test
+  @Tag("thorough") // processes and compiles a second application
   void servesJwkSetsAndSignsTokens() throws Exception {
     Class<?> application = AheadOfTimeIssuer.class;
     Path output = Files.createDirectories(directory.resolve("built"));

@@ -24,6 +24,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,6 +61,7 @@ final class FleetIntegrationTests {
           "latchkey.keysets.orders.rotation.propagation=" + ROTATION);
 
   @Test
+  @Tag("thorough") // starts two fleets and a cluster
   void loseNoOperationWhenInstancesOrTheServerFail(@TempDir Path first, @TempDir Path second) {
     CompletableFuture<Void> processes =
         CompletableFuture.runAsync(() -> killAndFreezeMembers(first));

@@ -54,7 +54,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
  */
 class MovingPlaintextIntegrationTests {
 
-  private static final int ROWS = Integer.getInteger("latchkey.test.rows", 5_000);
+  private static final int ROWS = Integer.getInteger("latchkey.test.rows", 2_000);
   private static final int THREADS = 4;
 
   /** The heap is measured as often as that, if there are so many rows. */

@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -133,6 +134,7 @@ final class RabbitSecretIntegrationTests {
   }
 
   @Test
+  @Tag("thorough") // waits for leases to expire
   void handlesEveryMessageOnceWhenConnectionsMoveToTheNextLease() throws Exception {
     try (ConfigurableApplicationContext application =
         application(
@@ -340,6 +342,7 @@ final class RabbitSecretIntegrationTests {
 
   @ParameterizedTest
   @ValueSource(strings = {"simple", "direct"})
+  @Tag("thorough") // waits until the listeners would give up
   void listensAgainWhenTheStoreHasThePasswordLongAfterTheBroker(String listeners) {
     try (ConfigurableApplicationContext application =
         application(

@@ -36,6 +36,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -70,6 +71,7 @@ final class ReencryptionFleetIntegrationTests {
   };
 
   @Test
+  @Tag("thorough") // starts three processes
   void anotherInstanceResumesWhenTheWorkingOneIsKilled() {
     new ApplicationContextRunner()
         .withConfiguration(AutoConfigurations.of(KeysetAutoConfiguration.class))

@@ -33,6 +33,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -44,7 +45,19 @@ class LiveKeysetTests {
   /** All but those whose keys take seconds to make, or that the JDK alone cannot use. */
   static Stream<String> templates() {
     return KeysetTemplate.names().stream()
-        .filter(name -> !name.contains("4096") && !KeysetTemplate.of(name).needsProvider());
+        .filter(name -> !name.contains("3072") && !name.contains("4096"))
+        .filter(name -> !KeysetTemplate.of(name).needsProvider());
+  }
+
+  static Stream<String> slowTemplates() {
+    return KeysetTemplate.names().stream().filter(name -> name.contains("3072"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("slowTemplates")
+  @Tag("thorough") // each key takes a second to make
+  void largeRsaKeysUnderstandThemselvesBeforeAndAfterASwap(String name) throws Exception {
+    everyPrimitiveUnderstandsItselfBeforeAndAfterASwap(name);
   }
 
   @ParameterizedTest

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class FileStoreCrashIntegrationTests {
 
-  private static final int KILLS = Integer.getInteger("latchkey.crash.kills", 60);
+  private static final int KILLS = Integer.getInteger("latchkey.crash.kills", 18);
   private static final int HALF_WRITTEN = KILLS / 20 + 1;
   private static final int MAX_KILLS = 20 * KILLS;
   private static final int LANES = 2;

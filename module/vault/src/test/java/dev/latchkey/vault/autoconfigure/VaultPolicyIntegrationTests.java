@@ -110,6 +110,7 @@ final class VaultPolicyIntegrationTests {
   /** Policy paths are relative to the namespace. */
   @Test
   @Tag("openbao")
+  @Tag("thorough") // repeats the other tests
   void needsTheSamePoliciesInANamespace() {
     String team = server.newName("team");
     server.post("sys/namespaces/" + team, Map.of());
@@ -128,8 +129,15 @@ final class VaultPolicyIntegrationTests {
   }
 
   @Test
+  @Tag("thorough") // a rotation without each capability
   void needsEveryLineOfTheApplicationPolicyWhenItMayNotCreate() {
     assertSufficientAndMinimal(Place::withKeyset, ROTATING, Place::failureOfOwner);
+  }
+
+  @Test
+  void rotatesWithAPolicyThatMayNotCreate() {
+    Place place = new Place().withKeyset();
+    assertThat(place.failureOfOwner(ROTATING.apply(place.policies(false)))).isNull();
     assertThat(
             new Place()
                 .policies(false)
@@ -296,9 +304,6 @@ final class VaultPolicyIntegrationTests {
     boolean create = whole.isEmpty;
     String all = policy.apply(whole.policies(create));
     assertThat(task.failure(whole, all)).isNull();
-    if (!namespace.isEmpty() && !Boolean.getBoolean("latchkey.policies.namespace")) {
-      return; // a minute for the same lines as without a namespace: left to the profile 'thorough'
-    }
     for (String capability : capabilities(all)) {
       Place place = prepared.apply(new Place());
       String reduced =

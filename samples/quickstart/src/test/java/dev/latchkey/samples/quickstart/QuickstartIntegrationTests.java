@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,6 +63,7 @@ class QuickstartIntegrationTests {
   }
 
   @Test
+  @Tag("thorough") // starts the sample twice
   void protectsStoreAndDatabaseFromAttackerWithoutKey() throws IOException {
     try (QuickstartProcess process = QuickstartProcess.ofJar(directory, home, Map.of())) {
       process.client();
@@ -80,6 +82,7 @@ class QuickstartIntegrationTests {
   }
 
   @Test
+  @Tag("thorough") // the starter has the same test for a smaller application
   void readsAndCreatesNothingDuringAheadOfTimeProcessing() throws IOException {
     Path generated = temp.resolve("generated");
     try (QuickstartProcess process =
@@ -106,6 +109,7 @@ class QuickstartIntegrationTests {
   }
 
   @Test
+  @Tag("thorough") // TenMinutesIntegrationTests run the script too
   void runsOnServerPreparedByScript() {
     try (VaultScript script = VaultScript.start(temp.resolve("state"))) {
       JsonNode receipt;
