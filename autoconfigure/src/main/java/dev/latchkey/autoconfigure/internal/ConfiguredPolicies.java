@@ -67,6 +67,11 @@ public final class ConfiguredPolicies {
     return access(ConfiguredReferences.in(environment), resolvedAtStartup(environment), isShared);
   }
 
+  /** The properties of an application, in which references to secrets stay as they are written. */
+  public static Environment withoutLookups(ConfigurableEnvironment environment) {
+    return ConfiguredReferences.in(environment).environment();
+  }
+
   /** Only a running application knows the references in its annotations. */
   private static List<SecretReference> resolvedAtStartup(ConfigurableEnvironment environment) {
     return PropertyLookups.in(environment)

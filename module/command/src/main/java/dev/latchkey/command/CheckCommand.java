@@ -3,6 +3,7 @@ package dev.latchkey.command;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.autoconfigure.internal.ConfiguredPolicies;
+import dev.latchkey.autoconfigure.internal.check.ModuleChecks;
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.env.internal.ConfiguredReferences;
@@ -56,8 +57,9 @@ final class CheckCommand implements Callable<Integer> {
     ConfigurableEnvironment environment = project.environment();
     namespace = Project.namespace(environment);
     ConfiguredReferences references = ConfiguredReferences.in(environment);
-    if (usesStore(environment, references)) {
-      checkStore(environment, references);
+    List<ModuleChecks.Check> ofModules = ModuleChecks.in(references.environment());
+    if (usesStore(environment, references) || !ofModules.isEmpty()) {
+      checkStore(environment, references, ofModules);
     } else {
       check(references, List.of(), project.otherSources(environment));
     }
@@ -77,7 +79,10 @@ final class CheckCommand implements Callable<Integer> {
         || EffectiveProperty.existsBelow("latchkey.keysets", environment);
   }
 
-  private void checkStore(ConfigurableEnvironment environment, ConfiguredReferences references) {
+  private void checkStore(
+      ConfigurableEnvironment environment,
+      ConfiguredReferences references,
+      List<ModuleChecks.Check> ofModules) {
     try (Backend backend = project.open(environment)) {
       console.line("Store: %s", project.describeOpen(backend, environment));
       backend.startupIsOver();
@@ -90,6 +95,14 @@ final class CheckCommand implements Callable<Integer> {
         check("keyset " + each.id().name(), access, connections, () -> load(each, backend));
       }
       check(references, connections, project.sources(environment, backend));
+      for (ModuleChecks.Check each : ofModules) {
+        check(
+            each.subject(),
+            () -> {
+              failIfLacking(each.missingRules(backend).stream());
+              return each.run(backend);
+            });
+      }
     }
   }
 
@@ -121,17 +134,13 @@ final class CheckCommand implements Callable<Integer> {
     check(
         subject,
         () -> {
-          failIfPermissionsLack(access, connections);
+          failIfLacking(connections.stream().flatMap(each -> each.check(access).stream()));
           return probe.get();
         });
   }
 
-  private void failIfPermissionsLack(Access access, List<Connection> connections) {
-    List<String> missing =
-        connections.stream()
-            .flatMap(each -> each.check(access).stream())
-            .filter(lacking::add)
-            .toList();
+  private void failIfLacking(Stream<String> rules) {
+    List<String> missing = rules.filter(lacking::add).toList();
     if (!missing.isEmpty()) {
       throw new LatchkeyException(
           "permission denied",

@@ -15,6 +15,8 @@ import dev.latchkey.vault.LoginFactory;
 import dev.latchkey.vault.internal.client.PolicyLine;
 import dev.latchkey.vault.internal.client.VaultConnection;
 import dev.latchkey.vault.internal.client.VaultSettings;
+import dev.latchkey.vault.internal.engine.VaultEngine;
+import dev.latchkey.vault.internal.engine.VaultServer;
 import dev.latchkey.vault.internal.keyset.TransitKeyEncryptionKeys;
 import dev.latchkey.vault.internal.keyset.VaultKeysetStore;
 import dev.latchkey.vault.internal.kv.Mount;
@@ -24,13 +26,15 @@ import dev.latchkey.vault.internal.policy.SecretRules;
 import dev.latchkey.vault.internal.secret.VaultSecretSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The application's one connection to Vault and its one login, for everything that uses them. Its
  * policies cover what is used, and need no connection.
  */
-final class VaultAccess implements Connection, StorePolicies {
+final class VaultAccess implements Connection, StorePolicies, VaultServer {
 
   private final StoreContext context;
   private final VaultStoreProperties mounts;
@@ -79,13 +83,20 @@ final class VaultAccess implements Connection, StorePolicies {
     return source;
   }
 
+  @Override
+  public Optional<VaultConnection> connection() {
+    return Optional.ofNullable(connection);
+  }
+
   private VaultConnection connection(String requiredBy) {
     VaultConnection open = connection;
     if (open == null) {
       open = connect(requiredBy);
       open.startupNeeds(
           () ->
-              policies(ConfiguredPolicies.accessIn(context.environment(), storesKeysets))
+              policies(
+                      ConfiguredPolicies.accessIn(context.environment(), storesKeysets),
+                      engineRules())
                   .requiredRules());
       connection = open;
     }
@@ -103,22 +114,33 @@ final class VaultAccess implements Connection, StorePolicies {
         : new VaultLogin(context, properties.ssl().bundle()).connect(settings);
   }
 
-  private Policies policies(Access access) {
+  private List<PolicyLine> engineRules() {
+    return VaultEngine.allRules(ConfiguredPolicies.withoutLookups(context.environment()));
+  }
+
+  private Policies policies(Access access, List<PolicyLine> engineRules) {
     String mount = storesKeysets ? mounts.mount() : null;
     return new Policies(
         mount,
         mounts.path(),
         wrapsKeysets ? mounts.transitMount() : null,
         access.keysets(),
-        new SecretRules(mount, secrets).allowing(access.secrets(SecretReference.VAULT)),
+        Stream.concat(
+                new SecretRules(mount, secrets)
+                    .allowing(access.secrets(SecretReference.VAULT)).stream(),
+                engineRules.stream())
+            .toList(),
         keysets == null ? null : keysets.isHashiCorp());
   }
 
   @Override
   public Map<String, String> texts(Access access) {
-    return access.keysets().isEmpty() && access.secrets(SecretReference.VAULT).isEmpty()
+    List<PolicyLine> engineRules = engineRules();
+    return access.keysets().isEmpty()
+            && access.secrets(SecretReference.VAULT).isEmpty()
+            && engineRules.isEmpty()
         ? Map.of()
-        : policies(access).texts();
+        : policies(access, engineRules).texts();
   }
 
   @Override
@@ -129,7 +151,7 @@ final class VaultAccess implements Connection, StorePolicies {
   @Override
   public List<String> check(Access access) {
     VaultConnection open = requireNonNull(connection);
-    List<PolicyLine> missing = open.missing(policies(access).requiredRules());
+    List<PolicyLine> missing = open.missing(policies(access, List.of()).requiredRules());
     if (missing.isEmpty() && !access.keysets().isEmpty()) {
       if (storesKeysets) {
         Mount.require(open, mounts.mount(), "kv", "-version=2 kv");

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param path path of the documents in that mount
  * @param transitMount mount of the Transit engine; null if the key-encryption keys are elsewhere
  * @param keysets the application's keysets
- * @param secrets rules for the secrets that the application reads
+ * @param secrets rules for the secrets that the application reads, and for further engines
  * @param hashiCorp whether the server is HashiCorp Vault, and not OpenBao; null if that is unknown
  */
 public record Policies(

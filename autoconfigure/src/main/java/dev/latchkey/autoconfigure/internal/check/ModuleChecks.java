@@ -1,0 +1,43 @@
+package dev.latchkey.autoconfigure.internal.check;
+
+import dev.latchkey.store.Backend;
+import java.util.List;
+import org.springframework.core.env.Environment;
+import org.springframework.core.io.support.SpringFactoriesLoader;
+import org.springframework.util.ClassUtils;
+
+/**
+ * What a module needs at the server, besides keysets and secrets. Registered in {@code
+ * META-INF/spring.factories}.
+ */
+public interface ModuleChecks {
+
+  /** The checks that follow from an application's configuration. Asks no server. */
+  List<Check> checks(Environment environment);
+
+  /** The checks of all modules on the class path. */
+  static List<Check> in(Environment environment) {
+    return SpringFactoriesLoader.loadFactories(
+            ModuleChecks.class, ClassUtils.getDefaultClassLoader())
+        .stream()
+        .flatMap(each -> each.checks(environment).stream())
+        .toList();
+  }
+
+  /** One check, which changes nothing. */
+  interface Check {
+
+    /** What is checked, such as {@code certificate web}. */
+    String subject();
+
+    /** The lines of the application's policy that the login lacks for it. */
+    List<String> missingRules(Backend backend);
+
+    /**
+     * Returns what was found.
+     *
+     * @throws dev.latchkey.LatchkeyException if the application would not start
+     */
+    String run(Backend backend);
+  }
+}

@@ -1,0 +1,20 @@
+package dev.latchkey.vault.internal.engine;
+
+import dev.latchkey.store.Connections;
+import dev.latchkey.vault.internal.client.VaultConnection;
+import java.util.Optional;
+
+/** The one of an application's connections that leads to Vault. */
+public interface VaultServer {
+
+  /** The connection with the application's login; empty if the application does not use Vault. */
+  Optional<VaultConnection> connection();
+
+  /** Finds the connection among those of an application. */
+  static Optional<VaultConnection> of(Connections connections) {
+    return connections.all().stream()
+        .filter(VaultServer.class::isInstance)
+        .flatMap(each -> ((VaultServer) each).connection().stream())
+        .findFirst();
+  }
+}
