@@ -42,6 +42,7 @@
     <module>module/redis</module>
     <module>module/rabbitmq</module>
     <module>module/kafka</module>
+    <module>module/certificates</module>
     <module>module/command</module>
     <module>module/maven-plugin</module>
     <module>starter</module>
@@ -49,6 +50,7 @@
     <module>samples/tokens</module>
     <module>samples/fields</module>
     <module>samples/database</module>
+    <module>samples/tls</module>
     <module>samples/kotlin</module>
     <module>compatibility</module>
     <module>compatibility/programs</module>
@@ -88,6 +90,7 @@
     <hibernate-models.version>1.1.2</hibernate-models.version>
     <spring-vault.version>4.0.4</spring-vault.version>
     <tink.version>1.24.0</tink.version>
+    <bouncycastle.version>1.84</bouncycastle.version>
     <aws-sdk.version>2.59.7</aws-sdk.version>
     <google-iamcredentials.version>2.80.0</google-iamcredentials.version>
     <spring-cloud-vault.version>5.0.2</spring-cloud-vault.version>
@@ -173,6 +176,21 @@
         <groupId>com.google.cloud</groupId>
         <artifactId>google-cloud-iamcredentials</artifactId>
         <version>${google-iamcredentials.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcpkix-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcprov-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcutil-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

@@ -105,6 +105,11 @@
       </dependency>
       <dependency>
         <groupId>dev.latchkey</groupId>
+        <artifactId>latchkey-certificates</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.latchkey</groupId>
         <artifactId>latchkey-deprecated</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -54,3 +54,10 @@ groups:
         annotations:
           summary: 'The lease of secret {{ $labels.secret }} expires soon on {{ $labels.instance }}'
           description: 'It expires in {{ $value | humanizeDuration }}. Latchkey could neither renew nor replace it.'
+      - alert: LatchkeyCertificateExpiring
+        expr: latchkey_certificate_remaining_seconds < 0.25 * latchkey_certificate_lifetime_seconds
+        labels:
+          severity: critical
+        annotations:
+          summary: 'Certificate {{ $labels.certificate }} expires soon on {{ $labels.instance }}'
+          description: 'It expires in {{ $value | humanizeDuration }}. The rotation endpoint shows why it is not renewed.'

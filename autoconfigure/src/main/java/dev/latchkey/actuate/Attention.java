@@ -27,11 +27,16 @@ final class Attention {
   }
 
   static List<Problem> of(
-      RotationStatus rotation, Map<String, SecretStatus> secrets, Optional<String> storeProblem) {
+      RotationStatus rotation,
+      Map<String, SecretStatus> secrets,
+      Map<String, CertificateDescriptor> certificates,
+      Optional<String> storeProblem) {
     List<Problem> problems = new ArrayList<>();
     storeProblem.ifPresent(text -> problems.add(new Problem(null, text, List.of(), null)));
     rotation.keysets().forEach((name, each) -> new Attention("Keyset", name, problems).check(each));
     secrets.forEach((name, each) -> new Attention("Secret", name, problems).check(each));
+    certificates.forEach(
+        (name, each) -> each.problems().forEach(new Attention("Certificate", name, problems)::add));
     return problems;
   }
 

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Something that requires a person.
  *
- * @param name the keyset or secret that it concerns, or null
+ * @param name the keyset, secret or certificate that it concerns, or null
  * @param text what it is; may have code between backticks, as the fix of an exception does
  * @param commands the commands that help, in order
  * @param request the body of a request to the endpoint that helps, or null

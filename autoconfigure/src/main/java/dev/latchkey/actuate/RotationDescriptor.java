@@ -41,6 +41,7 @@ import org.jspecify.annotations.Nullable;
  * @param keysets the keysets, by name
  * @param secrets the rotating secrets, by name
  * @param lookups the secrets that properties looked up at startup
+ * @param certificates the SSL bundles whose certificates renew themselves, by name
  * @since 0.1
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -51,7 +52,20 @@ public record RotationDescriptor(
     @Nullable Freshness freshness,
     Map<String, Keyset> keysets,
     Map<String, SecretDescriptor> secrets,
-    List<Lookup> lookups) {
+    List<Lookup> lookups,
+    Map<String, CertificateDescriptor> certificates) {
+
+  /** The state of an application without certificates. */
+  public RotationDescriptor(
+      String status,
+      List<String> attention,
+      @Nullable Store store,
+      @Nullable Freshness freshness,
+      Map<String, Keyset> keysets,
+      Map<String, SecretDescriptor> secrets,
+      List<Lookup> lookups) {
+    this(status, attention, store, freshness, keysets, secrets, lookups, Map.of());
+  }
 
   /** Describes what is in memory, without a request to the store. */
   public static RotationDescriptor of(
@@ -59,14 +73,29 @@ public record RotationDescriptor(
       Map<String, SecretStatus> secretStatus,
       List<LookupStatus> lookups,
       Optional<String> storeProblem) {
+    return of(status, secretStatus, lookups, Map.of(), storeProblem);
+  }
+
+  /** Describes what is in memory, certificates included. */
+  public static RotationDescriptor of(
+      RotationStatus status,
+      Map<String, SecretStatus> secretStatus,
+      List<LookupStatus> lookups,
+      Map<String, CertificateDescriptor> certificates,
+      Optional<String> storeProblem) {
     return describing(
-        status, secretStatus, lookups, Attention.of(status, secretStatus, storeProblem));
+        status,
+        secretStatus,
+        lookups,
+        certificates,
+        Attention.of(status, secretStatus, certificates, storeProblem));
   }
 
   static RotationDescriptor describing(
       RotationStatus status,
       Map<String, SecretStatus> secretStatus,
       List<LookupStatus> lookups,
+      Map<String, CertificateDescriptor> certificates,
       List<Problem> problems) {
     Map<String, SecretDescriptor> secrets = new LinkedHashMap<>();
     secretStatus.forEach((name, each) -> secrets.put(name, SecretDescriptor.of(each)));
@@ -79,7 +108,8 @@ public record RotationDescriptor(
         status.freshness().map(Freshness::of).orElse(null),
         keysets,
         secrets,
-        lookups.stream().map(Lookup::of).toList());
+        lookups.stream().map(Lookup::of).toList(),
+        certificates);
   }
 
   /**

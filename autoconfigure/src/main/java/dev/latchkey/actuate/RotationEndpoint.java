@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -29,8 +30,9 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.context.ApplicationEventPublisher;
 
 /**
- * Actuator endpoint {@code rotation} that shows keysets and secrets and performs actions on them.
- * Access is read-only by default. Over JMX, a refused action results in an exception.
+ * Actuator endpoint {@code rotation} that shows keysets, secrets and certificates, and performs
+ * actions on them. Access is read-only by default. Over JMX, a refused action results in an
+ * exception.
  *
  * @since 0.1
  */
@@ -47,6 +49,7 @@ public class RotationEndpoint {
   private final RotationService rotation;
 
   private final RotatingSecrets secrets;
+  private final RotatingCertificates certificates;
 
   private final Supplier<List<LookupStatus>> lookups;
   private final Supplier<Optional<String>> storeProblem;
@@ -64,22 +67,35 @@ public class RotationEndpoint {
       Supplier<List<LookupStatus>> lookups,
       Supplier<Optional<String>> storeProblem,
       ApplicationEventPublisher events) {
+    this(rotation, secrets, RotatingCertificates.NONE, lookups, storeProblem, events);
+  }
+
+  /** An endpoint that also shows certificates, and renews them. */
+  public RotationEndpoint(
+      RotationService rotation,
+      RotatingSecrets secrets,
+      RotatingCertificates certificates,
+      Supplier<List<LookupStatus>> lookups,
+      Supplier<Optional<String>> storeProblem,
+      ApplicationEventPublisher events) {
     this.rotation = rotation;
     this.secrets = secrets;
+    this.certificates = certificates;
     this.lookups = lookups;
     this.storeProblem = storeProblem;
     this.events = events;
   }
 
-  /** Returns the state of all keysets, secrets and lookups, and what requires attention. */
+  /** Returns the state of everything that rotates and of lookups, and what requires attention. */
   @ReadOperation(producesFrom = RotationFormat.class)
   public RotationDescriptor rotation() {
-    return RotationDescriptor.of(rotation, secrets.status(), lookups.get(), storeProblem.get());
+    return RotationDescriptor.of(
+        rotation, secrets.status(), lookups.get(), certificates.status(), storeProblem.get());
   }
 
   /**
-   * Returns the state of a keyset or secret: a {@link RotationDescriptor.Keyset}, a {@link
-   * SecretDescriptor}, or null if the name is unknown.
+   * Returns the state of a keyset, secret or certificate: a {@link RotationDescriptor.Keyset}, a
+   * {@link SecretDescriptor}, a {@link CertificateDescriptor}, or null if the name is unknown.
    */
   @ReadOperation
   public @Nullable Object named(@Selector String name) {
@@ -87,21 +103,25 @@ public class RotationEndpoint {
         .keyset(name)
         .<Object>map(RotationDescriptor.Keyset::of)
         .or(() -> secrets.status(name).map(SecretDescriptor::of))
-        .orElse(null);
+        .orElseGet(() -> certificates.status().get(name));
   }
 
   /** The state of everything, as a page for people. */
   String page(Instant now) {
     Map<String, SecretStatus> status = secrets.status();
-    List<Problem> problems = Attention.of(rotation, status, storeProblem.get());
+    Map<String, CertificateDescriptor> bundles = certificates.status();
+    List<Problem> problems = Attention.of(rotation, status, bundles, storeProblem.get());
     return RotationPage.of(
-        RotationDescriptor.describing(rotation, status, lookups.get(), problems), problems, now);
+        RotationDescriptor.describing(rotation, status, lookups.get(), bundles, problems),
+        problems,
+        now);
   }
 
-  /** The names of all keysets and secrets. */
+  /** The names of all keysets, secrets and certificates. */
   Set<String> names() {
     Set<String> names = new TreeSet<>(rotation.keysets().keySet());
     names.addAll(secrets.names());
+    names.addAll(certificates.status().keySet());
     return names;
   }
 
@@ -112,13 +132,13 @@ public class RotationEndpoint {
 
   /**
    * Performs an action on a keyset. The action {@code rotate} on a secret reads it again, and
-   * requests a new lease if it is leased.
+   * requests a new lease if it is leased. On a certificate, it renews it now.
    *
    * @param action the name of a {@link KeyAction}
    * @param key the id of a key, for actions that require one
    * @param force whether to perform an action that is not allowed yet, unless data could be lost
-   * @return a {@link RotationDescriptor.Performed} or a {@link SecretDescriptor.Performed}; null if
-   *     the name is unknown
+   * @return a {@link RotationDescriptor.Performed}, a {@link SecretDescriptor.Performed} or a
+   *     {@link CertificateDescriptor.Performed}; null if the name is unknown
    * @throws InvalidEndpointRequestException if the action is unknown or does not accept a key
    * @throws dev.latchkey.key.rotation.RotationRefusedException if the action is not allowed, or not
    *     yet
@@ -173,6 +193,9 @@ public class RotationEndpoint {
     if (data != null && !action.equals(KeyAction.FORGET.text())) {
       throw invalid("Only \"forget\" accepts \"data\".");
     }
+    if (certificates.status().containsKey(name)) {
+      return performOnCertificate(name, action, key);
+    }
     Rotator rotator = rotation.find(name).orElse(null);
     if (rotator == null) {
       return secrets.names().contains(name) ? performOnSecret(name, action, key) : null;
@@ -207,17 +230,29 @@ public class RotationEndpoint {
 
   private SecretDescriptor.@Nullable Performed performOnSecret(
       String name, String action, @Nullable String key) {
-    if (!action.equals(KeyAction.ROTATE.text())) {
-      throw invalid("'%s' is a secret: the only supported action is \"rotate\".".formatted(name));
-    }
-    if (key != null) {
-      throw invalid("\"rotate\" of a secret does not accept \"key\".");
-    }
+    requireRotate("secret", name, action, key);
     secrets.rotate(name);
     return secrets
         .status(name)
         .map(status -> new SecretDescriptor.Performed(action, SecretDescriptor.of(status)))
         .orElse(null);
+  }
+
+  private CertificateDescriptor.Performed performOnCertificate(
+      String name, String action, @Nullable String key) {
+    requireRotate("certificate", name, action, key);
+    certificates.rotate(name);
+    return new CertificateDescriptor.Performed(
+        action, Objects.requireNonNull(certificates.status().get(name)));
+  }
+
+  private static void requireRotate(String kind, String name, String action, @Nullable String key) {
+    if (!action.equals(KeyAction.ROTATE.text())) {
+      throw invalid("'%s' is a %s: the only supported action is \"rotate\".".formatted(name, kind));
+    }
+    if (key != null) {
+      throw invalid("\"rotate\" of a %s does not accept \"key\".".formatted(kind));
+    }
   }
 
   private static @Nullable Long keyId(KeyAction action, @Nullable String key) {

@@ -31,8 +31,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link RotationEndpoint} as a page for people: problems first, then keysets, secrets and
- * lookups. It has no script, loads nothing, and cannot act: it shows the commands that do.
+ * The {@link RotationEndpoint} as a page for people: problems first, then keysets, secrets,
+ * certificates and lookups. It has no script, loads nothing, and cannot act: it shows the commands
+ * that do.
  */
 final class RotationPage {
 
@@ -79,7 +80,7 @@ final class RotationPage {
         <body>
         <header><h1>Latchkey</h1><p class="status %s">%s</p>%s<p class="soft">Shown at %s. <a href="">Refresh</a></p></header>
         <main>
-        %s%s%s%s%s
+        %s%s%s%s%s%s
         </main>
         </body>
         </html>
@@ -94,6 +95,7 @@ final class RotationPage {
         section("Requires attention", "problems", problems, this::problem),
         named("Keysets", status.keysets(), this::keyset),
         named("Secrets", status.secrets(), this::secret),
+        named("Certificates", status.certificates(), this::certificate),
         section("Lookups at startup", "", status.lookups(), this::lookup),
         commands());
   }
@@ -283,6 +285,22 @@ final class RotationPage {
         lease.renewable() ? ", unless it is renewed" : "");
   }
 
+  private Markup certificate(String name, CertificateDescriptor certificate) {
+    return Markup.of(
+        "<li><div class=\"box\"><h3>%s</h3> %s<div class=\"soft\">Trusts %s</div></div></li>\n",
+        name,
+        certificate.serial() == null
+            ? Markup.NONE
+            : Markup.of(
+                "<span class=\"soft\">%s from %s, serial %s</span><div>Expires %s, next renewal %s</div>",
+                certificate.subject(),
+                certificate.signedBy(),
+                certificate.serial(),
+                timeWithDistance(certificate.expires()),
+                timeWithDistance(certificate.nextRenewal())),
+        certificate.trusts().isEmpty() ? "no issuer" : String.join("; ", certificate.trusts()));
+  }
+
   private Markup lookup(Lookup lookup) {
     return Markup.of(
         "<li><div class=\"box\">%s <span class=\"soft\">from %s%s, read %s</span></div></li>\n",
@@ -293,7 +311,8 @@ final class RotationPage {
   }
 
   private Markup commands() {
-    return Stream.concat(status.keysets().keySet().stream(), status.secrets().keySet().stream())
+    return Stream.of(status.keysets(), status.secrets(), status.certificates())
+        .flatMap(each -> each.keySet().stream())
         .findFirst()
         .map(this::commands)
         .orElse(Markup.NONE);

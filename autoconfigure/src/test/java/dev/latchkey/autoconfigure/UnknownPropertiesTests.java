@@ -254,6 +254,7 @@ class UnknownPropertiesTests {
   @CsvSource({
     "latchkey.elsewhere.thing,     the module that it belongs to",
     "latchkey.kms.pkcs11.library,  the module dev.latchkey:latchkey-kms-pkcs11",
+    "latchkey.certificates.a.role, the module dev.latchkey:latchkey-certificates",
     "latchkey.security.jwt.keyset, the module dev.latchkey:latchkey-security"
   })
   void failsWhenTheGroupIsUnknown(String property, String module) {

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
 
+import dev.latchkey.actuate.CertificateDescriptor;
 import dev.latchkey.actuate.RotationDescriptor;
 import dev.latchkey.actuate.SecretDescriptor;
 import dev.latchkey.actuate.internal.RotationMetrics;
 import dev.latchkey.actuate.internal.SecretMetrics;
+import dev.latchkey.certificates.CertificateEvent;
 import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.RotationEvent;
 import dev.latchkey.key.rotation.RotationStatus;
@@ -77,6 +79,13 @@ class EndpointPageTests {
   }
 
   @Test
+  void showsTheFieldsOfACertificate() {
+    JsonNode shown = json(PAGE.snippets("json").skip(3).findFirst().orElseThrow().text());
+    assertThat(shown.propertyNames())
+        .containsExactlyElementsOf(fields(CertificateDescriptor.class));
+  }
+
+  @Test
   void postBehindSpringSecurityRequiresTheConfiguration() throws Exception {
     assertThat(EndpointRequestor.send("POST", "operator").statusCode()).isIn(401, 403);
     assertThat(EndpointRequestor.send("POST", "operator", ActuatorSecurity.class).statusCode())
@@ -124,7 +133,7 @@ class EndpointPageTests {
   }
 
   @ParameterizedTest
-  @ValueSource(classes = {RotationEvent.class, SecretEvent.class})
+  @ValueSource(classes = {RotationEvent.class, SecretEvent.class, CertificateEvent.class})
   void listsEveryEvent(Class<?> events) {
     assertThat(events.getPermittedSubclasses())
         .filteredOn(each -> !each.isAnnotationPresent(Deprecated.class))

@@ -21,8 +21,8 @@ final class PropertiesPage {
 
           mvn -pl docs -am test -Dtest=PropertiesPageTests "-Dsurefire.failIfNoSpecifiedTests=false" "-Ddocs.write=true"
 
-      `*` is the name of a keyset, of a secret, or of a data source bean. Durations are written as `90d`, `24h`,
-      `10m` or `60s`.
+      `*` is the name of a keyset, of a secret, of a certificate, or of a data source bean. Durations are written as
+      `90d`, `24h`, `10m` or `60s`.
       """;
 
   /** A property belongs to the first section that has a matching prefix. */
@@ -37,6 +37,7 @@ final class PropertiesPage {
           new Section("Keyset rotation", "latchkey.keysets.*.rotation."),
           new Section("Keysets", "latchkey.keysets."),
           new Section("Rotating secrets", "latchkey.secrets."),
+          new Section("Certificates", "latchkey.certificates."),
           new Section("Mounted files", "latchkey.directory."),
           new Section("AWS Secrets Manager", "latchkey.aws."),
           new Section("Refresh and rotation in general", "latchkey.refresh.", "latchkey.rotation."),

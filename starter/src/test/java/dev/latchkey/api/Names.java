@@ -7,6 +7,7 @@ import static org.mockito.Mockito.mock;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.latchkey.actuate.CertificateDescriptor;
 import dev.latchkey.actuate.RotationDescriptor;
 import dev.latchkey.actuate.RotationEndpoint;
 import dev.latchkey.actuate.SecretDescriptor;
@@ -112,6 +113,7 @@ final class Names {
     addFields("endpoint GET", ResolvableType.forClass(RotationDescriptor.class));
     addFields("endpoint POST", ResolvableType.forClass(RotationDescriptor.Performed.class));
     addFields("endpoint POST", ResolvableType.forClass(SecretDescriptor.Performed.class));
+    addFields("endpoint POST", ResolvableType.forClass(CertificateDescriptor.Performed.class));
     JsonNode secret = JsonMapper.shared().valueToTree(SecretDescriptor.of(leasedSecret()));
     api.offers("endpoint GET.secrets.*.times", secret.at("/times").propertyNames());
     api.offers("endpoint GET.secrets.*.lease.times", secret.at("/lease/times").propertyNames());

@@ -97,6 +97,18 @@ record ArchitectureRules(String root) {
             "annotation",
             "store",
             "autoconfigure");
+    house =
+        room(
+            house,
+            "certificates",
+            "key",
+            "follow",
+            "store",
+            "actuate",
+            "autoconfigure",
+            "vault",
+            "internal",
+            "property");
     house = room(house, "jwks", "key", "autoconfigure");
     house = room(house, "security", "key", "autoconfigure", "annotation", "internal");
     house = room(house, "fields", "key", "autoconfigure", "annotation", "reencryption");

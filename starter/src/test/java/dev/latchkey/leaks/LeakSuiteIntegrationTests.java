@@ -20,6 +20,8 @@ import dev.latchkey.leaks.EverythingApplication.Uses;
 import dev.latchkey.secret.RotatingSecret;
 import dev.latchkey.test.internal.database.TableReaders;
 import java.math.BigInteger;
+import java.security.KeyStore;
+import java.security.interfaces.ECPrivateKey;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
@@ -28,18 +30,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.SpringApplication;
+import org.springframework.boot.ssl.SslBundle;
+import org.springframework.boot.ssl.SslBundles;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.Environment;
 import org.springframework.security.oauth2.jwt.JwtClaimsSet;
 import org.springframework.security.oauth2.jwt.JwtEncoderParameters;
+import org.springframework.util.function.ThrowingConsumer;
 
 /**
  * An application that uses everything, at TRACE and with every value shown, through every trouble:
@@ -77,6 +83,7 @@ final class LeakSuiteIntegrationTests {
       follow(uses.changed);
       useEverything(context);
       useTokens(context, uses);
+      useCertificates(context);
       surfaces.lookAt(context);
 
       String second = canaries.plant("second payments");
@@ -104,7 +111,8 @@ final class LeakSuiteIntegrationTests {
             "latchkey.hikari",
             "permission denied",
             "unavailable: sealed");
-    assertThat(surfaces.seen().get("events")).contains("SecretRotated", "SecretRefreshFailed");
+    assertThat(surfaces.seen().get("events"))
+        .contains("SecretRotated", "SecretRefreshFailed", "CertificateRenewed");
     assertThat(surfaces.seen().get("meters")).contains("latchkey.secret.age", "orders-db");
     assertThat(found())
         .as("what is leaked on purpose is found wherever it can be, and nothing else")
@@ -151,6 +159,7 @@ final class LeakSuiteIntegrationTests {
             "token",
             "latchkey.vault.token",
             canaries.plant("unknown token")));
+    fails(properties, Map.of("latchkey.certificates.web.common-name", "refused.example.org"));
     stage.seal();
     fails(properties, Map.of());
     stage.unseal();
@@ -217,6 +226,26 @@ final class LeakSuiteIntegrationTests {
     assertThat(surfaces.get("tokens", Surfaces.root(context) + "/jwks.json")).contains("\"x\"");
   }
 
+  private void useCertificates(ConfigurableApplicationContext context) throws Exception {
+    SslBundles bundles = context.getBean(SslBundles.class);
+    Consumer<SslBundle> follow =
+        ThrowingConsumer.of(
+            bundle -> {
+              KeyStore store = bundle.getStores().getKeyStore();
+              BigInteger secret =
+                  ((ECPrivateKey) store.getKey(store.aliases().nextElement(), null)).getS();
+              canaries.add("TLS key", HexFormat.of().parseHex("%064x".formatted(secret)));
+              canaries.add("TLS key", secret.toString());
+              surfaces.saw("beans", List.of(bundle, bundle.getStores(), bundle.getManagers()));
+            });
+    follow.accept(bundles.getBundle("web"));
+    bundles.addBundleUpdateHandler("web", follow);
+    String uri = Surfaces.root(context) + "/actuator/rotation/web";
+
+    assertThat(surfaces.post("endpoints", uri, "{\"action\":\"rotate\"}").body())
+        .contains("CN=localhost", "\"problems\":[]");
+  }
+
   private void rotateOthers(Uses uses) {
     String mounted = canaries.plant("second mounted");
     stage.mount(mounted);
@@ -269,7 +298,7 @@ final class LeakSuiteIntegrationTests {
     List<Runnable> ends = List.of(stage::resume, stage::unseal);
     for (int i = 0; i < troubles.size(); i++) {
       troubles.get(i).run();
-      for (String name : List.of("payments", "orders-db", "orders")) {
+      for (String name : List.of("payments", "orders-db", "orders", "web")) {
         assertThat(surfaces.post("errors", rotation + name, "{\"action\":\"rotate\"}").statusCode())
             .isIn(409, 503);
       }

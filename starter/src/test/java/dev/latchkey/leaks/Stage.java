@@ -36,6 +36,7 @@ final class Stage implements AutoCloseable {
   private final SecretsManagerClient managed;
   private final String mount;
   private final String transit;
+  private final String pki;
   private final String leased;
   private final String lookedUp;
   private final String changed;
@@ -45,6 +46,10 @@ final class Stage implements AutoCloseable {
     this.engine = DatabaseSecrets.mount(server, database);
     this.mount = server.mountKv(2);
     this.transit = server.mountTransit();
+    this.pki = server.newName("pki");
+    server.post("sys/mounts/" + pki, Map.of("type", "pki"));
+    server.post(pki + "/root/generate/internal", Map.of("common_name", "Root", "key_type", "ec"));
+    server.post(pki + "/roles/shop", Map.of("key_type", "ec", "ttl", "1h"));
     this.leased = engine.role(Duration.ofSeconds(2), Duration.ofSeconds(6));
     this.lookedUp = engine.role(Duration.ofSeconds(2), HOUR);
     this.changed = engine.staticRole(HOUR);
@@ -166,6 +171,9 @@ final class Stage implements AutoCloseable {
     properties.put("latchkey.keysets.orders.template", "AES256_GCM");
     properties.put("latchkey.keysets.tokens.template", "JWT_ES256");
     properties.put("latchkey.keysets.tokens.jwks.path", "/jwks.json");
+    properties.put("latchkey.certificates.web.mount", pki);
+    properties.put("latchkey.certificates.web.role", "shop");
+    properties.put("latchkey.certificates.web.common-name", "localhost");
     properties.put("latchkey.directory.root", directory.toString());
     properties.put("latchkey.aws.region", Region.EU_WEST_1.id());
     properties.put("latchkey.aws.endpoint", MotoServer.shared().uri().toString());

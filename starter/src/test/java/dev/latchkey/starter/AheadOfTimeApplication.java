@@ -45,6 +45,7 @@ class AheadOfTimeApplication {
             "latchkey.keysets.order-data.template", "AES256_GCM",
             "latchkey.keysets.invoices.template", "ED25519",
             "latchkey.secrets.orders-db.reference", "vault@secret/orders-db",
+            "latchkey.certificates.web.common-name", "localhost",
             "latchkey.datasource.secret", "orders-db",
             "app.password", "${vault@secret/orders-db?generate=32#password}"));
     spring.addInitializers(AheadOfTimeApplication::defineHolder);

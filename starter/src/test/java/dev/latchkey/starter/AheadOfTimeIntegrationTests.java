@@ -76,6 +76,7 @@ class AheadOfTimeIntegrationTests {
         .contains("Looked up 32 characters")
         .contains("Encrypted with the primary key: true")
         .contains("Decrypted data, ahead of time: true")
+        .contains("CN=localhost from the development CA")
         .doesNotContain("is not eligible for getting processed");
     assertThat(run.exitCode).isZero();
     assertThat(directory.resolve("store")).isDirectory();

@@ -60,6 +60,13 @@ class ConfigurationMetadataTests {
     assertDescribed(DATASOURCE, "dev.latchkey.hikari.LatchkeyDatasourceProperties$Pool");
   }
 
+  @Test
+  void everyCertificatePropertyIsDescribedAsItIsBound() {
+    assertDescribed(
+        "latchkey.certificates.*.",
+        "dev.latchkey.certificates.autoconfigure.CertificateProperties$Entry");
+  }
+
   private static void assertDescribed(String prefix, String type) {
     assertThat(
             METADATA.properties().stream()

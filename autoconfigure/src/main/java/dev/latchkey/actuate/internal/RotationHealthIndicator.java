@@ -1,5 +1,6 @@
 package dev.latchkey.actuate.internal;
 
+import dev.latchkey.actuate.RotatingCertificates;
 import dev.latchkey.actuate.RotationDescriptor;
 import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.RotationStatus;
@@ -13,9 +14,9 @@ import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
 
 /**
- * Health indicator for keysets and secrets. It stays {@code UP} with details during an outage of
- * the store: the application keeps working with the keys and secrets in memory, and a restart would
- * lose them.
+ * Health indicator for keysets, secrets and certificates. It stays {@code UP} with details during
+ * an outage of the store: the application keeps working with the keys and secrets in memory, and a
+ * restart would lose them.
  */
 public final class RotationHealthIndicator extends AbstractHealthIndicator {
 
@@ -24,16 +25,21 @@ public final class RotationHealthIndicator extends AbstractHealthIndicator {
 
   private final RotationStatus rotation;
   private final RotatingSecrets secrets;
+  private final RotatingCertificates certificates;
   private final Supplier<Optional<String>> storeProblem;
 
   /**
    * @param storeProblem what an operator has to do so that the store stays available, if anything
    */
   public RotationHealthIndicator(
-      RotationStatus rotation, RotatingSecrets secrets, Supplier<Optional<String>> storeProblem) {
+      RotationStatus rotation,
+      RotatingSecrets secrets,
+      RotatingCertificates certificates,
+      Supplier<Optional<String>> storeProblem) {
     super("Health check of keysets and secrets failed");
     this.rotation = rotation;
     this.secrets = secrets;
+    this.certificates = certificates;
     this.storeProblem = storeProblem;
   }
 
@@ -43,6 +49,7 @@ public final class RotationHealthIndicator extends AbstractHealthIndicator {
     storeProblem.get().ifPresent(problem -> builder.withDetail(STORE_PROBLEM, problem));
     rotation.keysets().forEach((name, status) -> builder.withDetail(name, detail(status)));
     secrets.status().forEach((name, status) -> builder.withDetail(name, detail(status)));
+    builder.withDetails(certificates.status());
   }
 
   private static Map<String, Object> detail(KeysetStatus status) {

@@ -1,5 +1,6 @@
 package dev.latchkey.autoconfigure.internal;
 
+import dev.latchkey.actuate.CertificateDescriptor;
 import dev.latchkey.actuate.RotationDescriptor;
 import dev.latchkey.actuate.RotationDescriptor.Key;
 import dev.latchkey.actuate.RotationDescriptor.Keyset;
@@ -83,12 +84,13 @@ public final class StartupSummary implements ApplicationListener<ApplicationRead
     append(text, "attention", now.attention());
     append(text, "keysets", table(now.keysets(), StartupSummary::describe, users));
     append(text, "secrets", table(now.secrets(), StartupSummary::describe, users));
+    append(text, "tls", table(now.certificates(), StartupSummary::describe, Map.of()));
     append(text, "lookups", now.lookups().stream().map(StartupSummary::describe).toList());
     append(text, "endpoint", endpoint.stream().map(Endpoint::address).toList());
     return Optional.of(text.toString());
   }
 
-  /** Where the keysets and secrets are; empty if the application has neither. */
+  /** Where the keysets, secrets and certificates are; empty if the application has none. */
   private List<String> places(RotationDescriptor now) {
     List<String> places = new ArrayList<>();
     if (now.store() != null && !now.keysets().isEmpty()) {
@@ -104,6 +106,9 @@ public final class StartupSummary implements ApplicationListener<ApplicationRead
             .toList();
     if (!sources.isEmpty()) {
       places.add("secrets from " + String.join(" and ", sources));
+    }
+    if (!now.certificates().isEmpty()) {
+      places.add("certificates in SSL bundles");
     }
     return places;
   }
@@ -158,6 +163,22 @@ public final class StartupSummary implements ApplicationListener<ApplicationRead
     SecretDescriptor.Lease lease = secret.lease();
     return secret.reference()
         + (lease == null ? "" : ", lease until " + TIME.format(lease.times().get("ends")));
+  }
+
+  private static String describe(CertificateDescriptor certificate) {
+    String trusts = "trusted issuers: " + certificate.trusts().size();
+    Instant expires = certificate.expires();
+    Instant renewal = certificate.nextRenewal();
+    return expires == null || renewal == null
+        ? "no key, " + trusts
+        : "%s from %s, serial %s, expires %s, next renewal %s, %s"
+            .formatted(
+                certificate.subject(),
+                certificate.signedBy(),
+                certificate.serial(),
+                TIME.format(expires),
+                TIME.format(renewal),
+                trusts);
   }
 
   private static String describe(Lookup lookup) {

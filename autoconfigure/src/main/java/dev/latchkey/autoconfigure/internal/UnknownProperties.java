@@ -181,9 +181,11 @@ public final class UnknownProperties implements BeanDefinitionRegistryPostProces
     if (all.contains(group) || !all.below(group).isEmpty() || all.mistyped(name).isPresent()) {
       return false;
     }
-    // what needs a missing module fails startup itself, but nothing would miss that of security
+    // what needs a missing module fails startup itself, but nothing would name these two
     String module = "latchkey." + letters(name.get(1));
-    boolean mayLackModule = !module.equals("latchkey.security") && Modules.of(module).isPresent();
+    boolean mayLackModule =
+        !Set.of("latchkey.security", "latchkey.certificates").contains(module)
+            && Modules.of(module).isPresent();
     // a client of the application's own has no metadata; a secret that no client uses is refused
     boolean isOfClient =
         OF_CLIENTS.contains(property.getLastElement(Form.UNIFORM))

@@ -1,5 +1,6 @@
 package dev.latchkey.autoconfigure.status;
 
+import dev.latchkey.actuate.RotatingCertificates;
 import dev.latchkey.env.internal.PropertyLookups;
 import dev.latchkey.key.rotation.RotationStatus;
 import dev.latchkey.secret.LookupStatus;
@@ -17,9 +18,14 @@ final class ApplicationStatus {
 
   /** What an operator has to do for the store, or else for the source of a rotating secret. */
   static Optional<String> problem(
-      RotationStatus rotation, RotatingSecrets secrets, ObjectProvider<Backend> backend) {
+      RotationStatus rotation,
+      RotatingSecrets secrets,
+      RotatingCertificates certificates,
+      ObjectProvider<Backend> backend) {
     Optional<String> problem =
-        rotation.store().isPresent() ? backend.getObject().secrets().problem() : Optional.empty();
+        rotation.store().isPresent() || !certificates.status().isEmpty()
+            ? backend.getObject().secrets().problem()
+            : Optional.empty();
     return problem.or(
         () ->
             secrets.status().values().stream()
@@ -27,6 +33,10 @@ final class ApplicationStatus {
                 .distinct()
                 .flatMap(prefix -> secrets.source(prefix).problem().stream())
                 .findFirst());
+  }
+
+  static RotatingCertificates certificates(ObjectProvider<RotatingCertificates> bean) {
+    return bean.getIfAvailable(() -> RotatingCertificates.NONE);
   }
 
   /** What the application looked up; nothing in a context that resolves no references. */

@@ -1,5 +1,6 @@
 package dev.latchkey.autoconfigure.status;
 
+import dev.latchkey.actuate.RotatingCertificates;
 import dev.latchkey.actuate.RotationEndpoint;
 import dev.latchkey.actuate.RotationEndpointJmxExtension;
 import dev.latchkey.actuate.RotationEndpointWebExtension;
@@ -48,14 +49,17 @@ public final class RotationEndpointAutoConfiguration {
   RotationEndpoint latchkeyRotationEndpoint(
       RotationService rotation,
       RotatingSecrets secrets,
+      ObjectProvider<RotatingCertificates> bundles,
       ObjectProvider<PropertyLookups> lookups,
       ObjectProvider<Backend> backend,
       ApplicationEventPublisher events) {
+    RotatingCertificates certificates = ApplicationStatus.certificates(bundles);
     return new RotationEndpoint(
         rotation,
         secrets,
+        certificates,
         ApplicationStatus.lookups(lookups),
-        () -> ApplicationStatus.problem(rotation, secrets, backend),
+        () -> ApplicationStatus.problem(rotation, secrets, certificates, backend),
         events);
   }
 

@@ -1,5 +1,6 @@
 package dev.latchkey.autoconfigure.status;
 
+import dev.latchkey.actuate.RotatingCertificates;
 import dev.latchkey.actuate.internal.RotationHealthIndicator;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import dev.latchkey.autoconfigure.secret.RotatingSecretAutoConfiguration;
@@ -29,8 +30,15 @@ public final class RotationHealthAutoConfiguration {
   @ConditionalOnEnabledHealthIndicator("latchkey")
   @ConditionalOnMissingBean(name = "latchkeyHealthIndicator")
   RotationHealthIndicator latchkeyHealthIndicator(
-      RotationStatus rotation, RotatingSecrets secrets, ObjectProvider<Backend> backend) {
+      RotationStatus rotation,
+      RotatingSecrets secrets,
+      ObjectProvider<RotatingCertificates> bundles,
+      ObjectProvider<Backend> backend) {
+    RotatingCertificates certificates = ApplicationStatus.certificates(bundles);
     return new RotationHealthIndicator(
-        rotation, secrets, () -> ApplicationStatus.problem(rotation, secrets, backend));
+        rotation,
+        secrets,
+        certificates,
+        () -> ApplicationStatus.problem(rotation, secrets, certificates, backend));
   }
 }

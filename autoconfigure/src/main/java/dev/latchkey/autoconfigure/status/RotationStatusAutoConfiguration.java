@@ -1,5 +1,6 @@
 package dev.latchkey.autoconfigure.status;
 
+import dev.latchkey.actuate.RotatingCertificates;
 import dev.latchkey.actuate.RotationDescriptor;
 import dev.latchkey.actuate.internal.ReadinessWhenStale;
 import dev.latchkey.autoconfigure.internal.BackendHolder;
@@ -36,19 +37,22 @@ public final class RotationStatusAutoConfiguration {
   StartupSummary latchkeyStartupSummary(
       RotationStatus rotation,
       RotatingSecrets secrets,
+      ObjectProvider<RotatingCertificates> bundles,
       ObjectProvider<PropertyLookups> lookups,
       ObjectProvider<Backend> backend,
       ObjectProvider<BackendHolder> holder,
       ObjectProvider<StartupSummary.Endpoint> endpoint,
       ConfigurableListableBeanFactory beans) {
     Supplier<List<LookupStatus>> lookedUp = ApplicationStatus.lookups(lookups);
+    RotatingCertificates certificates = ApplicationStatus.certificates(bundles);
     return new StartupSummary(
         () ->
             RotationDescriptor.of(
                 rotation,
                 secrets.status(),
                 lookedUp.get(),
-                ApplicationStatus.problem(rotation, secrets, backend)),
+                certificates.status(),
+                ApplicationStatus.problem(rotation, secrets, certificates, backend)),
         prefix -> holder.getObject().sources().describe(prefix),
         endpoint,
         beans);

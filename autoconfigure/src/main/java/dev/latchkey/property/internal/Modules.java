@@ -18,6 +18,7 @@ public final class Modules {
           entry("aws@", "latchkey-aws-secrets-manager"),
           entry("dir@", "latchkey-directory"),
           entry("latchkey.aws", "latchkey-aws-secrets-manager"),
+          entry("latchkey.certificates", "latchkey-certificates"),
           entry("latchkey.datasource", "latchkey-hikari"),
           entry("latchkey.datasources", "latchkey-hikari"),
           entry("latchkey.directory", "latchkey-directory"),

@@ -2,6 +2,7 @@ package dev.latchkey.actuate.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.latchkey.actuate.RotatingCertificates;
 import dev.latchkey.follow.internal.Followers;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.internal.RotationService;
@@ -34,7 +35,11 @@ class RotationHealthIndicatorTests {
           new RotationService(new KeysetRegistry(Map.of()), List.of(), () -> null);
 
       Health health =
-          new RotationHealthIndicator(rotation, secrets, () -> Optional.of("Replace the token"))
+          new RotationHealthIndicator(
+                  rotation,
+                  secrets,
+                  RotatingCertificates.NONE,
+                  () -> Optional.of("Replace the token"))
               .health();
 
       assertThat(health.getStatus()).isEqualTo(Status.UP);

@@ -42,6 +42,7 @@ import org.springframework.web.bind.annotation.RestController;
       "latchkey.keysets.tokens.jwks.path=/jwks",
       "latchkey.keysets.links.template=JWT_HS256",
       "latchkey.keysets.customers.template=AES256_GCM",
+      "latchkey.certificates.web.common-name=localhost",
       "latchkey.security.jwt.keyset=tokens",
       "spring.security.oauth2.resourceserver.jwt.issuer-uri=" + WithoutServletsTests.ISSUER,
       "spring.security.oauth2.resourceserver.jwt.audiences=orders",
@@ -111,7 +112,8 @@ class WithoutServletsTests {
   @Test
   void servesTheJwkSetThePageAndHealth() throws Exception {
     assertThat(JWKSet.parse(get("/jwks", "application/json")).getKeys()).hasSizeGreaterThan(1);
-    assertThat(get("/actuator/rotation", "text/html")).contains("<html", "customers");
+    assertThat(get("/actuator/rotation", "text/html"))
+        .contains("<html", "customers", "CN=localhost");
     assertThat(get("/actuator/rotation/customers", "application/json")).contains("AES256_GCM");
     assertThat(get("/actuator/health", "application/json")).contains("UP");
   }

@@ -36,13 +36,22 @@ class MonitoringIntegrationTests {
   /** For each alert, a meter and the values that call for it. */
   private static final Map<String, Sample> ALERTS =
       Map.of(
-          "LatchkeyKeysetStale", new Sample("latchkey_stale", "1+0x120"),
-          "LatchkeyKeysetFrozen", new Sample("latchkey_frozen", "1+0x120"),
-          "LatchkeyRotationOverdue", new Sample("latchkey_next_step_seconds", "-7200+0x120"),
-          "LatchkeyDestructionWaiting", new Sample("latchkey_destructions_waiting", "1+0x120"),
-          "LatchkeyUsageLimitNear", new Sample("latchkey_usage", "0.8+0x120"),
-          "LatchkeySecretStale", new Sample("latchkey_secret_stale", "1+0x120"),
-          "LatchkeyLeaseExpiring", new Sample("latchkey_secret_lease_seconds", "3600-30x120"));
+          "LatchkeyKeysetStale",
+          new Sample("latchkey_stale", "1+0x120"),
+          "LatchkeyKeysetFrozen",
+          new Sample("latchkey_frozen", "1+0x120"),
+          "LatchkeyRotationOverdue",
+          new Sample("latchkey_next_step_seconds", "-7200+0x120"),
+          "LatchkeyDestructionWaiting",
+          new Sample("latchkey_destructions_waiting", "1+0x120"),
+          "LatchkeyUsageLimitNear",
+          new Sample("latchkey_usage", "0.8+0x120"),
+          "LatchkeySecretStale",
+          new Sample("latchkey_secret_stale", "1+0x120"),
+          "LatchkeyLeaseExpiring",
+          new Sample("latchkey_secret_lease_seconds", "3600-30x120"),
+          "LatchkeyCertificateExpiring",
+          new Sample("latchkey_certificate_remaining_seconds", "14400-60x120"));
 
   private static List<Sample> samples;
 
@@ -51,7 +60,10 @@ class MonitoringIntegrationTests {
     try (ConfigurableApplicationContext application =
         new SpringApplicationBuilder(Application.class)
             .web(WebApplicationType.NONE)
-            .run("--latchkey.store.type=memory", "--latchkey.keysets.orders.template=AES256_GCM")) {
+            .run(
+                "--latchkey.store.type=memory",
+                "--latchkey.keysets.orders.template=AES256_GCM",
+                "--latchkey.certificates.web.common-name=localhost")) {
       application.getBean(RotationService.class).refresh();
       PrometheusMeterRegistry meters = application.getBean(PrometheusMeterRegistry.class);
       new SecretMetrics(LeasedSecret.read("orders-db", Instant.now()), Clock.systemUTC())

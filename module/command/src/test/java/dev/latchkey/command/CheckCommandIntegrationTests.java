@@ -183,6 +183,38 @@ class CheckCommandIntegrationTests {
         .contains("ok       keyset tokens: created by the first startup", "Problems: 1");
   }
 
+  /** The names are those of an instance, which the command does not know. */
+  @Test
+  void checksTheMountsTheRolesAndThePolicyOfCertificates() throws IOException {
+    String pki = SERVER.newName("pki");
+    SERVER.post("sys/mounts/" + pki, Map.of("type", "pki"));
+    SERVER.post(pki + "/root/generate/internal", Map.of("common_name", "Root", "key_type", "ec"));
+    SERVER.post(pki + "/roles/shop", Map.of("key_type", "ec"));
+    configure(
+        """
+        latchkey.certificates:
+          web: {mount: %1$s, role: shop, alt-names: '${POD_NAME}', ip-addresses: '${POD_IP}'}
+          typo: {mount: %1$s, role: shpo, common-name: shop}
+          denied: {mount: %1$s, role: other, common-name: shop}
+          partners: {trust-mounts: nowhere}
+        """
+            .formatted(pki));
+    login(policy().replaceAll(".*/sign/other.*\\n", ""), "");
+
+    Run check = Run.in(project, "check");
+
+    assertThat(check.err()).isEmpty();
+    assertThat(check.out())
+        .contains(
+            "ok       certificate web: trusts %1$s; %1$s/sign/shop signs ec-256 keys"
+                .formatted(pki),
+            "there is no role named 'shpo'",
+            "PROBLEM  certificate denied: permission denied",
+            "path \"%s/sign/other\"".formatted(pki),
+            "has no PKI engine at nowhere",
+            "Problems: 3");
+  }
+
   @Test
   void missingAddressOfTheServerIsReported() {
     Run check = Run.in(project, "check");

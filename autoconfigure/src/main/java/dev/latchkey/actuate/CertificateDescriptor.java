@@ -1,0 +1,35 @@
+package dev.latchkey.actuate;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An SSL bundle whose certificate renews itself. It never contains a private key. A bundle that
+ * only trusts has no certificate: its first six components are null.
+ *
+ * @param serial the serial number, as Vault writes it
+ * @param keyType the type of the key, such as {@code ec-256}
+ * @param signedBy the path that signed the certificate, or the development CA
+ * @param nextRenewal in the past while renewal fails
+ * @param trusts the subject and serial number of each trusted issuer
+ * @param trustConfirmed when the issuers were last read
+ * @param problems what requires attention, each with its fix
+ * @since 0.1
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record CertificateDescriptor(
+    @Nullable String subject,
+    @Nullable String serial,
+    @Nullable String keyType,
+    @Nullable String signedBy,
+    @Nullable Instant expires,
+    @Nullable Instant nextRenewal,
+    List<String> trusts,
+    Instant trustConfirmed,
+    List<String> problems) {
+
+  /** Result of an action on a certificate. */
+  public record Performed(String action, CertificateDescriptor certificate) {}
+}

@@ -1,0 +1,52 @@
+package dev.latchkey.certificates;
+
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * An event in the life of a certificate, as this instance saw it. It holds no private key.
+ *
+ * @since 0.1
+ */
+public sealed interface CertificateEvent {
+
+  /** The name of the SSL bundle. */
+  String certificate();
+
+  /**
+   * A new certificate with a new key is in use.
+   *
+   * @param serial its serial number, as Vault writes it
+   * @param previousSerial the serial number of the certificate that it replaces
+   */
+  record CertificateRenewed(
+      String certificate, String serial, String previousSerial, Instant expires)
+      implements CertificateEvent {}
+
+  /**
+   * A renewal failed; the current certificate stays in use. Published once for each new reason.
+   *
+   * @param problem what failed, and how to fix it
+   */
+  record CertificateRenewalFailed(String certificate, String problem) implements CertificateEvent {}
+
+  /** The certificate expired before Latchkey could renew it. Peers reject it. */
+  record CertificateExpired(String certificate, String serial) implements CertificateEvent {}
+
+  /**
+   * The bundle trusts other issuers than before.
+   *
+   * @param added the subject and serial number of each issuer that is trusted now
+   * @param removed the same of each issuer that is no longer trusted
+   */
+  record TrustChanged(String certificate, List<String> added, List<String> removed)
+      implements CertificateEvent {}
+
+  /**
+   * Reading the issuers of a mount failed; the bundle trusts those that were read last. Published
+   * once for each new reason.
+   *
+   * @param problem what failed, and how to fix it
+   */
+  record TrustRefreshFailed(String certificate, String problem) implements CertificateEvent {}
+}

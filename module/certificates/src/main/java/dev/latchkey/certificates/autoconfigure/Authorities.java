@@ -1,0 +1,79 @@
+package dev.latchkey.certificates.autoconfigure;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.certificates.internal.issuing.CertificateAuthority;
+import dev.latchkey.certificates.internal.issuing.DevelopmentCa;
+import dev.latchkey.certificates.internal.issuing.PkiEngine;
+import dev.latchkey.internal.Shell;
+import dev.latchkey.store.Backend;
+import dev.latchkey.vault.internal.client.VaultConnection;
+import dev.latchkey.vault.internal.engine.VaultServer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.Environment;
+
+/** Chooses who signs: Vault if the application uses it, or else a development CA. */
+final class Authorities {
+
+  private static final Logger logger = LoggerFactory.getLogger(Authorities.class);
+  private static final String EMBEDDED = "file";
+
+  /** No other store is encrypted as a whole and belongs to one process. */
+  private static final Set<String> FOR_DEVELOPMENT = Set.of(EMBEDDED, "memory");
+
+  private Authorities() {}
+
+  static CertificateAuthority open(Backend backend, Environment environment) {
+    Optional<VaultConnection> vault = vault(backend);
+    if (vault.isPresent()) {
+      return new PkiEngine(vault.get());
+    }
+    DevelopmentCa ca = DevelopmentCa.in(backend.keysets());
+    logger.warn(
+        "Certificates are signed by a development CA, because Vault is not in use. {}",
+        backend.type().equals(EMBEDDED)
+            ? "To trust it: " + Shell.command("curl --cacert %s", export(ca, environment))
+            : "It ends with this process.");
+    return ca;
+  }
+
+  /**
+   * The application's connection to Vault; empty if a development CA signs.
+   *
+   * @throws LatchkeyException if there is neither
+   */
+  static Optional<VaultConnection> vault(Backend backend) {
+    Optional<VaultConnection> vault = VaultServer.of(backend.connections());
+    if (vault.isEmpty() && !FOR_DEVELOPMENT.contains(backend.type())) {
+      throw new LatchkeyException(
+          "latchkey.certificates requires Vault, but latchkey.vault.uri is not set",
+          "Set latchkey.vault.uri to a server with a PKI engine. A development CA signs only on the embedded store, not on the store '%s'."
+              .formatted(backend.type()));
+    }
+    return vault;
+  }
+
+  /** Writes the public certificate next to the store's file. */
+  private static Path export(DevelopmentCa ca, Environment environment) {
+    String directory =
+        Binder.get(environment)
+            .bind("latchkey.store.file.directory", String.class)
+            .orElse(".latchkey");
+    Path file = Path.of(directory, "development-ca.pem").toAbsolutePath().normalize();
+    try {
+      Files.deleteIfExists(file); // does not write through a link
+      return Files.writeString(file, ca.pem());
+    } catch (IOException ex) {
+      throw new LatchkeyException(
+          "Cannot write the certificate of the development CA to " + file,
+          "Remove what is at that path, and make its directory writable.",
+          ex);
+    }
+  }
+}

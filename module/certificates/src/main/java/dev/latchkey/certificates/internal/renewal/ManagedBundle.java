@@ -1,0 +1,165 @@
+package dev.latchkey.certificates.internal.renewal;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.StoreUnavailableException;
+import dev.latchkey.actuate.CertificateDescriptor;
+import dev.latchkey.certificates.CertificateEvent.TrustChanged;
+import dev.latchkey.certificates.CertificateEvent.TrustRefreshFailed;
+import dev.latchkey.certificates.internal.bundle.LiveBundle;
+import dev.latchkey.certificates.internal.issuing.Identity;
+import dev.latchkey.certificates.internal.issuing.X509;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Puts the newest certificate and the newest issuers into one bundle, whichever changes. */
+final class ManagedBundle {
+
+  private static final Logger logger = LoggerFactory.getLogger(ManagedBundle.class);
+
+  private final String name;
+  private final List<MountIssuers> mounts;
+  private final @Nullable Renewal renewal;
+  private final Consumer<Object> events;
+  private final LiveBundle bundle;
+  private @Nullable Identity identity;
+  private volatile List<X509Certificate> trusted;
+
+  /**
+   * @param mounts those whose issuers the bundle trusts
+   * @param renewal null for a bundle that only trusts
+   */
+  ManagedBundle(
+      CertificateDefinition definition,
+      List<MountIssuers> mounts,
+      @Nullable Renewal renewal,
+      Consumer<Object> events) {
+    this.name = definition.name();
+    this.mounts = mounts;
+    this.renewal = renewal;
+    this.events = events;
+    this.identity = renewal == null ? null : renewal.identity();
+    this.trusted = issuers(mounts);
+    this.bundle = new LiveBundle(name, definition.options(), identity, trusted);
+  }
+
+  /** Updates the bundle from now on. */
+  void connect() {
+    mounts.forEach(
+        each ->
+            each.listen(
+                this::polled, problem -> events.accept(new TrustRefreshFailed(name, problem))));
+    if (renewal != null) {
+      renewal.publishTo(this::renewed);
+    }
+  }
+
+  private static List<X509Certificate> issuers(List<MountIssuers> mounts) {
+    return mounts.stream().flatMap(each -> each.trusted().stream()).distinct().toList();
+  }
+
+  private synchronized void renewed(Identity next) {
+    bundle.update(next, trusted);
+    identity = next;
+  }
+
+  /** A listener may renew the certificate, so the event is published without the lock. */
+  private void polled() {
+    trustNewest().ifPresent(events);
+  }
+
+  private synchronized Optional<TrustChanged> trustNewest() {
+    List<X509Certificate> next = issuers(mounts);
+    TrustChanged change = new TrustChanged(name, without(next, trusted), without(trusted, next));
+    if (change.added().isEmpty() && change.removed().isEmpty()) {
+      bundle.catchUp();
+      return Optional.empty();
+    }
+    bundle.update(identity, next);
+    trusted = next;
+    logger.info(
+        "Certificate {}: trusted issuers changed: added {}, removed {}",
+        name,
+        change.added(),
+        change.removed());
+    return Optional.of(change);
+  }
+
+  private static List<String> without(List<X509Certificate> all, List<X509Certificate> others) {
+    return all.stream().filter(each -> !others.contains(each)).map(X509::describe).toList();
+  }
+
+  /** Reads the issuers, and renews the certificate. */
+  void rotate() {
+    try {
+      mounts.forEach(MountIssuers::poll);
+    } catch (LatchkeyException ex) {
+      if (renewal == null || ex instanceof StoreUnavailableException) {
+        throw ex;
+      }
+      // a mount that is only trusted must not keep an operator from replacing a key
+      logger.warn("Certificate {}: {}", name, ex.getMessage());
+    }
+    if (renewal != null) {
+      renewal.renewNow();
+    }
+  }
+
+  LiveBundle bundle() {
+    return bundle;
+  }
+
+  CertificateDescriptor status() {
+    List<String> trusts = trusted.stream().map(X509::describe).toList();
+    Instant confirmed =
+        mounts.stream().map(MountIssuers::confirmedAt).min(Comparator.naturalOrder()).orElseThrow();
+    if (renewal == null) {
+      return new CertificateDescriptor(
+          null, null, null, null, null, null, trusts, confirmed, problems());
+    }
+    RenewalState state = renewal.state();
+    Identity own = state.identity();
+    return new CertificateDescriptor(
+        X509.subject(own.certificate()),
+        X509.serial(own.certificate()),
+        own.type().toString(),
+        renewal.signer(),
+        own.notAfter(),
+        state.due().truncatedTo(ChronoUnit.SECONDS),
+        trusts,
+        confirmed,
+        problems());
+  }
+
+  private List<String> problems() {
+    List<String> problems = new ArrayList<>();
+    if (renewal != null && renewal.hasExpired()) {
+      problems.add("expired at %s, and peers reject it.".formatted(renewal.identity().notAfter()));
+    }
+    Optional.ofNullable(renewal)
+        .map(Renewal::problem)
+        .ifPresent(each -> problems.add("renewal failed: " + each));
+    mounts.stream()
+        .map(MountIssuers::problem)
+        .filter(Objects::nonNull)
+        .forEach(each -> problems.add("its trusted issuers may be outdated: " + each));
+    if (trusted.isEmpty()) {
+      problems.add(
+          "it trusts no issuer, and rejects every peer. Add a CA to one of its trust-mounts.");
+    }
+    if (bundle.hasFailedHandler()) {
+      problems.add(
+          "an update handler failed, so its consumer may use an earlier certificate. The log names the handler.");
+    }
+    return problems;
+  }
+}

@@ -1,0 +1,184 @@
+package dev.latchkey.certificates.internal.renewal;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.certificates.internal.issuing.CertificateAuthority;
+import dev.latchkey.certificates.internal.issuing.CertificateAuthority.Issuer;
+import dev.latchkey.certificates.internal.issuing.X509;
+import dev.latchkey.follow.internal.Followed;
+import dev.latchkey.follow.internal.Pacing;
+import dev.latchkey.follow.internal.Step;
+import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Polls the issuers of one mount, for all bundles that trust it. */
+public final class MountIssuers implements Followed {
+
+  private static final Logger logger = LoggerFactory.getLogger(MountIssuers.class);
+
+  private final String mount;
+  private final String property;
+  private final CertificateAuthority authority;
+  private final Duration interval;
+  private final Clock clock;
+  private final Pacing pacing = new Pacing(new SecureRandom());
+  private final Problem problem = new Problem();
+  private final Set<X509Certificate> chainOnly = new HashSet<>();
+  private final Set<X509Certificate> removed = ConcurrentHashMap.newKeySet();
+  private final List<Runnable> afterPoll = new CopyOnWriteArrayList<>();
+  private final List<Consumer<String>> afterFailure = new CopyOnWriteArrayList<>();
+
+  /** Each trusted issuer, with the time at which this instance first saw it. */
+  private volatile Map<X509Certificate, Instant> trusted = Map.of();
+
+  private volatile Instant confirmedAt = Instant.EPOCH;
+
+  private MountIssuers(
+      String mount,
+      String property,
+      CertificateAuthority authority,
+      Duration interval,
+      Clock clock) {
+    this.mount = mount;
+    this.property = property;
+    this.authority = authority;
+    this.interval = interval;
+    this.clock = clock;
+  }
+
+  /**
+   * Reads the issuers for the first time.
+   *
+   * @param property the property that names the mount, for messages
+   * @throws LatchkeyException if there is none to trust
+   */
+  public static MountIssuers open(
+      String mount,
+      String property,
+      CertificateAuthority authority,
+      Duration interval,
+      Clock clock) {
+    MountIssuers issuers = new MountIssuers(mount, property, authority, interval, clock);
+    issuers.read();
+    if (issuers.trusted.isEmpty()) {
+      throw new LatchkeyException(
+          "The mount %s has no issuer that is valid and not revoked".formatted(mount),
+          "Set %s to the mount of a PKI engine, or give the mount a CA: `vault write %s/root/generate/internal common_name=NAME`."
+              .formatted(property, mount));
+    }
+    return issuers;
+  }
+
+  @Override
+  public String description() {
+    return "Issuers of " + mount;
+  }
+
+  @Override
+  public Step step() {
+    try {
+      poll();
+      pacing.succeeded();
+      return new Step(pacing.jittered(interval), false);
+    } catch (RuntimeException ex) {
+      problem
+          .failed(ex)
+          .ifPresent(
+              text -> {
+                logger.warn("{}: refresh failed: {}", description(), text);
+                afterFailure.forEach(each -> each.accept(text));
+              });
+      return new Step(pacing.backoff(interval), false);
+    }
+  }
+
+  /** Reads the issuers now, and updates the bundles that trust them. */
+  void poll() {
+    read();
+    afterPoll.forEach(Runnable::run);
+  }
+
+  private synchronized void read() {
+    List<Issuer> issuers = authority.issuers(mount, property);
+    Instant now = clock.instant();
+    issuers.stream()
+        .filter(each -> completesChain(each, issuers))
+        .forEach(each -> chainOnly.add(each.certificate()));
+    Map<X509Certificate, Instant> next = new LinkedHashMap<>();
+    for (Issuer each : issuers) {
+      X509Certificate certificate = each.certificate();
+      if (!each.revoked()
+          && !chainOnly.contains(certificate)
+          && X509.end(certificate).isAfter(Instant.now())) {
+        next.put(certificate, trusted.getOrDefault(certificate, now));
+      }
+    }
+    trusted.keySet().stream().filter(each -> !next.containsKey(each)).forEach(removed::add);
+    trusted = next;
+    confirmedAt = now;
+    problem.solved();
+  }
+
+  /**
+   * Whether a CA is in the mount only as the parent of another. Trusting it would accept all its
+   * other intermediate CAs, and also one that was removed from the mount.
+   */
+  private static boolean completesChain(Issuer parent, List<Issuer> all) {
+    return !parent.hasKey()
+        && all.stream()
+            .map(Issuer::certificate)
+            .filter(each -> !each.getPublicKey().equals(parent.certificate().getPublicKey()))
+            .anyMatch(each -> X509.isSignedBy(each, parent.certificate()));
+  }
+
+  void listen(Runnable polled, Consumer<String> failed) {
+    afterPoll.add(polled);
+    afterFailure.add(failed);
+  }
+
+  Set<X509Certificate> trusted() {
+    return trusted.keySet();
+  }
+
+  /** Since when this instance knows the issuer of a certificate; empty if it is not trusted. */
+  Optional<Instant> knowsIssuerSince(X509Certificate certificate) {
+    return trusted.entrySet().stream()
+        .filter(each -> X509.isSignedBy(certificate, each.getKey()))
+        .map(Map.Entry::getValue)
+        .min(Comparator.naturalOrder());
+  }
+
+  /** Whether the issuer of a certificate was trusted, and no longer is. */
+  boolean lostIssuerOf(X509Certificate certificate) {
+    return removed.stream().anyMatch(each -> X509.isSignedBy(certificate, each))
+        && knowsIssuerSince(certificate).isEmpty();
+  }
+
+  /** The time in which every instance that polls as often as this one notices a new issuer. */
+  Duration propagation() {
+    return interval.multipliedBy(2);
+  }
+
+  Instant confirmedAt() {
+    return confirmedAt;
+  }
+
+  @Nullable String problem() {
+    return problem.text();
+  }
+}
