@@ -4,6 +4,7 @@
 #   benchmarks/run.sh [--conscrypt] calls [JMH options]
 #   benchmarks/run.sh [--conscrypt] calls-in-turns [threads [rounds]]
 #   benchmarks/run.sh entities [rounds]
+#   benchmarks/run.sh handshakes [rounds]
 #   benchmarks/run.sh many-keysets [keysets]
 #   benchmarks/run.sh re-encryption [rows [times]]
 #   benchmarks/run.sh rotations [JMH options]
@@ -25,6 +26,7 @@ case $what in
   entities)
     module=benchmarks/entities
     main=dev.latchkey.benchmarks.entities.Reading ;;
+  handshakes) main=dev.latchkey.benchmarks.Handshakes ;;
   many-keysets) main=dev.latchkey.benchmarks.ManyKeysets ;;
   re-encryption) main=dev.latchkey.benchmarks.ReEncryption ;;
   rotations)
@@ -32,7 +34,7 @@ case $what in
     set -- CallBenchmark -bm thrpt,sample -p size=16,256,4096 \
       -p through=tink,delegate,injected,rotating "$@" ;;
   start-up) main=dev.latchkey.benchmarks.StartUp ;;
-  *) sed -n '2,10s/^# \{0,1\}//p' "$0" >&2; exit 2 ;;
+  *) sed -n '2,11s/^# \{0,1\}//p' "$0" >&2; exit 2 ;;
 esac
 
 mvn -q -f "$root/pom.xml" -pl "$module" -am -DskipTests $profile \

@@ -29,7 +29,8 @@ import org.springframework.util.FileSystemUtils;
 record StartUpRounds(int rounds, DistantServer distant) {
 
   /** What other benchmarks and the tests need. Classes are shared only if they are all in jars. */
-  private static final List<String> UNUSED = List.of("conscrypt-", "test-classes");
+  private static final List<String> UNUSED =
+      List.of("conscrypt-", "test-classes", "latchkey-certificates", "bcpkix-", "bcutil-");
 
   private static final String ARCHIVE = "classes.jsa";
 

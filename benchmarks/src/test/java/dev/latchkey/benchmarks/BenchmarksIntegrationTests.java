@@ -33,6 +33,12 @@ class BenchmarksIntegrationTests {
   }
 
   @Test
+  void measuresHandshakes() throws Exception {
+    assertThat(output(Handshakes::main, "1"))
+        .containsPattern("TLSv1.3 \\| [\\d.]+ \\| [\\d.]+ \\|");
+  }
+
+  @Test
   void measuresReEncryption() throws Exception {
     assertThat(output(ReEncryption::main, "1000 1")).contains("1,000 rows: by hand");
   }
