@@ -150,7 +150,9 @@ final class EncryptColumnCommand implements Callable<Integer> {
               .anyMatch(each -> each.prefix().equals(SecretReference.VAULT))) {
         throw ex;
       }
-      console.line("Counting without keysets: %s", String.valueOf(ex.getMessage()));
+      console.line(
+          "Counting without keysets, which only --apply needs: %s",
+          String.valueOf(ex.getMessage()));
       return null;
     }
   }
@@ -170,7 +172,13 @@ final class EncryptColumnCommand implements Callable<Integer> {
       if (apply) {
         throw ex;
       }
-      console.line("Counting without keyset %s: %s", keyset, String.valueOf(ex.getMessage()));
+      console.line(
+          "Counting without keyset %s, which only --apply needs: %s",
+          keyset, String.valueOf(ex.getMessage()));
+      if (backend != null && backend.type().equals("vault")) {
+        console.line(
+            "  If the keyset is new, write the application's policy again before you deploy.");
+      }
       return Optional.empty();
     }
   }

@@ -99,6 +99,7 @@ class MigrateCommandTests {
                   + spring.datasource.password: ${vault@secret/shop#spring.datasource.password}
             """,
             "+ spring.datasource.url: …${vault@secret/shop#spring.datasource.url}…",
+            "+ shop.token: ${SHOP_TOKEN:${vault@secret/shop#shop.token}}",
             "${vault@secret/shop/prod#spring.datasource.password}",
             "Nothing was changed.")
         .doesNotContain(CANARY);

@@ -17,6 +17,7 @@ import dev.latchkey.command.migrate.internal.Jasypt;
 import dev.latchkey.command.migrate.internal.Migration;
 import dev.latchkey.command.migrate.internal.NewPolicies;
 import dev.latchkey.command.migrate.internal.Plan;
+import dev.latchkey.command.migrate.internal.StoreName;
 import dev.latchkey.internal.ByteOrderMark;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.store.Backend;
@@ -172,7 +173,7 @@ public final class MigrateCommand implements Callable<Integer> {
       new Migration(backend.secrets(), line -> console.print(line + "\n")).run(plan);
     }
     warnOfOtherStores(plan);
-    String name = Plan.name(path(environment).replaceFirst(".*/", ""));
+    String name = StoreName.of(path(environment).replaceFirst(".*/", ""));
     return environment.containsProperty("latchkey.vault.uri")
         ? new NewPolicies(project, console).print(name, plan)
         : List.of();
@@ -227,7 +228,7 @@ public final class MigrateCommand implements Callable<Integer> {
 
   private String name(ConfigurableEnvironment environment) {
     String directory = String.valueOf(project.directory().getFileName());
-    return Plan.name(environment.getProperty("spring.application.name", directory));
+    return StoreName.of(environment.getProperty("spring.application.name", directory));
   }
 
   private @Nullable Jasypt jasypt(ConfigurableEnvironment environment) throws IOException {

@@ -61,7 +61,7 @@ record Activation(@Nullable String profile, List<String> expressions, String pla
             .replaceAll("\\s*\\|\\s*", "-or-");
     return Stream.of(profile, condition, platform.isEmpty() ? "" : "on-" + platform)
         .filter(each -> each != null && !each.isEmpty())
-        .map(each -> "/" + Plan.name(each).replaceAll("-*-(and|or|not)-+", "-$1-"))
+        .map(each -> "/" + StoreName.of(each).replaceAll("-*-(and|or|not)-+", "-$1-"))
         .collect(joining());
   }
 

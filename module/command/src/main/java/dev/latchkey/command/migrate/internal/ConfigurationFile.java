@@ -149,7 +149,7 @@ record ConfigurationFile(
     for (TextFile each : files) {
       Matcher variant = pattern.matcher(each.name());
       if (variant.matches()) {
-        found.add(of(each, "/" + Plan.name(name), variant));
+        found.add(of(each, "/" + StoreName.of(name), variant));
       }
     }
     return found.stream();

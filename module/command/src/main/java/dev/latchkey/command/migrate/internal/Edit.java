@@ -16,6 +16,10 @@ record Edit(Setting setting, String name, String value) {
   private static final Pattern REFERENCE =
       Pattern.compile("\\$\\{vault@[^{}]*}|(?:optional:)?latchkey:[^,]*");
 
+  /** Variables whose last default is a reference, and nothing else. */
+  private static final Pattern DEFAULT =
+      Pattern.compile("(?:\\$\\{[\\w.-]++:)++\\$\\{vault@[^{}]*+}++");
+
   private static final Pattern PLAIN_YAML =
       Pattern.compile("(?![\\s\\S]*(?:: |:$| #|\\s$|\\R))[A-Za-z0-9$/][\\s\\S]*");
 
@@ -103,7 +107,7 @@ record Edit(Setting setting, String name, String value) {
     if (value.equals(setting.value()) || !reference.find()) {
       return "****";
     }
-    return reference.matches()
+    return reference.matches() || DEFAULT.matcher(value).matches()
         ? value
         : reference.reset().results().map(each -> each.group() + "…").collect(joining("", "…", ""));
   }

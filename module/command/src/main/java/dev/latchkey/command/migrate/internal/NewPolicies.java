@@ -39,7 +39,7 @@ public record NewPolicies(Project project, Console console) {
           commands.add(
               advice(each)
                   .writePolicy(
-                      Plan.name(name + "-" + String.join("-", each.names())),
+                      StoreName.of(name + "-" + String.join("-", each.names())),
                       Project.namespace(environment)));
           read.forEach(uncovered::remove);
         }

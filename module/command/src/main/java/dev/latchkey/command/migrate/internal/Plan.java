@@ -259,7 +259,7 @@ public final class Plan {
   /** A value can have several secrets: those that were moved before count. */
   private static String field(Setting setting, String value) {
     int moved = value.split("\\$\\{vault@", -1).length - 1;
-    return name(setting.name()) + (moved == 0 ? "" : "-" + (moved + 1));
+    return StoreName.of(setting.name()) + (moved == 0 ? "" : "-" + (moved + 1));
   }
 
   private String add(Secret secret) {
@@ -278,12 +278,5 @@ public final class Plan {
               .formatted(secret));
     }
     return secret.reference();
-  }
-
-  /** A text as the name of a path or a field in the store. */
-  public static String name(String text) {
-    return text.replaceAll("[^A-Za-z0-9._-]+", "-")
-        .replaceAll("\\.{2,}", ".")
-        .replaceAll("^[-.]+|[-.]+$", "");
   }
 }
