@@ -7,7 +7,7 @@ import org.springframework.core.env.PropertySource;
 
 /**
  * Finds the profiles that make no difference to a configuration, which are usually mistyped. That
- * is no error, since only beans may depend on a profile.
+ * is not an error, since only beans may depend on a profile.
  */
 record UnusedProfiles(Function<List<String>, ConfigurableEnvironment> reader) {
 

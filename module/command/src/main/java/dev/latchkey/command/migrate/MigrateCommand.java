@@ -165,7 +165,7 @@ public final class MigrateCommand implements Callable<Integer> {
             : "\nNothing was changed.\n");
   }
 
-  /** Returns what remains to do by hand. */
+  /** Returns the steps to do by hand. */
   private List<String> apply(Plan plan, ConfigurableEnvironment environment) {
     failWithoutStore(plan, environment);
     try (Backend backend = project.open(null, true)) {

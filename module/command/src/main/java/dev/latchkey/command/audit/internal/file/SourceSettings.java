@@ -103,7 +103,7 @@ final class SourceSettings {
         && follows(1)
         && !calls.isEmpty()
         && calls.element().argument() > 0) {
-      // APIs take passwords as characters, such as KeyStore.load
+      // APIs such as KeyStore.load expect a password as characters
       renameLast(Form.CREDENTIAL, "password");
     } else if (token.isWord()
         && follows(3)

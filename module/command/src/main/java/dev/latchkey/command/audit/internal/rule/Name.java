@@ -53,7 +53,7 @@ record Name(String text, List<String> words) {
           """
           api secret private access signing sign signature signer encryption encrypt encryptor
           decrypt decryption crypto cipher server account shared master me hmac jwt aes des rsa
-          write auth license licence sdk service mch merchant pay v3 security subscription
+          write auth license sdk service mch merchant pay v3 security subscription
           """);
 
   /** What is random, but public. */
@@ -138,6 +138,7 @@ record Name(String text, List<String> words) {
         || SECRET.matcher(word).matches()
         || TOKEN.matcher(word).matches()
         || (word.equals("key") && KEYS.contains(last(index + 1)))
+        || (word.equals("key") && last(index + 1).matches("licen[cs]e"))
         || (word.equals("cookie") && last(index + 1).equals("erlang"))
         || (word.endsWith("s") && isOfSeveral(index));
   }
