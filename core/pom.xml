@@ -83,6 +83,8 @@
         <configuration>
           <testExcludes>
             <testExclude>dev/latchkey/test/internal/database/**</testExclude>
+            <testExclude>dev/latchkey/test/SecretClientContract.java</testExclude>
+            <testExclude>dev/latchkey/test/ConnectionDetailsContract.java</testExclude>
           </testExcludes>
         </configuration>
       </plugin>

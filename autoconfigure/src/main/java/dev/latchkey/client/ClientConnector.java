@@ -1,31 +1,29 @@
 package dev.latchkey.client;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.annotation.internal.ConfiguredNames;
-import dev.latchkey.internal.NearestName;
-import dev.latchkey.secret.RotatingSecret;
-import dev.latchkey.secret.SecretReference;
+import dev.latchkey.client.ClientSecrets.SecretBeans;
+import dev.latchkey.client.SecretClients.Connector;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.service.connection.ConnectionDetails;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
 /** Connects the clients of one kind to their secrets. */
-final class ClientConnector<T> {
+final class ClientConnector<T> implements Connector {
 
   private static final Logger logger = LoggerFactory.getLogger(SecretClient.class);
 
   private final SecretClient<T> client;
   private final ConfigurableListableBeanFactory beans;
-  private final Environment environment;
+  private final SecretBeans secretBeans;
   private final ClientSecrets secrets;
   private final Set<String> asked = ConcurrentHashMap.newKeySet();
 
@@ -33,7 +31,7 @@ final class ClientConnector<T> {
       SecretClient<T> client, ConfigurableListableBeanFactory beans, Environment environment) {
     this.client = client;
     this.beans = beans;
-    this.environment = environment;
+    this.secretBeans = new SecretBeans(beans, environment);
     this.secrets = new ClientSecrets(client, beans, environment);
   }
 
@@ -41,34 +39,58 @@ final class ClientConnector<T> {
     return client;
   }
 
-  Stream<String> prefixes() {
+  @Override
+  public Stream<String> prefixes() {
     return Stream.concat(Stream.of(client.prefix()), Stream.ofNullable(client.namedPrefix()));
   }
 
-  Stream<ClientSecret> secrets() {
+  @Override
+  public Stream<ClientSecret> secrets() {
     return secrets.all();
   }
 
-  void connectBean(Object bean, String name) {
-    if (client.type() == client.beanType() && client.type().isInstance(bean)) {
+  @Override
+  public void connectBean(Object bean, String name) {
+    if (isClient(bean) && !(client instanceof ReplacingSecretClient)) {
       connect(bean, name);
     }
   }
 
-  void connect(Object instance, String bean) {
-    if (!secrets.isEmpty()) {
-      secrets.of(bean).ifPresent(secret -> connect(client.type().cast(instance), bean, secret));
+  @Override
+  public Object replaceBean(Object bean, String name) {
+    if (!isClient(bean) || !(client instanceof ReplacingSecretClient<T> replacing)) {
+      return bean;
     }
+    T original = client.type().cast(bean);
+    T replacement =
+        connect(bean, name)
+            .map(credentials -> replacing.replace(original, name, credentials))
+            .orElse(original);
+    if (replacement != original) {
+      secretBeans.closeWith(name, replacement, secrets.of(name).stream());
+    }
+    return replacement;
   }
 
-  private void connect(T instance, String bean, ClientSecret secret) {
+  private boolean isClient(Object bean) {
+    return client.type() == client.beanType() && client.type().isInstance(bean);
+  }
+
+  /** Returns the credentials, unless the client is left alone. */
+  Optional<RotatingCredentials> connect(Object instance, String bean) {
+    return secrets.isEmpty()
+        ? Optional.empty()
+        : secrets.of(bean).flatMap(secret -> connect(client.type().cast(instance), bean, secret));
+  }
+
+  private Optional<RotatingCredentials> connect(T instance, String bean, ClientSecret secret) {
     asked.add(bean);
-    if (client.accepts(instance) && !yields(bean, secret)) {
-      RotatingCredentials credentials =
-          new RotatingCredentials(rotatingSecret(bean, secret), secret, null);
-      credentials.current();
-      client.connect(instance, bean, credentials);
+    if (!client.accepts(instance) || yields(bean, secret)) {
+      return Optional.empty();
     }
+    RotatingCredentials credentials = secretBeans.credentials(bean, secret);
+    client.connect(instance, bean, credentials);
+    return Optional.of(credentials);
   }
 
   /** Whether connection details other than Boot's own, such as those of a container, win. */
@@ -106,53 +128,31 @@ final class ClientConnector<T> {
         .filter(each -> client.type() != client.beanType() || createdWith.contains(each));
   }
 
-  /** The secret outlives the client: connections are closed before the lease is revoked. */
-  private RotatingSecret rotatingSecret(String client, ClientSecret secret) {
-    String bean =
-        Arrays.stream(beans.getBeanNamesForType(RotatingSecret.class, true, false))
-            .filter(
-                each ->
-                    BeanFactoryAnnotationUtils.isQualifierMatch(secret.name()::equals, each, beans))
-            .findFirst()
-            .orElseThrow(() -> unknown(secret));
-    beans.registerDependentBean(bean, client);
-    return beans.getBean(bean, RotatingSecret.class);
-  }
-
-  private LatchkeyException unknown(ClientSecret secret) {
-    String name = secret.name();
-    if (SecretReference.isReference(name)) {
-      return new LatchkeyException(
-          "%s: expected the name of a secret, not a reference".formatted(secret.describe()),
-          "Set latchkey.secrets.<name>.reference=%s, and use that name here.".formatted(name));
-    }
-    return new LatchkeyException(
-        "%s: there is no secret named '%s'".formatted(secret.describe(), name),
-        NearestName.of(name, ConfiguredNames.secretsIn(environment))
-            .map("Did you mean '%s'?"::formatted)
-            .orElse("Add latchkey.secrets.%s.reference=vault@secret/%s.".formatted(name, name)));
-  }
-
   /** Connects what no post-processor saw, such as the product of a factory bean. */
-  void complete() {
+  @Override
+  public void complete() {
     if (secrets.isEmpty()) {
       return;
     }
     secrets.requireKnownNames();
-    List<String> names = secrets.beanNames();
-    if (names.isEmpty() && asked.isEmpty()) {
-      secrets
-          .all()
-          .forEach(
-              each ->
-                  logger.warn(
-                      "{} is not used: there is no {}",
-                      each.describe(),
-                      client.beanType().getSimpleName()));
-    }
-    names.stream()
+    secrets.beanNames().stream()
         .filter(name -> beans.containsSingleton(name) && !asked.contains(name))
         .forEach(this::completeOne);
+  }
+
+  /** Warns if none of the connectors of one prefix, such as blocking and reactive, has a client. */
+  static void warnIfUnused(List<ClientConnector<?>> samePrefix) {
+    ClientConnector<?> first = samePrefix.get(0);
+    if (!first.secrets.isEmpty() && samePrefix.stream().noneMatch(ClientConnector::hasClient)) {
+      String type = first.client.beanType().getSimpleName();
+      first
+          .secrets()
+          .forEach(each -> logger.warn("{} is not used: there is no {}", each.describe(), type));
+    }
+  }
+
+  private boolean hasClient() {
+    return !asked.isEmpty() || !secrets.beanNames().isEmpty();
   }
 
   private void completeOne(String name) {

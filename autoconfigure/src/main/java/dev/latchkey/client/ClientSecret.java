@@ -2,10 +2,18 @@ package dev.latchkey.client;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.JsonObjects;
+import dev.latchkey.internal.NearestName;
 import dev.latchkey.internal.Printable;
+import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.secret.SecretValue;
+import java.util.Collection;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
@@ -73,6 +81,95 @@ record ClientSecret(
       return Optional.ofNullable(secret)
           .filter(ClientSecret::isNamed)
           .map(name -> new ClientSecret(prefix, name, usernameField, passwordField));
+    }
+  }
+
+  /** The properties of several clients below one prefix, by the names as they are written. */
+  record NamedSettings(String prefix, Map<String, Settings> settings) {
+
+    static final NamedSettings NONE = new NamedSettings("", Map.of());
+
+    /** Looks before it binds: most applications have no such properties. */
+    static NamedSettings below(String prefix, Environment environment) {
+      return new NamedSettings(
+          prefix,
+          EffectiveProperty.existsBelow(prefix, environment)
+              ? Binder.get(environment)
+                  .bindOrCreate(prefix, Bindable.mapOf(String.class, Settings.class))
+              : Map.of());
+    }
+
+    Stream<ClientSecret> secrets() {
+      return settings.entrySet().stream().flatMap(entry -> secret(entry).stream());
+    }
+
+    boolean has(String name) {
+      return entry(name).isPresent();
+    }
+
+    /**
+     * The secret of one client.
+     *
+     * @throws LatchkeyException if the client has other properties, but not that of the secret
+     */
+    Optional<ClientSecret> secretOf(String name) {
+      return entry(name).flatMap(this::required);
+    }
+
+    private Optional<Map.Entry<String, Settings>> entry(String name) {
+      return Optional.ofNullable(settings.get(name))
+          .map(exact -> Map.entry(name, exact))
+          .or(
+              () ->
+                  settings.entrySet().stream()
+                      .filter(entry -> isName(entry.getKey(), name))
+                      .findFirst());
+    }
+
+    private Optional<ClientSecret> required(Map.Entry<String, Settings> entry) {
+      if (entry.getValue().secret() == null) {
+        throw new LatchkeyException(
+            "%s.%s.secret is not set".formatted(prefix, entry.getKey()),
+            "Name a secret of latchkey.secrets, or remove the other properties of this bean.");
+      }
+      return secret(entry);
+    }
+
+    private Optional<ClientSecret> secret(Map.Entry<String, Settings> entry) {
+      return entry.getValue().below(prefix + "." + entry.getKey());
+    }
+
+    /**
+     * Fails if a property names a client that does not exist.
+     *
+     * @param kind what messages call a client
+     * @param remedy for a name that is not close to a known one
+     */
+    void requireKnown(Collection<String> known, String kind, String remedy) {
+      for (String name : settings.keySet()) {
+        if (known.stream().noneMatch(each -> isName(name, each))) {
+          throw new LatchkeyException(
+              "%s.%s: there is no %s named '%s' (found %s)"
+                  .formatted(
+                      prefix,
+                      name,
+                      kind,
+                      name,
+                      known.isEmpty() ? "none" : String.join(", ", known)),
+              NearestName.of(name, known)
+                  .map(nearest -> "Did you mean %s.%s?".formatted(prefix, nearest))
+                  .orElse(remedy));
+        }
+      }
+    }
+
+    /** Environment variables have neither upper case nor dashes. */
+    private static boolean isName(String written, String name) {
+      return relaxed(written).equals(relaxed(name));
+    }
+
+    private static String relaxed(String name) {
+      return name.replace("-", "").replace("_", "").toLowerCase(Locale.ROOT);
     }
   }
 }

@@ -1,20 +1,24 @@
 package dev.latchkey.client;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.annotation.internal.ConfiguredNames;
+import dev.latchkey.client.ClientSecret.NamedSettings;
 import dev.latchkey.client.ClientSecret.Settings;
 import dev.latchkey.internal.NearestName;
 import dev.latchkey.property.internal.EffectiveProperty;
+import dev.latchkey.secret.RotatingSecret;
+import dev.latchkey.secret.SecretReference;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
-import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
@@ -24,37 +28,31 @@ final class ClientSecrets {
   private final SecretClient<?> client;
   private final ConfigurableListableBeanFactory beans;
   private final Optional<ClientSecret> primary;
-  private final Map<String, Settings> named;
+  private final NamedSettings named;
 
   ClientSecrets(
       SecretClient<?> client, ConfigurableListableBeanFactory beans, Environment environment) {
     this.client = client;
     this.beans = beans;
+    // looks before it binds: most applications have a secret for one of these clients at most
     this.primary =
-        bind(client.prefix(), Bindable.of(Settings.class), environment)
-            .flatMap(settings -> settings.below(client.prefix()));
+        EffectiveProperty.existsBelow(client.prefix(), environment)
+            ? Binder.get(environment)
+                .bindOrCreate(client.prefix(), Settings.class)
+                .below(client.prefix())
+            : Optional.empty();
+    String namedPrefix = client.namedPrefix();
     this.named =
-        Optional.ofNullable(client.namedPrefix())
-            .flatMap(
-                prefix -> bind(prefix, Bindable.mapOf(String.class, Settings.class), environment))
-            .orElseGet(Map::of);
-  }
-
-  /** Looks before it binds: most applications have a secret for one of these clients at most. */
-  private static <T> Optional<T> bind(String prefix, Bindable<T> type, Environment environment) {
-    return EffectiveProperty.existsBelow(prefix, environment)
-        ? Optional.of(Binder.get(environment).bindOrCreate(prefix, type))
-        : Optional.empty();
+        namedPrefix == null ? NamedSettings.NONE : NamedSettings.below(namedPrefix, environment);
   }
 
   boolean isEmpty() {
-    return primary.isEmpty() && named.isEmpty();
+    return primary.isEmpty() && named.settings().isEmpty();
   }
 
   /** The secrets that are named, whether or not a client takes them. */
   Stream<ClientSecret> all() {
-    return Stream.concat(
-        primary.stream(), named.entrySet().stream().flatMap(entry -> secret(entry).stream()));
+    return Stream.concat(primary.stream(), named.secrets());
   }
 
   /**
@@ -67,33 +65,16 @@ final class ClientSecrets {
     if (client.namedPrefix() == null) {
       return primary;
     }
-    return named(bean)
-        .map(this::required)
-        .orElseGet(() -> primary.filter(secret -> isPrimary(bean, secret)));
-  }
-
-  private Optional<Map.Entry<String, Settings>> named(String bean) {
-    return named.entrySet().stream().filter(entry -> isName(entry.getKey(), bean)).findFirst();
-  }
-
-  private Optional<ClientSecret> required(Map.Entry<String, Settings> entry) {
-    if (entry.getValue().secret() == null) {
-      throw new LatchkeyException(
-          "%s.%s.secret is not set".formatted(client.namedPrefix(), entry.getKey()),
-          "Name a secret of latchkey.secrets, or remove the other properties of this bean.");
-    }
-    return secret(entry);
-  }
-
-  private Optional<ClientSecret> secret(Map.Entry<String, Settings> entry) {
-    return entry.getValue().below(client.namedPrefix() + "." + entry.getKey());
+    return named.has(bean)
+        ? named.secretOf(bean)
+        : primary.filter(secret -> isPrimary(bean, secret));
   }
 
   /** Whether the bean is the one that is injected if nothing more is said. */
   private boolean isPrimary(String bean, ClientSecret secret) {
     List<String> remaining = prefer(beanNames(), this::isDefaultCandidate);
     remaining = prefer(remaining, each -> definition(each).isPrimary());
-    List<String> candidates = remaining.stream().filter(each -> named(each).isEmpty()).toList();
+    List<String> candidates = remaining.stream().filter(each -> !named.has(each)).toList();
     if (candidates.size() > 1) {
       throw new LatchkeyException(
           "%s matches several beans of type %s, and none is primary: %s"
@@ -131,37 +112,73 @@ final class ClientSecrets {
    * @throws LatchkeyException if no bean has the name in a property
    */
   void requireKnownNames() {
-    List<String> known = beanNames();
-    named.keySet().stream()
-        .filter(name -> known.stream().noneMatch(bean -> isName(name, bean)))
-        .findFirst()
-        .ifPresent(
-            name -> {
-              throw unknown(name, known);
-            });
-  }
-
-  private LatchkeyException unknown(String name, List<String> known) {
     String type = client.beanType().getSimpleName();
-    return new LatchkeyException(
-        "%s.%s: there is no %s named '%s' (found %s)"
-            .formatted(
-                client.namedPrefix(),
-                name,
-                type,
-                name,
-                known.isEmpty() ? "none" : String.join(", ", known)),
-        NearestName.of(name, known)
-            .map(nearest -> "Did you mean %s.%s?".formatted(client.namedPrefix(), nearest))
-            .orElse("Use the name of a bean of type %s.".formatted(type)));
+    named.requireKnown(beanNames(), type, "Use the name of a bean of type %s.".formatted(type));
   }
 
-  /** Environment variables have neither upper case nor dashes. */
-  private static boolean isName(String written, String bean) {
-    return written.equals(bean) || relaxed(written).equals(relaxed(bean));
-  }
+  /**
+   * Finds the beans of secrets, and lets each outlive its clients: connections are closed before
+   * the lease is revoked.
+   */
+  static final class SecretBeans {
 
-  private static String relaxed(String name) {
-    return name.replace("-", "").replace("_", "").toLowerCase(Locale.ROOT);
+    private final ConfigurableListableBeanFactory beans;
+    private final Environment environment;
+
+    SecretBeans(ConfigurableListableBeanFactory beans, Environment environment) {
+      this.beans = beans;
+      this.environment = environment;
+    }
+
+    /**
+     * The credentials for a client's bean. Reads the secret.
+     *
+     * @throws LatchkeyException if there is no such secret, or it holds no password
+     */
+    RotatingCredentials credentials(String client, ClientSecret secret) {
+      String bean = name(secret);
+      beans.registerDependentBean(bean, client);
+      RotatingCredentials credentials =
+          new RotatingCredentials(beans.getBean(bean, RotatingSecret.class), secret, null);
+      credentials.current();
+      return credentials;
+    }
+
+    /** Closes what replaces a bean: Spring destroys only the original. */
+    void closeWith(String client, Object replacement, Stream<ClientSecret> secrets) {
+      DisposableBean disposal =
+          replacement instanceof AutoCloseable closeable
+              ? closeable::close
+              : replacement instanceof DisposableBean disposable ? disposable : null;
+      if (disposal != null && beans instanceof DefaultSingletonBeanRegistry registry) {
+        String name = client + ".latchkeyReplacement";
+        registry.registerDisposableBean(name, disposal);
+        registry.registerDependentBean(name, client);
+        secrets.forEach(secret -> registry.registerDependentBean(name(secret), name));
+      }
+    }
+
+    private String name(ClientSecret secret) {
+      return Arrays.stream(beans.getBeanNamesForType(RotatingSecret.class, true, false))
+          .filter(
+              each ->
+                  BeanFactoryAnnotationUtils.isQualifierMatch(secret.name()::equals, each, beans))
+          .findFirst()
+          .orElseThrow(() -> unknown(secret));
+    }
+
+    private LatchkeyException unknown(ClientSecret secret) {
+      String name = secret.name();
+      if (SecretReference.isReference(name)) {
+        return new LatchkeyException(
+            "%s: expected the name of a secret, not a reference".formatted(secret.describe()),
+            "Set latchkey.secrets.<name>.reference=%s, and use that name here.".formatted(name));
+      }
+      return new LatchkeyException(
+          "%s: there is no secret named '%s'".formatted(secret.describe(), name),
+          NearestName.of(name, ConfiguredNames.secretsIn(environment))
+              .map("Did you mean '%s'?"::formatted)
+              .orElse("Add latchkey.secrets.%s.reference=vault@secret/%s.".formatted(name, name)));
+    }
   }
 }

@@ -20,7 +20,10 @@ import org.springframework.context.annotation.Conditional;
 @Conditional(OnSecret.class)
 public @interface ConditionalOnSecret {
 
-  /** The property, such as {@code latchkey.redis.secret}. */
+  /**
+   * The property, such as {@code latchkey.redis.secret}. For a {@link CompositeSecretClient}, an
+   * asterisk matches any part: {@code latchkey.oauth2.clients.*.secret}.
+   */
   String value();
 
   /** Classes of the library, and of Spring Boot's module for it. */

@@ -1,22 +1,27 @@
 package dev.latchkey.client;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.client.ClientSecret.NamedSettings;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.core.annotation.MergedAnnotation;
+import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.util.ClassUtils;
 
 /** The condition of {@link ConditionalOnSecret}. */
 final class OnSecret implements Condition {
 
+  private static final String ANY_PART = ".*.secret";
+
   @Override
   public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
     MergedAnnotation<ConditionalOnSecret> annotation =
         metadata.getAnnotations().get(ConditionalOnSecret.class);
-    String property = annotation.getString("value");
-    if (!ClientSecret.isNamed(property, context.getEnvironment())) {
+    String property = named(annotation.getString("value"), context.getEnvironment());
+    if (property == null) {
       return false;
     }
     Stream.of(annotation.getStringArray("library"))
@@ -33,5 +38,17 @@ final class OnSecret implements Condition {
                   "Add %s, or remove %s.".formatted(annotation.getString("starter"), property));
             });
     return true;
+  }
+
+  /** The first property that matches the pattern and names a secret. */
+  private static @Nullable String named(String pattern, Environment environment) {
+    if (!pattern.endsWith(ANY_PART)) {
+      return ClientSecret.isNamed(pattern, environment) ? pattern : null;
+    }
+    return NamedSettings.below(pattern.replace(ANY_PART, ""), environment)
+        .secrets()
+        .map(secret -> secret.prefix() + ".secret")
+        .findFirst()
+        .orElse(null);
   }
 }

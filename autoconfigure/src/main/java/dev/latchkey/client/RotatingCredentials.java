@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A server may reject credentials that rotated a moment ago. {@link #login} then reads the
  * secret again and retries; clients that log in on their own use {@link #reject} and {@link #next}.
- * All callers of one client share one read.
+ * All callers of one client share one read. On an event loop, use {@link ReactiveLogin}.
  *
  * @since 0.1
  */
@@ -27,7 +27,7 @@ public final class RotatingCredentials {
    * Vault cannot change a password in the server and in its own storage at the same time. The
    * second read comes after that instant.
    */
-  private static final int RETRIES = 2;
+  static final int RETRIES = 2;
 
   private final RotatingSecret secret;
   private final ClientSecret client;
@@ -129,12 +129,12 @@ public final class RotatingCredentials {
         if (retries == RETRIES || !anyCause(ex, rejects)) {
           throw ex;
         }
-        used = newerThan(used);
+        used = afterRejection(used);
       }
     }
   }
 
-  private static boolean anyCause(Throwable failure, Predicate<Exception> test) {
+  static boolean anyCause(Throwable failure, Predicate<Exception> test) {
     for (Throwable each = failure; each != null; each = each.getCause()) {
       if (each instanceof Exception exception && test.test(exception)) {
         return true;
@@ -143,7 +143,11 @@ public final class RotatingCredentials {
     return false;
   }
 
-  private UsernamePassword newerThan(UsernamePassword used) {
+  /**
+   * Reports that the server rejected credentials, and returns those to retry with: the same ones if
+   * the store has no others. Waits for the store for five seconds at most.
+   */
+  public UsernamePassword afterRejection(UsernamePassword used) {
     used.reject(secret, TIMEOUT);
     return current();
   }

@@ -6,6 +6,7 @@ import dev.latchkey.property.internal.Modules;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -33,7 +34,7 @@ public final class SecretClients
 
   private final ConfigurableListableBeanFactory beans;
   private final Environment environment;
-  private volatile @Nullable List<ClientConnector<?>> connectors;
+  private volatile @Nullable List<Connector> connectors;
 
   SecretClients(ConfigurableListableBeanFactory beans, Environment environment) {
     this.beans = beans;
@@ -49,7 +50,7 @@ public final class SecretClients
   /** The names of the secrets that clients use, as in {@code latchkey.secrets}. */
   public Set<String> secrets() {
     return connectors().stream()
-        .flatMap(ClientConnector::secrets)
+        .flatMap(Connector::secrets)
         .map(ClientSecret::name)
         .collect(Collectors.toSet());
   }
@@ -61,7 +62,7 @@ public final class SecretClients
    * @throws LatchkeyException if the client cannot use the secret, or there is no such secret
    */
   public <T> void connect(SecretClient<T> client, T instance, String bean) {
-    connectors().stream()
+    ofClients()
         .filter(each -> each.client() == client)
         .findFirst()
         .ifPresent(each -> each.connect(instance, bean));
@@ -69,41 +70,70 @@ public final class SecretClients
 
   @Override
   public Object postProcessBeforeInitialization(Object bean, String name) {
-    for (ClientConnector<?> each : connectors()) {
+    for (Connector each : connectors()) {
       each.connectBean(bean, name);
     }
     return bean;
   }
 
   @Override
+  public Object postProcessAfterInitialization(Object bean, String name) {
+    Object result = bean;
+    for (Connector each : connectors()) {
+      result = each.replaceBean(result, name);
+    }
+    return result;
+  }
+
+  @Override
   public void afterSingletonsInstantiated() {
-    connectors().forEach(ClientConnector::complete);
+    connectors().forEach(Connector::complete);
+    ofClients()
+        .collect(Collectors.groupingBy(each -> each.client().prefix()))
+        .values()
+        .forEach(ClientConnector::warnIfUnused);
+  }
+
+  private Stream<ClientConnector<?>> ofClients() {
+    return connectors().stream()
+        .filter(ClientConnector.class::isInstance)
+        .map(each -> (ClientConnector<?>) each);
   }
 
   /** The beans that a client itself needs are not clients. */
-  private List<ClientConnector<?>> connectors() {
-    List<ClientConnector<?>> found = connectors;
+  private List<Connector> connectors() {
+    List<Connector> found = connectors;
     if (found == null) {
       connectors = List.of();
-      found =
-          beans.getBeansOfType(SecretClient.class, true, false).values().stream()
-              .<ClientConnector<?>>map(
-                  each -> new ClientConnector<>((SecretClient<?>) each, beans, environment))
-              .toList();
+      found = Stream.concat(createForClients(), createForComposites()).toList();
       connectors = found;
       requireClients(found);
     }
     return found;
   }
 
+  private Stream<Connector> createForClients() {
+    return beans.getBeansOfType(SecretClient.class, true, false).values().stream()
+        .map(each -> new ClientConnector<>((SecretClient<?>) each, beans, environment));
+  }
+
+  private Stream<Connector> createForComposites() {
+    return beans.getBeansOfType(CompositeSecretClient.class, true, false).values().stream()
+        .<CompositeSecretClient<?>>map(each -> each)
+        .collect(Collectors.groupingBy(CompositeSecretClient::prefix))
+        .values()
+        .stream()
+        .map(clients -> new CompositeConnector(clients, beans, environment));
+  }
+
   /** A property whose module is missing would otherwise be ignored. */
-  private void requireClients(List<ClientConnector<?>> found) {
-    List<String> prefixes = found.stream().flatMap(ClientConnector::prefixes).toList();
+  private void requireClients(List<Connector> found) {
+    List<String> prefixes = found.stream().flatMap(Connector::prefixes).toList();
     for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
       if (source instanceof IterableConfigurationPropertySource names) {
         names.stream()
             .filter(SecretClients::isSecret)
-            .filter(name -> !prefixes.contains("latchkey." + technology(name)))
+            .filter(name -> prefixes.stream().noneMatch(prefix -> isBelow(prefix, name)))
             .filter(name -> ClientSecret.isNamed(name.toString(), environment))
             .findFirst()
             .ifPresent(
@@ -114,12 +144,18 @@ public final class SecretClients
     }
   }
 
+  private static boolean isBelow(String prefix, ConfigurationPropertyName name) {
+    return ConfigurationPropertyName.of(prefix).isAncestorOf(name);
+  }
+
   /** Such as {@code latchkey.redis.secret} and {@code latchkey.datasources.<bean>.secret}. */
   private static boolean isSecret(ConfigurationPropertyName name) {
     int elements = name.getNumberOfElements();
     return LATCHKEY.isAncestorOf(name)
         && name.getLastElement(Form.UNIFORM).equals("secret")
-        && (elements == 3 || elements == 4 && technology(name).matches("datasources?"));
+        && (elements == 3
+            || elements == 4 && technology(name).matches("datasources?")
+            || elements == 5 && name.getElement(2, Form.UNIFORM).matches("clients|senders"));
   }
 
   private static String technology(ConfigurationPropertyName name) {
@@ -141,5 +177,24 @@ public final class SecretClients
 
   private static String lastElement(String prefix) {
     return prefix.substring(prefix.lastIndexOf('.') + 1);
+  }
+
+  /** Connects the beans that one group of properties is about. */
+  interface Connector {
+
+    /** The prefixes of its properties. */
+    Stream<String> prefixes();
+
+    /** The secrets that are named, whether or not a client takes them. */
+    Stream<ClientSecret> secrets();
+
+    /** Sees each bean before it is initialized. */
+    default void connectBean(Object bean, String name) {}
+
+    /** Sees each bean after it is initialized, and returns it or its replacement. */
+    Object replaceBean(Object bean, String name);
+
+    /** Reports properties that had no effect, once all singletons exist. */
+    void complete();
   }
 }

@@ -3,14 +3,13 @@ package dev.latchkey.hikari;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.client.RotatingCredentials;
-import dev.latchkey.property.internal.EffectiveProperty;
+import dev.latchkey.client.internal.OwnCredentials;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
@@ -28,11 +27,6 @@ final class PoolChecks {
           Pattern.compile("(?i)[?&;:,(]\\s*(user|username|password\\d?|credentialType)\\s*="),
           Pattern.compile("(?i)^jdbc:([\\w+.-]+:)+//[^/?#;]*@"),
           Pattern.compile("(?i)^jdbc:oracle:\\w+:(?!/@)[^@]+@"));
-
-  private static final List<ConfigurationPropertyName> PASSWORDS =
-      Stream.of("spring.datasource.password", "spring.datasource.hikari.password")
-          .map(ConfigurationPropertyName::of)
-          .toList();
 
   private final String bean;
   private final RotatingCredentials credentials;
@@ -85,21 +79,13 @@ final class PoolChecks {
 
   private void requireNoPassword(HikariDataSource pool) {
     if (StringUtils.hasText(pool.getPassword())) {
-      throw new LatchkeyException(
-          "%s: the pool '%s' also has a password of its own%s"
-              .formatted(credentials, bean, passwordProperty()),
-          "Remove the password: the secret provides one for each connection. To use the password"
-              + " instead, for example in a development profile, set the secret's property to an"
-              + " empty value there.");
+      throw OwnCredentials.password(
+          credentials,
+          "the pool '%s'".formatted(bean),
+          environment,
+          "spring.datasource.password",
+          "spring.datasource.hikari.password");
     }
-  }
-
-  private String passwordProperty() {
-    return PASSWORDS.stream()
-        .flatMap(name -> EffectiveProperty.find(name, environment).stream())
-        .findFirst()
-        .map(found -> " from %s (%s)".formatted(found.getName(), found.getOrigin()))
-        .orElse("");
   }
 
   private void requireNoCredentialsInUrl(HikariDataSource pool) {

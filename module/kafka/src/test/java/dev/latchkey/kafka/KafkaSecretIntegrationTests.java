@@ -8,6 +8,7 @@ import dev.latchkey.client.RotatingCredentials;
 import dev.latchkey.secret.RotatingSecret;
 import dev.latchkey.secret.rotating.internal.RotatingSecrets;
 import dev.latchkey.store.Backend;
+import dev.latchkey.test.ConnectionDetailsContract;
 import dev.latchkey.test.internal.MountedVolume;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -28,20 +29,26 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
+import org.apache.kafka.common.security.scram.ScramLoginModule;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.kafka.autoconfigure.KafkaAutoConfiguration;
 import org.springframework.boot.kafka.autoconfigure.KafkaConnectionDetails;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -362,6 +369,61 @@ final class KafkaSecretIntegrationTests {
     @KafkaListener(topics = TOPIC)
     void receive(String number) {
       numbers.add(number);
+    }
+  }
+
+  @Nested
+  class Contract extends ConnectionDetailsContract {
+
+    @Override
+    protected String prefix() {
+      return "latchkey.kafka";
+    }
+
+    @Override
+    protected ApplicationContextRunner application(ApplicationContextRunner runner) {
+      return runner
+          .withConfiguration(
+              AutoConfigurations.of(
+                  KafkaAutoConfiguration.class, KafkaSecretAutoConfiguration.class))
+          .withPropertyValues(
+              "spring.kafka.bootstrap-servers=" + server.address(),
+              "spring.kafka.security.protocol=SASL_PLAINTEXT",
+              "spring.kafka.properties.sasl.mechanism=SCRAM-SHA-512");
+    }
+
+    @Override
+    protected void allow(String username, String password) throws Exception {
+      server.putUser(username, password);
+    }
+
+    @Override
+    protected void revoke(String username) throws Exception {
+      server.deleteUser(username);
+    }
+
+    @Override
+    protected void login(ApplicationContext context) throws Exception {
+      logIn(context.getBean(KafkaAdmin.class).getConfigurationProperties());
+    }
+
+    @Override
+    protected String ownPassword(String password) {
+      return jaas("own", password);
+    }
+
+    /** Kafka's connection details hold no credentials. */
+    @Override
+    protected ApplicationContextRunner withConnectionDetails(
+        ApplicationContextRunner runner, String username, String password) {
+      return runner
+          .withBean(KafkaConnectionDetails.class, () -> () -> List.of(server.address()))
+          .withPropertyValues(jaas(username, password));
+    }
+
+    private String jaas(String username, String password) {
+      return "spring.kafka.properties.sasl.jaas.config=%s required username=\"%s\" password=\"%s\";"
+          .formatted(ScramLoginModule.class.getName(), username, password);
     }
   }
 

@@ -10,6 +10,7 @@ import dev.latchkey.secret.RotatingSecret;
 import dev.latchkey.secret.rotating.internal.RotatingSecrets;
 import dev.latchkey.store.Backend;
 import dev.latchkey.test.BaoServer;
+import dev.latchkey.test.ConnectionDetailsContract;
 import dev.latchkey.test.internal.MountedVolume;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -51,10 +53,13 @@ import org.springframework.amqp.rabbit.core.RabbitTemplate;
 import org.springframework.amqp.support.AmqpHeaders;
 import org.springframework.beans.factory.BeanRegistrar;
 import org.springframework.beans.factory.BeanRegistry;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -569,6 +574,73 @@ final class RabbitSecretIntegrationTests {
     }
   }
 
+  @Nested
+  class Contract extends ConnectionDetailsContract {
+
+    @Override
+    protected String prefix() {
+      return "latchkey.rabbitmq";
+    }
+
+    @Override
+    protected ApplicationContextRunner application(ApplicationContextRunner runner) {
+      return runner
+          .withConfiguration(
+              AutoConfigurations.of(
+                  ofBoot("RabbitAutoConfiguration"), RabbitSecretAutoConfiguration.class))
+          .withPropertyValues(
+              "spring.rabbitmq.host=127.0.0.1", "spring.rabbitmq.port=" + server.port());
+    }
+
+    @Override
+    protected void allow(String username, String password) {
+      server.makeUser(username, password);
+    }
+
+    @Override
+    protected void revoke(String username) {
+      server.deleteUser(username);
+    }
+
+    @Override
+    protected void login(ApplicationContext context) {
+      try {
+        context.getBean(ConnectionFactory.class).createConnection();
+      } finally {
+        context
+            .getBeansOfType(CachingConnectionFactory.class)
+            .values()
+            .forEach(CachingConnectionFactory::resetConnection);
+      }
+    }
+
+    @Override
+    protected String ownPassword(String password) {
+      return "spring.rabbitmq.password=" + password;
+    }
+
+    /** Released applications may have both. */
+    @Override
+    protected boolean refusesOwnPassword() {
+      return false;
+    }
+
+    @Override
+    protected ApplicationContextRunner withConnectionDetails(
+        ApplicationContextRunner runner, String username, String password) {
+      return withDetails(runner, ofBoot("RabbitConnectionDetails"), username, password);
+    }
+
+    private <T> ApplicationContextRunner withDetails(
+        ApplicationContextRunner runner, Class<T> type, String username, String password) {
+      return runner.withBean(type, () -> details(type, username, password));
+    }
+
+    private Class<?> ofBoot(String type) {
+      return ClassUtils.resolveClassName(BootRabbit.name(type), null);
+    }
+  }
+
   @Configuration(proxyBeanMethods = false)
   static class Shop {
 
@@ -627,20 +699,28 @@ final class RabbitSecretIntegrationTests {
     }
 
     private static <T> void register(BeanRegistry registry, Class<T> type) {
-      Answer<Object> details =
-          call ->
-              switch (call.getMethod().getName()) {
-                case "getUsername" -> RabbitServer.ADMIN;
-                case "getPassword" -> RabbitServer.ADMIN_PASSWORD;
-                case "getAddresses" ->
-                    List.of(
-                        ClassUtils.forName(type.getName() + "$Address", null)
-                            .getConstructor(String.class, int.class)
-                            .newInstance("127.0.0.1", server.port()));
-                default -> call.callRealMethod();
-              };
       registry.registerBean(
-          "details", type, bean -> bean.supplier(context -> Mockito.mock(type, details)));
+          "details",
+          type,
+          bean ->
+              bean.supplier(
+                  context -> details(type, RabbitServer.ADMIN, RabbitServer.ADMIN_PASSWORD)));
     }
+  }
+
+  private static <T> T details(Class<T> type, String username, String password) {
+    Answer<Object> details =
+        call ->
+            switch (call.getMethod().getName()) {
+              case "getUsername" -> username;
+              case "getPassword" -> password;
+              case "getAddresses" ->
+                  List.of(
+                      ClassUtils.forName(type.getName() + "$Address", null)
+                          .getConstructor(String.class, int.class)
+                          .newInstance("127.0.0.1", server.port()));
+              default -> call.callRealMethod();
+            };
+    return Mockito.mock(type, details);
   }
 }

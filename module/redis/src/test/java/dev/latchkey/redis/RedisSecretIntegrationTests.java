@@ -9,6 +9,7 @@ import dev.latchkey.secret.RotatingSecret;
 import dev.latchkey.secret.rotating.internal.RotatingSecrets;
 import dev.latchkey.store.Backend;
 import dev.latchkey.test.BaoServer;
+import dev.latchkey.test.ConnectionDetailsContract;
 import dev.latchkey.test.internal.MountedVolume;
 import io.lettuce.core.KillArgs;
 import io.lettuce.core.RedisClient;
@@ -38,19 +39,25 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration;
 import org.springframework.boot.data.redis.autoconfigure.DataRedisConnectionDetails;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.data.redis.RedisConnectionFailureException;
+import org.springframework.data.redis.connection.RedisConnection;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.data.redis.core.StringRedisTemplate;
@@ -452,6 +459,84 @@ final class RedisSecretIntegrationTests {
       threads.shutdown();
       assertThat(threads.awaitTermination(10, TimeUnit.SECONDS)).isTrue();
       return failures;
+    }
+  }
+
+  @Nested
+  class Contract extends ConnectionDetailsContract {
+
+    @Override
+    protected String prefix() {
+      return "latchkey.redis";
+    }
+
+    @Override
+    protected ApplicationContextRunner application(ApplicationContextRunner runner) {
+      return runner
+          .withConfiguration(
+              AutoConfigurations.of(
+                  DataRedisAutoConfiguration.class, RedisSecretAutoConfiguration.class))
+          .withPropertyValues("spring.data.redis.host=127.0.0.1", "spring.data.redis.port=" + port);
+    }
+
+    @Override
+    protected void allow(String username, String password) {
+      makeUser(username, password);
+    }
+
+    @Override
+    protected void revoke(String username) {
+      acl("DELUSER", username);
+    }
+
+    @Override
+    protected void login(ApplicationContext context) {
+      LettuceConnectionFactory factory = context.getBean(LettuceConnectionFactory.class);
+      try (RedisConnection connection = factory.getConnection()) {
+        assertThat(connection.ping()).isEqualTo("PONG");
+      } finally {
+        factory.resetConnection();
+      }
+    }
+
+    @Override
+    protected String ownPassword(String password) {
+      return "spring.data.redis.password=" + password;
+    }
+
+    /** Released applications may have both. */
+    @Override
+    protected boolean refusesOwnPassword() {
+      return false;
+    }
+
+    @Override
+    protected boolean retriesRejectedLogin() {
+      return false;
+    }
+
+    @Override
+    protected ApplicationContextRunner withConnectionDetails(
+        ApplicationContextRunner runner, String username, String password) {
+      return runner.withBean(
+          DataRedisConnectionDetails.class,
+          () ->
+              new DataRedisConnectionDetails() {
+                @Override
+                public String getUsername() {
+                  return username;
+                }
+
+                @Override
+                public String getPassword() {
+                  return password;
+                }
+
+                @Override
+                public Standalone getStandalone() {
+                  return Standalone.of("127.0.0.1", port);
+                }
+              });
     }
   }
 

@@ -1,0 +1,55 @@
+package dev.latchkey.client;
+
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.reactivestreams.Publisher;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+
+/**
+ * Logs in with {@link RotatingCredentials} without blocking the calling thread, which may be an
+ * event loop. Requires Reactor.
+ *
+ * @since 0.1
+ */
+public final class ReactiveLogin {
+
+  private ReactiveLogin() {}
+
+  /**
+   * Logs in on each subscription, as {@link RotatingCredentials#login} does.
+   *
+   * @param rejects whether a failure says that the server rejected the credentials; asked about its
+   *     causes too
+   */
+  public static <C> Mono<C> with(
+      RotatingCredentials credentials,
+      Function<UsernamePassword, ? extends Publisher<? extends C>> login,
+      Predicate<Exception> rejects) {
+    return Mono.defer(
+        () ->
+            attempt(
+                credentials, credentials.current(), login, rejects, RotatingCredentials.RETRIES));
+  }
+
+  private static <C> Mono<C> attempt(
+      RotatingCredentials credentials,
+      UsernamePassword used,
+      Function<UsernamePassword, ? extends Publisher<? extends C>> login,
+      Predicate<Exception> rejects,
+      int retries) {
+    return Mono.<C>defer(() -> Mono.from(login.apply(used)))
+        .onErrorResume(
+            failure -> retries > 0 && RotatingCredentials.anyCause(failure, rejects),
+            failure ->
+                afterRejection(credentials, used)
+                    .flatMap(next -> attempt(credentials, next, login, rejects, retries - 1)));
+  }
+
+  /** As {@link RotatingCredentials#afterRejection}; another thread waits for the store. */
+  public static Mono<UsernamePassword> afterRejection(
+      RotatingCredentials credentials, UsernamePassword rejected) {
+    return Mono.fromSupplier(() -> credentials.afterRejection(rejected))
+        .subscribeOn(Schedulers.boundedElastic());
+  }
+}
