@@ -1,0 +1,68 @@
+package dev.latchkey.r2dbc;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.client.RotatingCredentials;
+import dev.latchkey.client.UsernamePassword;
+import dev.latchkey.client.internal.SessionFailures;
+import io.r2dbc.spi.Connection;
+import io.r2dbc.spi.ConnectionFactory;
+import io.r2dbc.spi.ConnectionFactoryMetadata;
+import io.r2dbc.spi.Wrapped;
+import java.time.Clock;
+import java.util.Collections;
+import java.util.Map;
+import java.util.WeakHashMap;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+
+/** Opens the connections of a pool, and knows which of them logged in before a rotation. */
+final class PooledSessions implements ConnectionFactory, Wrapped<ConnectionFactory> {
+
+  private final ConnectionFactory factory;
+  private final RotatingCredentials credentials;
+  private final SessionFailures failures;
+  private final Map<Connection, UsernamePassword> logins =
+      Collections.synchronizedMap(new WeakHashMap<>());
+
+  PooledSessions(ConnectionFactory factory, RotatingCredentials credentials) {
+    this.factory = factory;
+    this.credentials = credentials;
+    this.failures = new SessionFailures(credentials.secret(), Clock.systemUTC());
+  }
+
+  /** If the secret rotates during a login, the connection counts as outdated. */
+  @Override
+  public Mono<Connection> create() {
+    return Mono.defer(
+        () -> {
+          UsernamePassword before = credentials.current();
+          return Mono.from(factory.create())
+              .map(connection -> StatementWatch.of(connection, this::failed))
+              .doOnNext(connection -> logins.put(connection, before));
+        });
+  }
+
+  private void failed(Throwable failure) {
+    if (R2dbcErrors.mayEndSession(failure)) {
+      Schedulers.boundedElastic().schedule(failures::report);
+    }
+  }
+
+  boolean isOutdated(Connection connection) {
+    try {
+      return !credentials.current().equals(logins.get(connection));
+    } catch (LatchkeyException ex) {
+      return false; // the secret is stale or incomplete, and no other connection could be opened
+    }
+  }
+
+  @Override
+  public ConnectionFactoryMetadata getMetadata() {
+    return factory.getMetadata();
+  }
+
+  @Override
+  public ConnectionFactory unwrap() {
+    return factory;
+  }
+}

@@ -1,0 +1,72 @@
+package dev.latchkey.r2dbc;
+
+import dev.latchkey.client.RotatingCredentials;
+import io.r2dbc.pool.ConnectionPool;
+import io.r2dbc.pool.ConnectionPoolConfiguration;
+import io.r2dbc.spi.Connection;
+import io.r2dbc.spi.ConnectionFactory;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.DisposableBean;
+import reactor.core.publisher.Mono;
+import reactor.pool.Pool;
+import reactor.pool.PoolBuilder;
+import reactor.pool.PooledRefMetadata;
+
+/**
+ * A pool that retires its connections after a rotation: idle ones immediately, and the others when
+ * they are returned. Its limits for idle time and lifetime still apply.
+ *
+ * @since 0.1
+ */
+public final class RotatingConnectionPool extends ConnectionPool implements DisposableBean {
+
+  private static final Logger logger = LoggerFactory.getLogger(RotatingConnectionPool.class);
+
+  private RotatingConnectionPool(ConnectionPoolConfiguration configuration) {
+    super(configuration);
+  }
+
+  /**
+   * Creates a pool. Opens no connection.
+   *
+   * @param factory a {@link RotatingConnectionFactory} with the same credentials, or a decorator of
+   *     one
+   * @param settings sets sizes and limits; Latchkey sets the connection factory and the customizer
+   */
+  public static RotatingConnectionPool of(
+      ConnectionFactory factory,
+      RotatingCredentials credentials,
+      Consumer<ConnectionPoolConfiguration.Builder> settings) {
+    PooledSessions sessions = new PooledSessions(factory, credentials);
+    ConnectionPoolConfiguration.Builder builder = ConnectionPoolConfiguration.builder();
+    settings.accept(builder);
+    builder.connectionFactory(sessions).customizer(pool -> evictOutdated(pool, sessions));
+    RotatingConnectionPool pool = new RotatingConnectionPool(builder.build());
+    credentials.secret().onRotation(value -> pool.retireIdle());
+    return pool;
+  }
+
+  /** A builder has one predicate, and only a pool exposes the one with the limits. */
+  private static void evictOutdated(PoolBuilder<Connection, ?> builder, PooledSessions sessions) {
+    Pool<Connection> empty = builder.buildPool();
+    BiPredicate<Connection, PooledRefMetadata> limits = empty.config().evictionPredicate();
+    empty.dispose();
+    builder.evictionPredicate(limits.or((connection, metadata) -> sessions.isOutdated(connection)));
+  }
+
+  /** The pool tests idle connections only while it looks for one to hand out. */
+  private void retireIdle() {
+    if (!isDisposed() && getMetrics().filter(metrics -> metrics.idleSize() > 0).isPresent()) {
+      Mono.usingWhen(create(), connection -> Mono.empty(), Connection::close)
+          .subscribe(null, failure -> logger.debug("Could not connect after a rotation", failure));
+    }
+  }
+
+  @Override
+  public void destroy() {
+    dispose();
+  }
+}
