@@ -42,6 +42,8 @@
     <module>module/redis</module>
     <module>module/rabbitmq</module>
     <module>module/kafka</module>
+    <module>module/r2dbc</module>
+    <module>module/mail</module>
     <module>module/certificates</module>
     <module>module/command</module>
     <module>module/maven-plugin</module>

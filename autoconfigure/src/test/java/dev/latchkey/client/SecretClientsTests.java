@@ -186,6 +186,9 @@ class SecretClientsTests {
   @CsvSource({
     "latchkey.redis.secret, redis",
     "latchkey.kafka.secret, kafka",
+    "latchkey.r2dbc.secret, r2dbc",
+    "latchkey.mail.secret, mail",
+    "latchkey.mail.senders.news.secret, mail",
     "latchkey.rabbitmq.secret, rabbitmq",
     "latchkey.datasource.secret, hikari",
     "latchkey.datasources.orders.secret, hikari"

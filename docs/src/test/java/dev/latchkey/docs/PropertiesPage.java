@@ -47,6 +47,8 @@ final class PropertiesPage {
           new Section("Redis", "latchkey.redis."),
           new Section("RabbitMQ", "latchkey.rabbitmq."),
           new Section("Kafka", "latchkey.kafka."),
+          new Section("R2DBC", "latchkey.r2dbc."),
+          new Section("Mail", "latchkey.mail."),
           new Section("Stores", "latchkey.store."),
           new Section("Key-encryption keys", "latchkey.kms."),
           new Section(

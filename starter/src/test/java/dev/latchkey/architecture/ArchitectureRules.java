@@ -33,7 +33,8 @@ record ArchitectureRules(String root) {
   /** The framework-free rooms. */
   private static final List<String> CORE = List.of("internal", "follow", "key", "secret", "memory");
 
-  private static final List<String> CLIENTS = List.of("hikari", "redis", "rabbitmq", "kafka");
+  private static final List<String> CLIENTS =
+      List.of("hikari", "redis", "rabbitmq", "kafka", "r2dbc", "mail");
 
   /** Every room with the rooms that it may use, besides the exceptions that all rooms share. */
   ArchRule arrowsGoDownward() {

@@ -26,6 +26,8 @@ public final class Modules {
           entry("latchkey.kafka", "latchkey-kafka"),
           entry("latchkey.kms.aws", "latchkey-kms-aws"),
           entry("latchkey.kms.pkcs11", "latchkey-kms-pkcs11"),
+          entry("latchkey.mail", "latchkey-mail"),
+          entry("latchkey.r2dbc", "latchkey-r2dbc"),
           entry("latchkey.rabbitmq", "latchkey-rabbitmq"),
           entry("latchkey.redis", "latchkey-redis"),
           entry("latchkey.security", "latchkey-security"),
