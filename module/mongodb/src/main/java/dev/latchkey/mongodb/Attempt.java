@@ -1,0 +1,88 @@
+package dev.latchkey.mongodb;
+
+import com.mongodb.MongoException;
+import com.mongodb.MongoSecurityException;
+import com.mongodb.session.ClientSession;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One try of an operation, on the client of one generation.
+ *
+ * @param resolver finds the object that the last of the calls is made on
+ * @param calls the calls that lead from the client to the operation
+ * @param retries how often it may still be repeated
+ * @param completed how many commands the generation had completed when it began
+ */
+record Attempt(
+    Generations generations,
+    Generation generation,
+    Function<Generation, Object> resolver,
+    List<Call> calls,
+    int retries,
+    long completed) {
+
+  /** On an open connection, the only sign that its user was dropped. */
+  private static final int UNAUTHORIZED = 13;
+
+  /** Vault changes a password in the server an instant before it does in its own storage. */
+  private static final int RETRIES = 2;
+
+  /** These may send several commands: repeating them halfway would write twice, or miss events. */
+  private static final Set<String> IN_STEPS =
+      Set.of("insertMany", "bulkWrite", "aggregate", "mapReduce", "watch");
+
+  /** A session belongs to its client, so its operations cannot move to another one. */
+  static Attempt first(
+      Generations generations,
+      Function<Generation, Object> resolver,
+      List<Call> calls,
+      @Nullable ClientSession session) {
+    Generation generation = session == null ? generations.current() : generations.of(session);
+    int retries = session == null ? RETRIES : 0;
+    return new Attempt(generations, generation, resolver, calls, retries, generation.completed());
+  }
+
+  static boolean isRejection(Throwable failure) {
+    return isFailedLogin(failure)
+        || causes(failure)
+            .anyMatch(e -> e instanceof MongoException m && m.getCode() == UNAUTHORIZED);
+  }
+
+  /** The code is the same as for a dropped user, whose command "requires authentication". */
+  private static boolean lacksPrivilege(Throwable failure) {
+    return String.valueOf(failure.getMessage()).contains("not authorized on");
+  }
+
+  private static boolean isFailedLogin(Throwable failure) {
+    return causes(failure).anyMatch(MongoSecurityException.class::isInstance);
+  }
+
+  private static Stream<Throwable> causes(Throwable failure) {
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause);
+  }
+
+  Object target() {
+    return resolver.apply(generation);
+  }
+
+  /** Waits until the secret has been read again. Empty if the operation must fail. */
+  Optional<Attempt> afterRejection(Throwable failure) {
+    boolean mayHaveBegun =
+        generation.completed() != completed
+            && calls.stream().map(Call::name).anyMatch(IN_STEPS::contains);
+    Generation next =
+        lacksPrivilege(failure)
+            ? generations.afterDenial()
+            : generations.afterRejection(generation);
+    return retries == 0 || mayHaveBegun || (next == generation && !isFailedLogin(failure))
+        ? Optional.empty()
+        : Optional.of(
+            new Attempt(generations, next, resolver, calls, retries - 1, next.completed()));
+  }
+}

@@ -1,0 +1,75 @@
+package dev.latchkey.mongodb;
+
+import com.mongodb.MongoClientSettings;
+import com.mongodb.MongoException;
+import com.mongodb.client.MongoClient;
+import com.mongodb.client.MongoCluster;
+import com.mongodb.client.MongoCollection;
+import com.mongodb.client.MongoCursor;
+import com.mongodb.client.MongoDatabase;
+import com.mongodb.client.MongoIterable;
+import com.mongodb.client.internal.MongoClientImpl;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.mongodb.autoconfigure.MongoClientFactory;
+
+/** The blocking driver. */
+final class BlockingDriver implements Driver<MongoClient> {
+
+  @Override
+  public Class<MongoClient> type() {
+    return MongoClient.class;
+  }
+
+  @Override
+  public @Nullable MongoClientSettings settings(MongoClient client) {
+    return client instanceof MongoClientImpl own ? own.getSettings() : null;
+  }
+
+  @Override
+  public MongoClient create(MongoClientSettings settings) {
+    return new MongoClientFactory(List.of()).createMongoClient(settings);
+  }
+
+  @Override
+  public boolean isLazy(Class<?> type) {
+    return type == MongoCluster.class
+        || type == MongoDatabase.class
+        || type == MongoCollection.class
+        || MongoIterable.class.isAssignableFrom(type);
+  }
+
+  /** Only opening a cursor is repeated, so that a caller gets no document twice. */
+  @Override
+  @SuppressWarnings("unchecked")
+  public @Nullable Object execute(Object facade, Call call, Supplier<Attempt> first) {
+    switch (call.name()) {
+      case "forEach" -> drain(facade, (Consumer<Object>) call.argument());
+      case "into" -> drain(facade, ((Collection<Object>) call.argument())::add);
+      default -> {
+        return repeat(call, first.get());
+      }
+    }
+    return call.argument();
+  }
+
+  private static void drain(Object iterable, Consumer<Object> action) {
+    try (MongoCursor<?> cursor = ((MongoIterable<?>) iterable).iterator()) {
+      cursor.forEachRemaining(action);
+    }
+  }
+
+  private static @Nullable Object repeat(Call call, Attempt attempt) {
+    try {
+      return call.on(attempt.target());
+    } catch (MongoException ex) {
+      if (!Attempt.isRejection(ex)) {
+        throw ex;
+      }
+      return repeat(call, attempt.afterRejection(ex).orElseThrow(() -> ex));
+    }
+  }
+}
