@@ -44,6 +44,8 @@
     <module>module/kafka</module>
     <module>module/r2dbc</module>
     <module>module/mail</module>
+    <module>module/mongodb</module>
+    <module>module/oauth2-client</module>
     <module>module/certificates</module>
     <module>module/command</module>
     <module>module/maven-plugin</module>

@@ -188,6 +188,8 @@ class SecretClientsTests {
     "latchkey.kafka.secret, kafka",
     "latchkey.r2dbc.secret, r2dbc",
     "latchkey.mail.secret, mail",
+    "latchkey.mongodb.secret, mongodb",
+    "latchkey.oauth2.clients.github.secret, oauth2-client",
     "latchkey.mail.senders.news.secret, mail",
     "latchkey.rabbitmq.secret, rabbitmq",
     "latchkey.datasource.secret, hikari",

@@ -49,6 +49,8 @@ final class PropertiesPage {
           new Section("Kafka", "latchkey.kafka."),
           new Section("R2DBC", "latchkey.r2dbc."),
           new Section("Mail", "latchkey.mail."),
+          new Section("MongoDB", "latchkey.mongodb."),
+          new Section("OAuth2 clients", "latchkey.oauth2."),
           new Section("Stores", "latchkey.store."),
           new Section("Key-encryption keys", "latchkey.kms."),
           new Section(

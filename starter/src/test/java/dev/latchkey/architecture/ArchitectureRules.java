@@ -34,7 +34,7 @@ record ArchitectureRules(String root) {
   private static final List<String> CORE = List.of("internal", "follow", "key", "secret", "memory");
 
   private static final List<String> CLIENTS =
-      List.of("hikari", "redis", "rabbitmq", "kafka", "r2dbc", "mail");
+      List.of("hikari", "redis", "rabbitmq", "kafka", "r2dbc", "mail", "mongodb", "oauth2");
 
   /** Every room with the rooms that it may use, besides the exceptions that all rooms share. */
   ArchRule arrowsGoDownward() {

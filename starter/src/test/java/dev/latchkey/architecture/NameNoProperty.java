@@ -18,7 +18,7 @@ final class NameNoProperty extends ArchCondition<JavaClass> {
   /** Constants are in the class file as they are, and names of classes contain slashes. */
   private static final Pattern PROPERTY =
       Pattern.compile(
-          "(?<![A-Za-z0-9./-])latchkey\\.(keysets|secrets|store|vault|rotation|refresh|enabled|datasource|redis|rabbitmq|kafka|r2dbc|mail)[a-z.%*-]*");
+          "(?<![A-Za-z0-9./-])latchkey\\.(keysets|secrets|store|vault|rotation|refresh|enabled|datasource|redis|rabbitmq|kafka|r2dbc|mail|mongodb|oauth2)[a-z.%*-]*");
 
   NameNoProperty() {
     super("name no property");

@@ -27,6 +27,8 @@ public final class Modules {
           entry("latchkey.kms.aws", "latchkey-kms-aws"),
           entry("latchkey.kms.pkcs11", "latchkey-kms-pkcs11"),
           entry("latchkey.mail", "latchkey-mail"),
+          entry("latchkey.mongodb", "latchkey-mongodb"),
+          entry("latchkey.oauth2", "latchkey-oauth2-client"),
           entry("latchkey.r2dbc", "latchkey-r2dbc"),
           entry("latchkey.rabbitmq", "latchkey-rabbitmq"),
           entry("latchkey.redis", "latchkey-redis"),
