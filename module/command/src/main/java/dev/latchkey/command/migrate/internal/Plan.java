@@ -11,6 +11,8 @@ import dev.latchkey.command.internal.Advice;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.Version;
 import dev.latchkey.command.migrate.internal.Deployments.Deployment;
+import dev.latchkey.command.migrate.internal.jasypt.Jasypt;
+import dev.latchkey.command.migrate.internal.jasypt.JasyptMarkers;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,4 +1,4 @@
-package dev.latchkey.command.migrate.internal;
+package dev.latchkey.command.migrate.internal.boot;
 
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,7 @@
-package dev.latchkey.command.migrate.internal;
+package dev.latchkey.command.migrate.internal.boot;
 
 import dev.latchkey.autoconfigure.internal.BootVersion;
+import dev.latchkey.command.migrate.internal.BuildFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

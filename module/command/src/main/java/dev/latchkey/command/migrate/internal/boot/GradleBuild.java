@@ -1,4 +1,4 @@
-package dev.latchkey.command.migrate.internal;
+package dev.latchkey.command.migrate.internal.boot;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.stream.Collectors.joining;

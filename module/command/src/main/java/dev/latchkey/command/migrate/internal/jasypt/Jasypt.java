@@ -1,4 +1,4 @@
-package dev.latchkey.command.migrate.internal;
+package dev.latchkey.command.migrate.internal.jasypt;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -51,7 +51,7 @@ public final class Jasypt {
    * @param encrypted a value without its prefix and suffix
    * @param location where the value is, for messages
    */
-  String decrypt(String encrypted, String location) {
+  public String decrypt(String encrypted, String location) {
     try {
       ByteBuffer message = ByteBuffer.wrap(decoded(encrypted.strip()));
       Cipher cipher = Cipher.getInstance(algorithm);

@@ -1,4 +1,4 @@
-package dev.latchkey.command.migrate.internal;
+package dev.latchkey.command.migrate.internal.jasypt;
 
 import dev.latchkey.command.audit.internal.file.Setting;
 import java.util.LinkedHashSet;
@@ -8,9 +8,9 @@ import java.util.Set;
 import org.springframework.core.env.Environment;
 
 /** What jasypt's starter expects around an encrypted value, in any profile of a project. */
-record JasyptMarkers(Set<String> prefixes, Set<String> suffixes) {
+public record JasyptMarkers(Set<String> prefixes, Set<String> suffixes) {
 
-  static JasyptMarkers of(List<Setting> settings, Environment environment) {
+  public static JasyptMarkers of(List<Setting> settings, Environment environment) {
     return new JasyptMarkers(
         values("prefix", "ENC(", settings, environment),
         values("suffix", ")", settings, environment));
@@ -29,7 +29,7 @@ record JasyptMarkers(Set<String> prefixes, Set<String> suffixes) {
   }
 
   /** What is between the markers, if the whole value is encrypted. */
-  Optional<String> ciphertext(String value) {
+  public Optional<String> ciphertext(String value) {
     String text = value.strip();
     for (String prefix : prefixes) {
       for (String suffix : suffixes) {
@@ -45,7 +45,7 @@ record JasyptMarkers(Set<String> prefixes, Set<String> suffixes) {
   }
 
   /** Whether a value is encrypted, or has an encrypted default. */
-  boolean occurIn(String value) {
+  public boolean occurIn(String value) {
     return ciphertext(value).isPresent()
         || (value.contains("${")
             && prefixes.stream().anyMatch(each -> !each.isEmpty() && value.contains(":" + each)));

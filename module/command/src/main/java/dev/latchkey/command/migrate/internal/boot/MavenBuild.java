@@ -1,4 +1,4 @@
-package dev.latchkey.command.migrate.internal;
+package dev.latchkey.command.migrate.internal.boot;
 
 import java.io.IOException;
 import java.nio.file.Files;
