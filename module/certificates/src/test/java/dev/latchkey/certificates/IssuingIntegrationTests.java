@@ -195,6 +195,19 @@ class IssuingIntegrationTests {
     assertThat(failure.action()).contains(fix);
   }
 
+  @ParameterizedTest
+  @CsvSource({"server.ssl.bundle", "management.server.ssl.bundle"})
+  void failsStartupWhenAServerHasABundleWithoutKey(String property) {
+    Map<String, Object> properties =
+        with("latchkey.certificates.partners.trust-mounts", pki.root());
+    properties.put(property, "partners");
+
+    LatchkeyException failure = failure(properties);
+
+    assertThat(failure).hasMessageStartingWith(property).hasMessageEndingWith("has no key");
+    assertThat(failure.action()).contains("latchkey.certificates.partners.role");
+  }
+
   @Test
   void failsStartupForAnUnknownRoleThatItDoesNotRead() {
     Map<String, Object> properties = with("role", "shpo");
