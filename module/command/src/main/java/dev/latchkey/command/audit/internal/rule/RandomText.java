@@ -10,10 +10,10 @@ final class RandomText {
   /** After an {@code @}, it is the version of something. */
   private static final Pattern TOKEN = Pattern.compile("(?<![@A-Za-z0-9+/=])[A-Za-z0-9+/=]{20,}+");
 
-  /** As in {@code Tls12MasterSecret} and {@code src/main/i18n}. */
+  /** As in {@code Tls12MasterSecret}, {@code src/main/i18n} and {@code expireAfter=3600s}. */
   private static final Pattern WORDS_AND_NUMBERS =
       Pattern.compile(
-          "(?:[A-Z]?[a-z]{2,}+\\d{0,4}+|[A-Z]{2,5}(?=[A-Z][a-z]{3})|i18n|v\\d|[/=]\\d*+)++");
+          "(?:[A-Z]?[a-z]{2,}+\\d{0,4}+|[A-Z]{2,5}(?=[A-Z][a-z]{3})|i18n|v\\d|=\\d++[smhd]$|[/=]\\d*+)++");
 
   /** As in {@code PBKDF2WithHmacSHA256}, and in an alphabet. */
   private static final Pattern KNOWN =
