@@ -60,6 +60,9 @@
     <module>compatibility/programs</module>
     <module>compatibility/reactive</module>
     <module>compatibility/releases</module>
+    <module>proof/fuzzing</module>
+    <module>proof/model</module>
+    <module>proof/soak</module>
     <module>docs</module>
     <module>benchmarks</module>
     <module>benchmarks/entities</module>
