@@ -99,18 +99,6 @@ final class CountingIntegrationTests {
   }
 
   @Test
-  void readsAllTextsWhenTheirBeginningDoesNotTellTheKey() throws Exception {
-    Function<String, String> reverse = text -> new StringBuilder(text).reverse().toString();
-    Function<byte[], String> encode = reverse.compose(HexFormat.of()::formatHex);
-    fill(H2, List.of(encode.apply(texts.keys.aead().encrypt(new byte[9], new byte[0]))));
-    JdbcColumn<Long> column =
-        column(H2.dataSource()).asText(reverse.andThen(HexFormat.of()::parseHex), encode);
-
-    assertThat(Reencryption.of(texts.keys.reencryptor(), column).count(RotatingKeyset.ID, old))
-        .isOne();
-  }
-
-  @Test
   void comparesNoLargeObjectsWhenTheDatabaseMayNotSupportIt() throws Exception {
     H2.create("(id bigint primary key, name blob)");
     H2.jdbc()

@@ -87,6 +87,8 @@ final class HiddenRowsIntegrationTests {
   @ValueSource(
       strings = {
         "using (id < 2)",
+        "using (tenant <> 'root@example.com')",
+        "using (" + BY_TENANT + " and id < 2 or current_user = 'keeper')",
         "using (" + BY_TENANT + " and id < 2)",
         "for insert with check (true)",
         "to keeper using (true)",

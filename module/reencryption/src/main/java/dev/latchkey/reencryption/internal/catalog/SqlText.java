@@ -10,9 +10,13 @@ final class SqlText {
 
   private static final Pattern AND = Pattern.compile("(?i)\\sand\\s");
 
+  private static final Pattern OR = Pattern.compile("(?i)\\sor\\s");
+
+  private static final Pattern LITERAL = Pattern.compile("'[^']*'");
+
   private static final Pattern SESSION =
       Pattern.compile(
-          "(?i)current_setting\\(|\\b(current_user|session_user|current_role)\\b|@\\w"
+          "(?i)current_setting\\(|\\b(current_user|session_user|current_role)\\b|@\"?\\w"
               + "|(?<![\\w])(?!now|cur(date|time)|current_(date|time)|utc_|sysdate|\\w*timestamp|rand)"
               + "\\w+[`\"]?\\(\\)");
 
@@ -55,7 +59,8 @@ final class SqlText {
 
   /**
    * Whether each part of a condition depends on the session, so that the sessions of all tenants
-   * can show all rows. With {@code and not deleted}, they cannot.
+   * can show all rows. With {@code and not deleted}, they cannot. An alternative that does not
+   * depend on the session only shows more rows.
    *
    * @param functions further functions that may read the session
    */
@@ -63,12 +68,24 @@ final class SqlText {
     if (topLevel(condition).matches("\\(_*\\)")) {
       return selectsBySession(condition.substring(1, condition.length() - 1), functions);
     }
+    List<String> alternatives = split(condition, OR);
+    if (alternatives.size() > 1) {
+      return readsSession(condition, functions)
+          && alternatives.stream()
+              .filter(part -> readsSession(part, functions))
+              .allMatch(part -> selectsBySession(part, functions));
+    }
     List<String> parts = split(condition, AND);
     if (parts.size() > 1) {
       return parts.stream().allMatch(part -> selectsBySession(part, functions));
     }
-    return SESSION.matcher(condition).find()
-        || functions.stream().anyMatch(name -> mentions(condition, name));
+    return readsSession(condition, functions);
+  }
+
+  private static boolean readsSession(String condition, List<String> functions) {
+    String code = LITERAL.matcher(condition).replaceAll("''"); // such as an email address
+    return SESSION.matcher(code).find()
+        || functions.stream().anyMatch(name -> mentions(code, name));
   }
 
   static boolean mentions(String sql, String name) {
