@@ -248,7 +248,10 @@ public record RotationPlanner(
     if (!force || open.stream().noneMatch(key -> key.state() == ACTIVE)) {
       return Step.requested(mark);
     }
-    return Step.requested(mark.andThen(this::promote))
+    // a restore can leave a keyset without a spare until its next refresh
+    Consumer<KeysetEditor> withSpare =
+        metadata.spare().isEmpty() ? mark.andThen(this::addSpare) : mark;
+    return Step.requested(withSpare.andThen(this::promote))
         .blocked(
             new Block(
                 "the new key was promoted before every instance knows it",
