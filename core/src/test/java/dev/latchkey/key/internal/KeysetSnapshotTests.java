@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetId;
+import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.KeysetTemplate;
 import java.time.Duration;
 import java.time.Instant;
@@ -58,6 +59,32 @@ class KeysetSnapshotTests {
     KeysetSnapshot unrotated = new KeysetSnapshot(first.metadata(), first.handle(), 3, NOW);
     KeysetSnapshot promotedOnly = next(KeysetEditor.of(first).promoteSpare(), 2);
     assertThat(unrotated.succeeds(promotedOnly)).isFalse();
+  }
+
+  @Test
+  void succeedsACopyOfItselfButNoLaterGenerationOfTheSameKeys() {
+    assertThat(next(KeysetEditor.of(first), 1).succeeds(first)).isTrue();
+    assertThat(first.succeeds(next(KeysetEditor.of(first), 2))).isFalse();
+  }
+
+  @Test
+  void activatesARetiredKeyAgainOnlyAfterARestore() {
+    KeysetMetadata keys =
+        KeysetEditor.of(rotated)
+            .bring(rotated.metadata().active().id(), KeyState.RETIRED)
+            .bring(first.metadata().active().id(), KeyState.ACTIVE)
+            .draft(false)
+            .metadata();
+    KeysetMetadata restored =
+        new KeysetMetadata("shop", "orders", "op", keys.keys(), keys.destroyed(), 1);
+
+    assertThat(new KeysetSnapshot(keys, rotated.handle(), 3, NOW).succeeds(rotated)).isFalse();
+    assertThat(new KeysetSnapshot(restored, rotated.handle(), 1, NOW).succeeds(rotated)).isTrue();
+  }
+
+  @Test
+  void staysTheSameWhenItHasNoCompromisedKeyToReject() {
+    assertThat(rotated.rejectCompromised(true)).isSameAs(rotated);
   }
 
   private static KeysetEditor rotating(KeysetSnapshot held) {
