@@ -167,10 +167,13 @@ final class ReencryptionJob implements DataReencryption, Followed {
   @Override
   public synchronized Step step() {
     try {
-      if (work != null) {
+      if (work == null) {
+        resumeIfPossible();
+      } else if (keys.isStored()) {
         report(work);
       } else {
-        resumeIfPossible();
+        logger.warn("{}: stopped, since the store was rolled back or replaced", description());
+        end();
       }
       failure = null;
     } catch (WriteConflictException ex) {
@@ -188,22 +191,24 @@ final class ReencryptionJob implements DataReencryption, Followed {
 
   private void resumeIfPossible() {
     Stored found = load();
+    due(found)
+        .filter(next -> keys.isStored()) // rows must not move to a key that a restart would lose
+        .ifPresent(next -> claim(next, found == null ? 0 : found.generation()));
+  }
+
+  /** What there is to do without a request. */
+  private Optional<JobState> due(@Nullable Stored found) {
     if (found == null) {
-      triggers
-          .due(null, Duration.ZERO)
-          .ifPresent(by -> claim(JobState.requested(by, clock.instant()), 0));
-      return;
+      return triggers.due(null, Duration.ZERO).map(by -> JobState.requested(by, clock.instant()));
     }
     JobState last = found.state();
-    if (last.isClaimable(found.age())) {
-      claim(last, found.generation());
-    } else if (last.progress().complete()) {
-      triggers
-          .due(last, found.age())
-          .map(by -> JobState.requested(by, clock.instant()))
-          .or(() -> rest(last))
-          .ifPresent(next -> claim(next, found.generation()));
+    if (!last.progress().complete()) {
+      return last.isClaimable(found.age()) ? Optional.of(last) : Optional.empty();
     }
+    return triggers
+        .due(last, found.age())
+        .map(by -> JobState.requested(by, clock.instant()))
+        .or(() -> rest(last));
   }
 
   /** Continues a re-encryption that has left out data which this instance has. */

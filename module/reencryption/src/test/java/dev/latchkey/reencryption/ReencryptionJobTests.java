@@ -280,6 +280,11 @@ class ReencryptionJobTests {
     }
 
     @Override
+    public boolean isStored() {
+      return true;
+    }
+
+    @Override
     public Set<String> ownData() {
       return Set.of("jars on the shelf");
     }

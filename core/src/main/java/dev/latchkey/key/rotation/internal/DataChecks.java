@@ -5,8 +5,12 @@ import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetMetadata;
+import dev.latchkey.key.document.internal.KeysetLoader;
 import dev.latchkey.key.document.internal.ReferenceNames;
 import dev.latchkey.key.document.internal.ReferenceNames.Kind;
+import dev.latchkey.key.document.internal.RolledBackException;
+import dev.latchkey.key.document.internal.UnopenedDocumentException;
+import dev.latchkey.key.internal.KeysetSnapshot;
 import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.internal.References.Found;
 import dev.latchkey.key.rotation.internal.data.DataReencryption;
@@ -30,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 public final class DataChecks implements DataReencryption.Keyset {
 
   private final FollowedKeyset keyset;
+  private final KeysetLoader store;
   private final References references;
   private final RegisteredData registered;
   private final Uniqueness uniqueness;
@@ -55,8 +60,13 @@ public final class DataChecks implements DataReencryption.Keyset {
   }
 
   DataChecks(
-      KeysetDefinition definition, FollowedKeyset keyset, ReferenceNames names, Clock clock) {
+      KeysetDefinition definition,
+      FollowedKeyset keyset,
+      KeysetLoader store,
+      ReferenceNames names,
+      Clock clock) {
     this.keyset = keyset;
+    this.store = store;
     this.references = new References(keyset.id(), clock);
     this.registered = new RegisteredData(keyset, references, names, clock);
     this.uniqueness = new Uniqueness(definition.template().family(), references, registered, clock);
@@ -257,6 +267,17 @@ public final class DataChecks implements DataReencryption.Keyset {
   @Override
   public KeysetMetadata metadata() {
     return keyset.metadata();
+  }
+
+  /** Changes nothing, so that it needs no lock: a refresh reports a rollback. */
+  @Override
+  public boolean isStored() {
+    KeysetSnapshot held = keyset.held().snapshot();
+    try {
+      return store.load(keyset.id(), held).filter(it -> it.snapshot().succeeds(held)).isPresent();
+    } catch (RolledBackException | UnopenedDocumentException ex) {
+      return false;
+    }
   }
 
   @Override

@@ -7,6 +7,7 @@ import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.internal.KeysetErasure;
 import dev.latchkey.key.document.internal.KeysetRepository;
 import dev.latchkey.key.document.internal.OwnedDocuments;
+import dev.latchkey.key.document.internal.PolledKeysetStore;
 import dev.latchkey.key.internal.KeysetEditor;
 import dev.latchkey.key.internal.KeysetSnapshot;
 import dev.latchkey.key.internal.TinkKeys;
@@ -88,11 +89,13 @@ public final class KeysetOwner implements Rotator {
     usage =
         new SharedUsage(
             definition, keyset, documents.usage(), registry.usage(definition.id().name()), events);
-    data = new DataChecks(definition, keyset, documents.references(), clock);
+    KeysetRepository unpolled =
+        new KeysetRepository(PolledKeysetStore.unpolled(documents.keysets()), keyEncryptionKeys);
+    data = new DataChecks(definition, keyset, unpolled, documents.references(), clock);
     destroyer = new KeyDestroyer(keyset, writer, erasure, data, events, clock);
     oldGenerations = new OldGenerations(keyset, writer, erasure);
     rewrapper = new Rewrapper(keyset, writer, repository, keyEncryptionKeys, events, clock);
-    restorer = new Restorer(keyset, writer, repository, receipts, events);
+    restorer = new Restorer(keyset, writer, repository, receipts, data, events);
     PromotionRule rule =
         new PromotionRule(
             definition.id(),
@@ -235,7 +238,10 @@ public final class KeysetOwner implements Rotator {
         Optional<String> note = Optional.empty();
         switch (action) {
           case FORGET -> forget(null, by);
-          case REENCRYPT -> data.reencrypt(by);
+          case REENCRYPT -> {
+            keyset.follow(); // refuses after a rollback
+            data.reencrypt(by);
+          }
           case RESTORE -> {
             note = restorer.restore(force);
             data.registered().exchange(); // the backup may lack names, too

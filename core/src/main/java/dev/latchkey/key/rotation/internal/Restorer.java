@@ -26,6 +26,7 @@ record Restorer(
     KeysetWriter writer,
     KeysetRepository repository,
     Receipts receipts,
+    DataChecks data,
     RotationEvents events) {
 
   /** How often it is tried if other instances write at the same time. */
@@ -34,10 +35,11 @@ record Restorer(
   /**
    * Restores the keyset.
    *
-   * @param force whether to restore even if what the store holds does not open: keys that only the
-   *     store knows are lost then
+   * @param force whether to restore even if what the store holds does not open, or data may need a
+   *     key that one side has destroyed: keys that only the store knows, or that data, are lost
+   *     then
    * @return what an operator should know about it, if anything
-   * @throws RotationRefusedException if there is nothing to restore
+   * @throws RotationRefusedException if there is nothing to restore, or something may be lost
    * @throws WriteConflictException if other instances keep writing at the same time
    * @throws dev.latchkey.StoreUnavailableException if the store does not respond, or its response
    *     is not proven to be its newest
@@ -85,16 +87,49 @@ record Restorer(
     }
     LatchkeyException unopened = state == null ? null : state.unopened();
     KeysetMetadata older = state == null ? null : state.older();
-    RotationRefusedException refusal =
-        unopened == null || (older != null && addsNothing(older, held.metadata()))
-            ? null
-            : doesNotOpen(unopened);
+    RotationRefusedException refusal = null;
+    if (stored != null) {
+      refusal = erasesNeededKey(held.metadata(), stored.metadata());
+    } else if (unopened != null && (older == null || !addsNothing(older, held.metadata()))) {
+      refusal = doesNotOpen(unopened);
+    }
     if (refusal != null && !force) {
       throw refusal;
     }
     long generation = state == null ? 0 : state.generation();
     writer.writeOver(generation, KeysetEditor.restore(held, stored, generation));
     return note(refusal, held.metadata());
+  }
+
+  /**
+   * A key that one side has destroyed may have been used on the other since it was counted. Force
+   * overrides the refusal, since the count is too high on an instance without the key: it includes
+   * all data whose key that instance does not know.
+   */
+  private @Nullable RotationRefusedException erasesNeededKey(
+      KeysetMetadata held, KeysetMetadata stored) {
+    return Stream.concat(erasedBy(held, stored), erasedBy(stored, held))
+        .filter(key -> data.needFor(key, DataChecks.Findings.ASK).isPresent())
+        .findFirst()
+        .map(this::stillNeeded)
+        .orElse(null);
+  }
+
+  private static Stream<Long> erasedBy(KeysetMetadata side, KeysetMetadata other) {
+    return other.keys().stream()
+        .filter(key -> key.state() != KeyState.DESTROYED)
+        .map(KeyMetadata::id)
+        .filter(key -> side.state(key).orElse(null) == KeyState.DESTROYED);
+  }
+
+  private RotationRefusedException stillNeeded(long key) {
+    return new Step.Block(
+            "restore would erase key %s, which data may be encrypted with".formatted(key),
+            "The key is destroyed in memory or in the store, but not in both. Data may need it if"
+                + " that data was restored too, or if an instance has used the key since. Keep this"
+                + " instance running. On one that has the key, such as a new one, rotate twice and"
+                + " re-encrypt. Then use \"force\": true; what still needs the key is lost then.")
+        .refusal(keyset.id());
   }
 
   /** Whether an older generation adds neither a key nor a compromise to what is in memory. */

@@ -172,6 +172,64 @@ class RestoreTests {
   }
 
   @Test
+  void refusesToEraseADestroyedKeyThatAnotherInstanceHasUsedSince() {
+    TestInstance kept = instance();
+    long destroyed = kept.activeKey();
+    long backup = server.generation();
+    destroy(rotate(kept), destroyed);
+    server.goBackTo(backup);
+    byte[] byRestarted = instance().encrypt();
+    kept.rotator.data().add(TestKeysets.counted((keyset, key) -> key == destroyed ? 1 : 0));
+
+    assertThatExceptionOfType(RotationRefusedException.class)
+        .isThrownBy(() -> kept.perform(KeyAction.RESTORE, null))
+        .withMessageContaining("restore would erase key " + destroyed);
+    assertThat(instance().opens(byRestarted)).isTrue();
+
+    assertThat(kept.rotator.perform(KeyAction.RESTORE, null, true, "alice").orElseThrow())
+        .contains("restore would erase key " + destroyed);
+    assertThat(instance().key(destroyed).state()).isEqualTo(DESTROYED);
+  }
+
+  @Test
+  void refusesToEraseAKeyInUseThatAnotherInstanceHasDestroyedSince() {
+    TestInstance kept = instance();
+    long used = kept.activeKey();
+    long backup = server.generation();
+    kept.perform(KeyAction.COMPROMISE, kept.keys().get(1).id());
+    server.goBackTo(backup);
+    clock.advance(DAY);
+    destroy(rotate(instance()), used);
+    byte[] byKept = kept.encrypt();
+    kept.rotator.data().add(TestKeysets.counted((keyset, key) -> key == used ? 1 : 0));
+
+    assertThatExceptionOfType(RotationRefusedException.class)
+        .isThrownBy(() -> kept.perform(KeyAction.RESTORE, null))
+        .withMessageContaining("restore would erase key " + used);
+    assertThat(kept.opens(byKept)).isTrue();
+  }
+
+  @Test
+  void erasesADestroyedKeyAgainWithoutForceWhenNoDataNeedsIt() {
+    TestInstance kept = instance();
+    long destroyed = kept.activeKey();
+    long backup = server.generation();
+    destroy(rotate(kept), destroyed);
+    server.goBackTo(backup);
+    kept.rotator.data().add(TestKeysets.counted((keyset, key) -> key == destroyed ? 0 : 1));
+
+    kept.perform(KeyAction.RESTORE, null);
+
+    assertThat(instance().key(destroyed).state()).isEqualTo(DESTROYED);
+  }
+
+  private void destroy(TestInstance instance, long key) {
+    instance.perform(KeyAction.SCHEDULE_DESTROY, key);
+    clock.advance(WEEK);
+    instance.perform(KeyAction.DESTROY, key);
+  }
+
+  @Test
   void countsNoReferencesWhenAKeyIsAlreadyDestroyed() {
     TestInstance instance = instance();
     long destroyed = instance.activeKey();

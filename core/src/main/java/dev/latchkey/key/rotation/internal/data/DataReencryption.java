@@ -40,6 +40,14 @@ public interface DataReencryption {
     /** The keys in use. */
     KeysetMetadata metadata();
 
+    /**
+     * Reads whether the store holds the keys in use. After a restore from backup, they may exist
+     * only in memory.
+     *
+     * @throws dev.latchkey.StoreUnavailableException if the store does not answer
+     */
+    boolean isStored();
+
     /** The stored names of the data that this instance has. */
     Set<String> ownData();
 
