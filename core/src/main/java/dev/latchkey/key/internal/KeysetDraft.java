@@ -5,9 +5,12 @@ import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetMetadata;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The next generation of a keyset, not yet written.
@@ -16,6 +19,9 @@ import java.util.Set;
  * @param handle the Tink keyset of all keys that are not destroyed
  */
 public record KeysetDraft(KeysetMetadata metadata, KeysetHandle handle) {
+
+  /** Documents keep times in milliseconds. Sums of such times and durations do not overflow. */
+  private static final Duration LONGEST = Duration.ofMillis(Long.MAX_VALUE);
 
   /**
    * Finds what proves that this is not a keyset as it was written.
@@ -35,8 +41,16 @@ public record KeysetDraft(KeysetMetadata metadata, KeysetHandle handle) {
       if (key.publishedAt() == null && key.firstGeneration() != generation) {
         return Optional.of("does not say when key %s was published".formatted(key.id()));
       }
+      if (key.propagation().compareTo(LONGEST) > 0
+          || !key.times().values().stream().allMatch(KeysetDraft::isInRange)) {
+        return Optional.of("has an invalid time for key %s".formatted(key.id()));
+      }
     }
     return holds(described) ? Optional.empty() : Optional.of("describes other keys than it holds");
+  }
+
+  private static boolean isInRange(@Nullable Instant time) {
+    return time != null && Math.abs(time.getEpochSecond()) <= LONGEST.getSeconds();
   }
 
   private boolean holds(Set<Long> described) {

@@ -1,10 +1,12 @@
 package dev.latchkey.reencryption;
 
+import dev.latchkey.internal.JsonDocuments;
 import dev.latchkey.key.rotation.KeysetStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
@@ -36,6 +38,13 @@ record JobState(
   /** A heartbeat further in the future was written before the store's clock was set back. */
   private static final Duration MAX_AHEAD = Duration.ofMinutes(10);
 
+  JobState {
+    Objects.requireNonNull(by);
+    Objects.requireNonNull(startedAt);
+    Objects.requireNonNull(heartbeat);
+    Objects.requireNonNull(progress);
+  }
+
   /**
    * What a re-encryption works on.
    *
@@ -44,7 +53,13 @@ record JobState(
    * @param skipped the names of data that no instance has done for this request; null until an
    *     instance has done all of its own
    */
-  record Scope(long key, String data, @Nullable List<String> skipped) {}
+  record Scope(long key, String data, @Nullable List<String> skipped) {
+
+    Scope {
+      Objects.requireNonNull(data);
+      skipped = skipped == null ? null : List.copyOf(skipped);
+    }
+  }
 
   static JobState requested(String by, Instant now) {
     return new JobState(FORMAT, by, now, null, Duration.ZERO, JobProgress.NONE, null);
@@ -96,7 +111,7 @@ record JobState(
   boolean isClaimable(Duration age) {
     return !progress.complete()
         && (instance == null
-            || age.compareTo(heartbeat.multipliedBy(MISSED)) > 0
+            || age.dividedBy(MISSED).compareTo(heartbeat) > 0
             || age.plus(MAX_AHEAD).isNegative());
   }
 
@@ -131,7 +146,7 @@ record JobState(
    * @throws tools.jackson.core.JacksonException if it is something else
    */
   static JobState read(String content) {
-    return JSON.readValue(content, JobState.class);
+    return JsonDocuments.required(JSON.readValue(content, JobState.class));
   }
 
   /** Whether it has a later format. Further fields alone change nothing that this version does. */

@@ -3,6 +3,7 @@ package dev.latchkey.reencryption;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,13 @@ record Position(String data, @Nullable Type type, @Nullable String text) {
     Type(Class<?> type, Function<String, Object> parse) {
       this.type = type;
       this.parse = parse;
+    }
+  }
+
+  Position {
+    Objects.requireNonNull(data);
+    if (type != null && text != null) {
+      Object unused = type.parse.apply(text); // fails while its document is read, not in the job
     }
   }
 

@@ -1,11 +1,15 @@
 package dev.latchkey.reencryption;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.core.JacksonException;
 
 class JobStateTests {
 
@@ -16,5 +20,21 @@ class JobStateTests {
         JobState.requested("alice", Instant.EPOCH).claimedBy("other", Duration.ofSeconds(10));
 
     assertThat(job.isClaimable(age)).isEqualTo(claimable);
+  }
+
+  @Test
+  void refusesDocumentWithoutItsParts() {
+    String valid = JobState.requested("alice", Instant.EPOCH).write();
+
+    for (String each :
+        List.of(
+            "null",
+            valid.replace("\"progress\"", "\"other\""),
+            valid.replace("\"heartbeat\"", "\"other\""),
+            valid.replace(
+                "\"position\":null",
+                "\"position\":{\"data\":\"rows\",\"type\":\"LONG\",\"text\":\"x\"}"))) {
+      assertThatThrownBy(() -> JobState.read(each)).isInstanceOf(JacksonException.class);
+    }
   }
 }

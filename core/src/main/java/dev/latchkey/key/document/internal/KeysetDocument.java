@@ -5,6 +5,7 @@ import com.google.crypto.tink.InsecureSecretKeyAccess;
 import com.google.crypto.tink.KeysetHandle;
 import com.google.crypto.tink.TinkProtoKeysetFormat;
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.JsonDocuments;
 import dev.latchkey.internal.NewerFormatException;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetMetadata;
@@ -122,15 +123,16 @@ final class KeysetDocument {
    */
   Optional<KeysetMetadata> claimed(StoredDocument stored) {
     try {
-      return Optional.ofNullable(metadata(envelope(stored)));
+      return Optional.of(metadata(envelope(stored)));
     } catch (LatchkeyException | JacksonException | IllegalArgumentException ex) {
       return Optional.empty(); // opening it says what is wrong
     }
   }
 
   private static KeysetMetadata metadata(Envelope envelope) {
-    return (envelope.format() == 1 ? DocumentJson.LONG : DocumentJson.COMPACT)
-        .readValue(envelope.metadata(), KeysetMetadata.class);
+    return JsonDocuments.required(
+        (envelope.format() == 1 ? DocumentJson.LONG : DocumentJson.COMPACT)
+            .readValue(envelope.metadata(), KeysetMetadata.class));
   }
 
   /** A generation as wrapped by the key-encryption key. */

@@ -3,6 +3,7 @@ package dev.latchkey.key.document.internal;
 import com.google.crypto.tink.KeysetHandle;
 import com.google.crypto.tink.TinkProtoKeysetFormat;
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.JsonDocuments;
 import dev.latchkey.internal.NewerFormatException;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetMetadata;
@@ -78,7 +79,7 @@ final class PublicKeysetDocument {
 
   private Content parsed(StoredDocument stored) {
     try {
-      return DocumentJson.LONG.readValue(stored.content(), Content.class);
+      return JsonDocuments.required(DocumentJson.LONG.readValue(stored.content(), Content.class));
     } catch (JacksonException | IllegalArgumentException ex) {
       String what = "is not a public half of a keyset that this version of Latchkey can read";
       throw DocumentJson.isNewer(stored.content(), ex) ? newer(what) : damaged(what);

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import dev.latchkey.internal.JsonDocuments;
 import dev.latchkey.internal.NewerFormatException;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
@@ -88,7 +89,7 @@ public record WrappedKey(
             "A keyset is wrapped in format %s; this version of Latchkey reads format %s"
                 .formatted(format, FORMAT));
       }
-      return JSON.readValue(header, WrappedKey.class);
+      return JsonDocuments.required(JSON.readValue(header, WrappedKey.class));
     } catch (JacksonException ex) {
       throw new GeneralSecurityException("not an envelope", ex);
     }

@@ -126,6 +126,17 @@ class PublicHalvesTests {
         "describes other keys than it holds");
   }
 
+  @Test
+  void refusesNullAndTimesThatOverflow() {
+    halves.save(INVOICES, owned, null);
+    String content = documents.load(INVOICES).orElseThrow().content();
+
+    assertRefused(INVOICES, "null", 1, "is not a public half");
+    assertRefused(INVOICES, content.replace("PT1H", "PT2562047788015215H"), 1, "invalid time");
+    assertRefused(
+        INVOICES, content.replace(START.toString(), Instant.MAX.toString()), 1, "invalid time");
+  }
+
   private void assertRefused(KeysetId keyset, String content, long generation, String reason) {
     assertThatExceptionOfType(LatchkeyException.class)
         .isThrownBy(

@@ -46,6 +46,12 @@ class EnvelopeAeadTests {
   }
 
   @Test
+  void refusesNullAsHeader() {
+    assertThatThrownBy(() -> aead.decrypt("null\n".getBytes(UTF_8), BOUND))
+        .isInstanceOf(GeneralSecurityException.class);
+  }
+
+  @Test
   void refusesAChangedHeader() throws GeneralSecurityException {
     String envelope = new String(aead.encrypt(new byte[0], BOUND), ISO_8859_1);
 

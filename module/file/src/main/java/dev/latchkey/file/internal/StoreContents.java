@@ -1,10 +1,12 @@
 package dev.latchkey.file.internal;
 
+import dev.latchkey.internal.JsonDocuments;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -30,9 +32,15 @@ record StoreContents(Map<String, Document> documents, Map<String, List<Secret>> 
       JsonMapper.builder()
           .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
           .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
+          .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
           .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
           .enable(JsonWriteFeature.ESCAPE_NON_ASCII)
           .build();
+
+  StoreContents {
+    documents.values().forEach(Objects::requireNonNull);
+    secrets.values().forEach(versions -> versions.forEach(Objects::requireNonNull));
+  }
 
   record Document(String content, long generation, Instant createdAt) {
 
@@ -51,7 +59,7 @@ record StoreContents(Map<String, Document> documents, Map<String, List<Secret>> 
   }
 
   static StoreContents parse(byte[] json) {
-    return JSON.readValue(json, StoreContents.class);
+    return JsonDocuments.required(JSON.readValue(json, StoreContents.class));
   }
 
   byte[] toJson() {

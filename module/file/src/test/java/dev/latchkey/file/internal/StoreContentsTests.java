@@ -61,6 +61,9 @@ class StoreContentsTests {
         "{\"documents\":{}}",
         "{}",
         "[]",
+        "null",
+        "{\"documents\":{},\"secrets\":null}",
+        "{\"documents\":{},\"secrets\":{\"secret/db\":[null]}}",
         "not JSON"
       })
   void failsWhenAnyPartIsUnknown(String json) {
