@@ -49,7 +49,7 @@ public final class RawProperties implements Iterable<PropertySource<?>> {
    */
   private static final Pattern MISTYPED =
       Pattern.compile(
-          "(?s)(\\w+@[\\w.!%-]+(?:/[\\w.!%-]+)+(?:\\?\\w*=\\w*)?#[\\w.!%-]+"
+          "(?s)(\\w+@[\\w.!%-]+(?:/[\\w.!%-]++)++(?:\\?\\w*=\\w*)?#[\\w.!%-]+"
               + "|(?i:vault|latchkey):[^:#?/]*/[^:#?]*(?:#|\\?\\w*=)[^:]*"
               + "|(?i:vault|latchkey):/[\\w./!%-]*"
               + "|(?:optional:)?(?:vault|latchkey):"
@@ -188,6 +188,14 @@ public final class RawProperties implements Iterable<PropertySource<?>> {
    * references.
    */
   void refuseMisuse(String text, Place place) {
+    if (Placeholders.isTooDeep(text)) {
+      throw new SecretLookupException(
+          "${...}",
+          place,
+          new LatchkeyException(
+              "More than %s placeholders are nested".formatted(Placeholders.MAX_DEPTH),
+              "Move some of them into a property of their own."));
+    }
     for (Placeholder placeholder : Placeholders.in(text)) {
       refuseMistyped(placeholder, place);
       if (leadsToSecret(placeholder.name())) {

@@ -165,6 +165,24 @@ class ImportsTests {
   }
 
   @Test
+  void refusesPlaceholdersThatAreNestedTooDeeply() throws Exception {
+    file("application.properties", "app.deep=" + "${a:".repeat(5_000) + "}".repeat(5_000));
+
+    assertThatExceptionOfType(SecretLookupException.class)
+        .isThrownBy(() -> run(environment -> {}))
+        .withMessageContainingAll("'app.deep'", "More than 100 placeholders are nested");
+  }
+
+  @Test
+  void refusesVeryLongPathOutsidePlaceholder() throws Exception {
+    file("application.properties", "spring.long=vault@a" + "/b".repeat(20_000));
+
+    assertThatExceptionOfType(SecretLookupException.class)
+        .isThrownBy(() -> run(environment -> {}))
+        .withMessageContaining("It has no field");
+  }
+
+  @Test
   void overridesReferenceInFileOfLowerPrecedence() throws Exception {
     file(
         "application.properties",

@@ -14,7 +14,7 @@ public final class NearReferences {
   private static final String PREFIX = "(?:vault|dir|aws)@";
 
   /** An email address has no slash. */
-  private static final String PATH = PREFIX + "[\\w.!%-]+(?:/[\\w.!%-]+)+(?:\\?\\w+=[\\w-]*)?";
+  private static final String PATH = PREFIX + "[\\w.!%-]+(?:/[\\w.!%-]++)++(?:\\?\\w+=[\\w-]*)?";
 
   private static final String REFERENCE = PREFIX + "[\\w.!%/-]*(?:\\?\\w+=[\\w-]*)?#[\\w.!%-]*";
 

@@ -13,6 +13,9 @@ import org.springframework.core.env.AbstractPropertyResolver;
 /** Parses {@code ${…}} in a text exactly as Spring does. */
 public final class Placeholders {
 
+  /** How many placeholders may be nested. */
+  public static final int MAX_DEPTH = 100;
+
   private static final String PREFIX = "${";
   private static final char ESCAPE = '\\';
 
@@ -32,9 +35,12 @@ public final class Placeholders {
     }
   }
 
-  /** Returns the outermost placeholders of a text, in order. */
+  /**
+   * Returns the outermost placeholders of a text, in order. Callers recurse into them, so a text
+   * that {@linkplain #isTooDeep is too deep} has none.
+   */
   public static List<Placeholder> in(String text) {
-    if (!text.contains(PREFIX)) {
+    if (!text.contains(PREFIX) || isTooDeep(text)) {
       return List.of();
     }
     List<String> pieces = split(text);
@@ -42,6 +48,23 @@ public final class Placeholders {
         .mapToObj(i -> pieces.get(2 * i + 1))
         .map(piece -> placeholder(piece.substring(PREFIX.length(), piece.length() - 1)))
         .toList();
+  }
+
+  /** Returns whether more than {@link #MAX_DEPTH} placeholders are nested. */
+  public static boolean isTooDeep(String text) {
+    if (!text.contains(PREFIX)) {
+      return false;
+    }
+    int[] ends = ends(text);
+    Deque<Integer> open = new ArrayDeque<>();
+    for (int i = 0; i < text.length() && open.size() <= MAX_DEPTH; i++) {
+      if (ends[i] >= 0 && !isEscaped(text, i)) {
+        open.push(ends[i]);
+      } else if (!open.isEmpty() && open.peek() == i) {
+        open.pop();
+      }
+    }
+    return open.size() > MAX_DEPTH;
   }
 
   /** Splits a text into pieces that alternate between literal text and outermost placeholders. */
