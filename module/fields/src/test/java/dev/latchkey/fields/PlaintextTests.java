@@ -158,6 +158,8 @@ class PlaintextTests {
         arguments(LocalDate.class, "2026-02-30"),
         arguments(Integer.class, "7.5"),
         arguments(Integer.class, ""),
+        arguments(Integer.class, "1e99999999"),
+        arguments(Long.class, "1e-99999999"),
         arguments(Byte.class, "200"),
         arguments(Boolean.class, "2"),
         arguments(Character.class, "65"),

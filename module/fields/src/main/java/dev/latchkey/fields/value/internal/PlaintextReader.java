@@ -35,6 +35,9 @@ record PlaintextReader<T>(FieldCodec<T> codec, Conventions conventions) {
   private static final BigInteger SECOND = BigInteger.valueOf(1_000_000_000);
   private static final int UUID_BYTES = 16;
 
+  /** More than Jackson reads back, or a database stores in an integer. */
+  private static final int MAX_DIGITS = 10_000;
+
   /**
    * The bytes to encrypt. Text, bytes and JSON remain as they are, so that nothing is lost that
    * this version of their class does not know.
@@ -108,7 +111,16 @@ record PlaintextReader<T>(FieldCodec<T> codec, Conventions conventions) {
   private static Number number(Class<? extends Number> type, String text) {
     return type == Double.class || type == Float.class || type == BigDecimal.class
         ? NumberUtils.parseNumber(text, type)
-        : NumberUtils.convertNumberToTargetClass(new BigDecimal(text).toBigIntegerExact(), type);
+        : NumberUtils.convertNumberToTargetClass(integer(text), type);
+  }
+
+  /** A few characters such as {@code 1e99999999} would take minutes to expand. */
+  private static BigInteger integer(String text) {
+    BigDecimal number = text.length() <= MAX_DIGITS ? new BigDecimal(text) : null;
+    if (number == null || Math.abs((long) number.scale()) > MAX_DIGITS) {
+      throw new IllegalArgumentException();
+    }
+    return number.toBigIntegerExact();
   }
 
   private @Nullable Object constant(Class<?> type, String text) {
