@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.asm.AnnotationVisitor;
@@ -90,7 +91,15 @@ record CompiledClass(
     byte[] bytes = Files.readAllBytes(file);
     Members members = new Members();
     try {
-      ClassReader reader = new ClassReader(bytes);
+      ClassReader reader =
+          new ClassReader(bytes) {
+            /** ASM allocates what an attribute claims as its length before it checks that. */
+            @Override
+            public byte[] readBytes(int offset, int length) {
+              return super.readBytes(
+                  Objects.checkFromIndexSize(offset, length, bytes.length), length);
+            }
+          };
       reader.accept(members, ClassReader.SKIP_CODE);
       return new CompiledClass(
           reader.getClassName(),
@@ -98,7 +107,7 @@ record CompiledClass(
           members.annotations,
           members.fields,
           new String(bytes, 0, reader.header, ISO_8859_1));
-    } catch (IllegalArgumentException | IndexOutOfBoundsException ex) {
+    } catch (RuntimeException | StackOverflowError ex) { // ASM does not validate its input
       throw new LatchkeyException(
           file + " is not a valid class file", "Compile the project again.", ex);
     }

@@ -585,6 +585,48 @@ class MigrateCommandTests {
     return List.of(read("application.yml"), read("application-eu.properties"));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          yml        | db.password: !!int 81726354
+          yml        | db.password: !!binary czNjcjN0LVQwa2Vu
+          yml        | {db.password: &a s3cr3t-T0ken, latchkey.vault.namespace: *a}
+          yml        | spring.cloud.vault.host: &a vault.invalid\\nshop.host: *a
+          properties | db.passwords[]=s3cr3t-T0ken,an0ther-T0ken
+          properties | db.password=s3cr3t-T0ken\\
+          """)
+  void changesNothingWhenSpringBootWouldReadOtherValues(String extension, String line)
+      throws IOException {
+    String name = "application-eu." + extension;
+    String text = line.replace("\\n", "\n");
+    write(name, text);
+
+    Run run = migrate("--apply");
+
+    assertThat(run.err()).contains(name + " cannot be edited safely at line 1");
+    assertThat(read(name)).isEqualTo(text);
+    assertThat(read("application.yml")).isEqualTo(YAML);
+  }
+
+  @Test
+  void keepsPropertiesThatOthersNeedAsTheyAre() throws IOException {
+    String text =
+        """
+        spring.cloud.vault.namespace=shop
+        shop.team=${spring.cloud.vault.namespace}
+        tenant.token=s3cr3t-T0ken
+        shop.tenant=${tenants.${tenant.token}:none}
+        """;
+    write("application-eu.properties", text);
+
+    assertThat(migrate("--apply").out())
+        .contains("replace it by latchkey.vault.namespace, also in placeholders")
+        .contains("tenant.token: read before secrets are looked up");
+    assertThat(read("application-eu.properties")).isEqualTo(text);
+  }
+
   private Run migrate(String... options) {
     List<String> arguments =
         Stream.concat(Stream.of("migrate", "--project", project.toString()), Stream.of(options))

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -28,8 +29,30 @@ record ChangedFile(TextFile file, String text, List<String> diff) {
   /**
    * @throws LatchkeyException if the application would see another configuration than intended
    */
-  static ChangedFile of(TextFile file, List<Edit> edits) {
-    return new ChangedFile(file, text(file, edits), diff(file, edits));
+  static ChangedFile of(TextFile file, List<Edit> edits, EarlyProperties early) {
+    if (isSafe(file, edits, early)) {
+      return new ChangedFile(file, text(file, edits), diff(file, edits));
+    }
+    String where =
+        edits.stream()
+            .filter(each -> !isSafe(file, List.of(each), early))
+            .findFirst()
+            .map(each -> " at line " + each.setting().line())
+            .orElse("");
+    throw new LatchkeyException(
+        "%s cannot be edited safely%s".formatted(file, where),
+        "The application would read other values. Write the property as a plain value, without a"
+            + " tag, an anchor or [], or replace it by hand.");
+  }
+
+  private static boolean isSafe(TextFile file, List<Edit> edits, EarlyProperties early) {
+    String text = text(file, edits);
+    Optional<LoadedProperties> before = LoadedProperties.of(file, file.text());
+    return (before.isEmpty()
+            || LoadedProperties.of(file, text)
+                .filter(after -> before.get().become(after, edits, early))
+                .isPresent())
+        && hasSettings(file, edits, text);
   }
 
   private static String text(TextFile file, List<Edit> edits) {
@@ -37,6 +60,11 @@ record ChangedFile(TextFile file, String text, List<String> diff) {
     edits.stream()
         .sorted(Comparator.comparing((Edit edit) -> edit.setting().start()).reversed())
         .forEach(edit -> edit.apply(text));
+    return text.toString();
+  }
+
+  /** This also covers a file that Spring Boot reads only after the build has filled it in. */
+  private static boolean hasSettings(TextFile file, List<Edit> edits, String text) {
     Map<Setting, Edit> edited =
         edits.stream().collect(Collectors.toMap(Edit::setting, each -> each));
     List<String> expected =
@@ -46,17 +74,12 @@ record ChangedFile(TextFile file, String text, List<String> diff) {
             .sorted()
             .toList();
     List<String> actual =
-        new TextFile(file.path(), file.name(), text.toString(), file.charset())
+        new TextFile(file.path(), file.name(), text, file.charset())
             .settings().stream()
                 .map(each -> line(each, each.name(), each.value()))
                 .sorted()
                 .toList();
-    if (!actual.equals(expected)) {
-      throw new LatchkeyException(
-          "%s cannot be edited safely".formatted(file),
-          "Simplify the syntax of the secrets in it, or replace them by hand.");
-    }
-    return text.toString();
+    return actual.equals(expected);
   }
 
   private static String line(Setting setting, String name, String value) {

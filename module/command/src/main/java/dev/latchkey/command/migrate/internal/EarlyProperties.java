@@ -1,10 +1,16 @@
 package dev.latchkey.command.migrate.internal;
 
 import dev.latchkey.command.audit.internal.file.Setting;
+import dev.latchkey.env.internal.text.Placeholders;
+import dev.latchkey.env.internal.text.Placeholders.Placeholder;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 
 /**
@@ -23,22 +29,39 @@ record EarlyProperties(Set<String> referenced) {
 
   static EarlyProperties among(List<Setting> settings) {
     EarlyProperties early = new EarlyProperties(new HashSet<>());
+    settings.forEach(each -> early.referenced.addAll(withinNames(each.value())));
     int size;
     do {
       size = early.referenced.size();
-      settings.stream()
-          .filter(early::contains)
-          .flatMap(each -> PLACEHOLDER.matcher(each.value()).results())
-          .forEach(each -> early.referenced.add(uniform(each.group(1))));
+      early.referenced.addAll(referencedBy(settings.stream().filter(early::contains).toList()));
     } while (early.referenced.size() > size);
     return early;
+  }
+
+  /** The properties that placeholders name, in their uniform spelling. */
+  static Set<String> referencedBy(List<Setting> settings) {
+    return settings.stream().flatMap(each -> namesIn(each.value())).collect(Collectors.toSet());
+  }
+
+  private static Stream<String> namesIn(String text) {
+    return PLACEHOLDER.matcher(text).results().map(each -> uniform(each.group(1)));
+  }
+
+  /** The properties that select another one, as in <code>${keys.${tenant}}</code>. */
+  private static List<String> withinNames(String text) {
+    List<String> names = new ArrayList<>();
+    for (Placeholder each : Placeholders.in(text)) {
+      namesIn(each.name()).forEach(names::add);
+      names.addAll(withinNames(Objects.requireNonNullElse(each.fallback(), "")));
+    }
+    return names;
   }
 
   boolean contains(Setting setting) {
     return NAME.matcher(setting.name()).matches() || referenced.contains(uniform(setting.name()));
   }
 
-  private static String uniform(String name) {
+  static String uniform(String name) {
     return DataObjectPropertyName.toDashedForm(name);
   }
 }

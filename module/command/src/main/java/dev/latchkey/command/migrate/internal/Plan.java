@@ -43,6 +43,7 @@ public final class Plan {
   private final Deployments deployments;
   private final List<String> manual = new ArrayList<>();
   private final EarlyProperties early;
+  private final Set<String> referenced;
   private final JasyptMarkers markers;
   private final Advice advice;
   private final OtherFiles others;
@@ -62,6 +63,7 @@ public final class Plan {
     List<Setting> settings =
         configuration.stream().flatMap(each -> each.settings().stream()).toList();
     this.early = EarlyProperties.among(settings);
+    this.referenced = EarlyProperties.referencedBy(settings);
     this.markers = JasyptMarkers.of(settings, project.environment());
     this.deployments = new Deployments(project, configuration);
     configuration.forEach(this::add);
@@ -139,7 +141,7 @@ public final class Plan {
       }
     }
     if (!edits.isEmpty()) {
-      files.add(ChangedFile.of(file, edits));
+      files.add(ChangedFile.of(file, edits, early));
     }
   }
 
@@ -155,6 +157,10 @@ public final class Plan {
     configuration.unread(setting, path, advice).forEach(each -> manual.add(location + ": " + each));
     Edit edit = SpringCloudVault.edit(setting, document, path);
     boolean isRenamed = !edit.name().equals(setting.name());
+    if (isRenamed && referenced.contains(EarlyProperties.uniform(setting.name()))) {
+      manual.add("%s: replace it by %s, also in placeholders".formatted(location, edit.name()));
+      return new Edit(setting, setting.name(), setting.value());
+    }
     if (isRenamed
         && (!edit.canRename(file.text())
             || document.stream().anyMatch(each -> each.name().equals(edit.name())))) {

@@ -49,6 +49,9 @@ record GradleBuild(String text) {
 
   private static final Pattern WORD = Pattern.compile("\\d+\\.[\\w.+-]+|[A-Za-z][\\w-]*");
 
+  /** The whole text is searched for each word that may name the version. */
+  private static final int MAX_WORDS = 100;
+
   static GradleBuild in(Path directory) {
     Path root =
         withParents(directory)
@@ -71,7 +74,10 @@ record GradleBuild(String text) {
         .matcher(text)
         .results()
         .flatMap(each -> WORD.matcher(each.group(1)).results())
-        .flatMap(word -> value(word.group()).stream())
+        .map(each -> each.group())
+        .distinct()
+        .limit(MAX_WORDS)
+        .flatMap(word -> value(word).stream())
         .findFirst()
         .or(
             () ->

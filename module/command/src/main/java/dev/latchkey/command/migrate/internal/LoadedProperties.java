@@ -1,0 +1,91 @@
+package dev.latchkey.command.migrate.internal;
+
+import dev.latchkey.command.audit.internal.file.FileKind;
+import dev.latchkey.command.audit.internal.file.TextFile;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.springframework.boot.env.PropertiesPropertySourceLoader;
+import org.springframework.boot.env.PropertySourceLoader;
+import org.springframework.boot.env.YamlPropertySourceLoader;
+import org.springframework.core.env.EnumerablePropertySource;
+import org.springframework.core.env.PropertySource;
+import org.springframework.core.io.ByteArrayResource;
+
+/**
+ * The properties of a file as Spring Boot's own loader reads them. The reader that finds the
+ * positions of values cannot prove an edit: it would repeat its own mistakes.
+ */
+final class LoadedProperties {
+
+  /** Replaces {@code @} in YAML, where Maven's {@code @name@} is not valid. */
+  private static final char AT = '\uE001';
+
+  private final List<Map<String, String>> documents = new ArrayList<>();
+
+  private LoadedProperties() {}
+
+  /** Empty if Spring Boot cannot read the text. */
+  static Optional<LoadedProperties> of(TextFile file, String text) {
+    boolean isYaml = file.kind() == FileKind.YAML;
+    PropertySourceLoader loader =
+        isYaml ? new YamlPropertySourceLoader() : new PropertiesPropertySourceLoader();
+    byte[] bytes = (isYaml ? text.replace('@', AT) : text).getBytes(file.charset());
+    try {
+      LoadedProperties loaded = new LoadedProperties();
+      loader.load(file.name(), new ByteArrayResource(bytes)).forEach(loaded::add);
+      return Optional.of(loaded);
+    } catch (IOException | RuntimeException | StackOverflowError ex) {
+      return Optional.empty(); // its message can quote a secret
+    }
+  }
+
+  private void add(PropertySource<?> source) {
+    Map<String, String> document = new HashMap<>();
+    for (String name : ((EnumerablePropertySource<?>) source).getPropertyNames()) {
+      Object value = source.getProperty(name);
+      String text =
+          value instanceof byte[] bytes ? HexFormat.of().formatHex(bytes) : String.valueOf(value);
+      document.put(name.replace(AT, '@'), text.replace(AT, '@'));
+    }
+    documents.add(document);
+  }
+
+  /** Whether the edits explain every difference to the properties after them. */
+  boolean become(LoadedProperties after, List<Edit> edits, EarlyProperties early) {
+    return documents.size() == after.documents.size()
+        && IntStream.range(0, documents.size())
+            .allMatch(i -> become(documents.get(i), after.documents.get(i), edits, early));
+  }
+
+  private static boolean become(
+      Map<String, String> before,
+      Map<String, String> after,
+      List<Edit> edits,
+      EarlyProperties early) {
+    return before.size() == after.size()
+        && before.entrySet().stream()
+            .filter(each -> !each.getValue().equals(after.get(each.getKey())))
+            .allMatch(
+                changed ->
+                    edits.stream()
+                        .filter(edit -> edit.setting().value().equals(changed.getValue()))
+                        .anyMatch(edit -> explains(edit, changed.getKey(), after, early)));
+  }
+
+  /** An alias in YAML may follow its anchor to the store, if it can be a reference. */
+  private static boolean explains(
+      Edit edit, String name, Map<String, String> after, EarlyProperties early) {
+    if (name.equals(edit.setting().name())) {
+      return edit.value().equals(after.get(edit.name()));
+    }
+    return edit.name().equals(edit.setting().name())
+        && !early.contains(edit.setting().withName(name))
+        && edit.value().equals(after.get(name));
+  }
+}
