@@ -14,6 +14,7 @@
   <description>Costs of calls through injected primitives, and of the starter at startup</description>
 
   <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
     <conscrypt.version>2.7.0</conscrypt.version>
     <jmh.version>1.37</jmh.version>
     <commons-io.version>2.21.0</commons-io.version>

@@ -14,6 +14,7 @@
   <description>Tests with libraries that must not be on the class path of other tests</description>
 
   <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
     <integration-tests>**/*Tests.java</integration-tests> <!-- All of them start whole applications. -->
   </properties>
 

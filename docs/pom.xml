@@ -13,6 +13,10 @@
   <name>Latchkey Documentation</name>
   <description>Documentation, and the tests of its snippets and links</description>
 
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.latchkey</groupId>

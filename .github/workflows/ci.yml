@@ -27,6 +27,7 @@ jobs:
           - mysql
           - rolling-upgrade
           - quickstart
+          - release
     name: .ci/${{ matrix.script }}
     steps:
       - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0

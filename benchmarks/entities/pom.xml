@@ -16,6 +16,7 @@
   <description>Cost of reading entities with encrypted attributes</description>
 
   <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
     <integration-tests>**/*Tests.java</integration-tests> <!-- All of them start whole applications. -->
   </properties>
 

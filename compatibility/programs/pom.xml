@@ -14,6 +14,10 @@
   <name>Latchkey Compatibility with Programs</name>
   <description>Tests of programs that were written against a4345fa, with only the starter</description>
 
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.latchkey</groupId>

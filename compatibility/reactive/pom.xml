@@ -15,6 +15,7 @@
   <description>Tests of every module on a class path without servlets</description>
 
   <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
     <integration-tests>**/*Tests.java</integration-tests> <!-- All of them start whole applications. -->
   </properties>
 

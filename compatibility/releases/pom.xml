@@ -15,6 +15,7 @@
   <description>Tests that open what each release stored, and the program that records it</description>
 
   <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
     <integration-tests>**/*Tests.java</integration-tests> <!-- All of them start whole applications. -->
   </properties>
 

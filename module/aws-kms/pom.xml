@@ -14,6 +14,10 @@
   <name>Latchkey AWS KMS</name>
   <description>Key-encryption keys in AWS KMS</description>
 
+  <properties>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.latchkey</groupId>

@@ -14,6 +14,10 @@
   <name>Latchkey AWS Secrets Manager</name>
   <description>Secrets from AWS Secrets Manager</description>
 
+  <properties>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.latchkey</groupId>

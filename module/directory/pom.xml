@@ -14,6 +14,10 @@
   <name>Latchkey Directory</name>
   <description>Secrets from mounted files</description>
 
+  <properties>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.latchkey</groupId>

@@ -14,6 +14,10 @@
   <name>Latchkey File</name>
   <description>The embedded store: an encrypted directory</description>
 
+  <properties>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.latchkey</groupId>

@@ -15,6 +15,10 @@
   <name>Latchkey Maven Plugin</name>
   <description>The command latchkey as goals of Maven</description>
 
+  <properties>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.latchkey</groupId>

@@ -14,6 +14,10 @@
   <name>Latchkey PKCS#11</name>
   <description>Key-encryption keys in a hardware security module, through PKCS#11</description>
 
+  <properties>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.latchkey</groupId>

@@ -15,6 +15,7 @@
   <description>Encrypted notes whose keys are stored in the application's own database</description>
 
   <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
     <integration-tests>**/*Tests.java</integration-tests> <!-- All of them start whole applications. -->
     <spring-boot.run.skip>false</spring-boot.run.skip>
   </properties>

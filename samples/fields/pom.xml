@@ -15,6 +15,7 @@
   <description>Entities with encrypted attributes that can be searched</description>
 
   <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
     <integration-tests>**/*Tests.java</integration-tests> <!-- All of them start whole applications. -->
     <spring-boot.run.skip>false</spring-boot.run.skip>
   </properties>

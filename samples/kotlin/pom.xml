@@ -15,6 +15,7 @@
   <description>The examples of the documentation in Kotlin</description>
 
   <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
     <integration-tests>**/*Tests.java</integration-tests> <!-- All of them start whole applications. -->
     <kotlin.version>2.3.21</kotlin.version>
     <spring-boot.run.skip>false</spring-boot.run.skip>

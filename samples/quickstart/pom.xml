@@ -15,6 +15,7 @@
   <description>Order service with encrypted orders, signed receipts and a generated database password</description>
 
   <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
     <forkCount>2</forkCount>
     <spring-boot.run.skip>false</spring-boot.run.skip>
   </properties>

@@ -15,6 +15,7 @@
   <description>Server and client with mutual TLS whose certificates renew themselves</description>
 
   <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
     <integration-tests>**/*Tests.java</integration-tests> <!-- All of them start whole applications. -->
     <spring-boot.run.skip>false</spring-boot.run.skip>
   </properties>

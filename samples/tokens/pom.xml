@@ -15,6 +15,7 @@
   <description>Authorization server and resource server whose tokens are signed with a keyset</description>
 
   <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
     <integration-tests>**/*Tests.java</integration-tests> <!-- All of them start whole applications. -->
     <spring-boot.run.skip>false</spring-boot.run.skip>
   </properties>
