@@ -209,6 +209,18 @@ class IssuingIntegrationTests {
   }
 
   @Test
+  void failsStartupWhenAServerHasACertificateForClientsOnly() {
+    pki.role("clients", Map.of("key_type", "ec", "server_flag", false));
+    Map<String, Object> properties = with("role", "clients");
+    properties.put("server.ssl.bundle", "web");
+
+    LatchkeyException failure = failure(properties);
+
+    assertThat(failure).hasMessageEndingWith("whose certificate is not valid for servers");
+    assertThat(failure.action()).contains(WEB + "role", "server_flag=true");
+  }
+
+  @Test
   void failsStartupForAnUnknownRoleThatItDoesNotRead() {
     Map<String, Object> properties = with("role", "shpo");
     properties.put(WEB + "key-type", "ec-256");

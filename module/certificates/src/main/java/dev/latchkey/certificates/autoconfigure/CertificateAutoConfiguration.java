@@ -75,7 +75,10 @@ public final class CertificateAutoConfiguration {
 
   @Bean(REGISTRY)
   DefaultSslBundleRegistry latchkeySslBundleRegistry(
-      Certificates certificates, ObjectProvider<SslBundleRegistrar> registrars) {
+      Certificates certificates,
+      ObjectProvider<SslBundleRegistrar> registrars,
+      Environment environment) {
+    ServerBundles.check(certificates.bundles(), environment);
     return CertificateRegistry.of(certificates.bundles(), registrars.orderedStream());
   }
 

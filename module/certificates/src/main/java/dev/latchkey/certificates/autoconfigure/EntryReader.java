@@ -35,24 +35,7 @@ record EntryReader(String name, CertificateProperties.Entry entry, Environment e
   private static final String COMMON_NAME = "\\P{C}{1,64}";
 
   CertificateDefinition read() {
-    if (!onlyTrusts()) {
-      return definition(request(names()));
-    }
-    refuseForServer("server.ssl");
-    refuseForServer("management.server.ssl");
-    return definition(null);
-  }
-
-  /** Without a key, the web server would look for a key store in the user's home directory. */
-  private void refuseForServer(String group) {
-    if (name.equals(environment.getProperty(group + ".bundle"))
-        && environment.getProperty(group + ".enabled", Boolean.class, true)) {
-      throw new LatchkeyException(
-          "%s.bundle names the bundle '%s', which only trusts and has no key"
-              .formatted(group, name),
-          "Set %s and %s, or name another bundle."
-              .formatted(property("role"), property("common-name")));
-    }
+    return definition(onlyTrusts() ? null : request(names()));
   }
 
   /** For the policy and the checks: a name may be a placeholder that only an instance resolves. */
