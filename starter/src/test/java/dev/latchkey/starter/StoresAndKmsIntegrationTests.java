@@ -40,7 +40,6 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
-import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -261,12 +260,17 @@ class StoresAndKmsIntegrationTests {
 
     private static ConfigurableApplicationContext context = new GenericApplicationContext();
 
-    private final Backend backend = context.getBean(Backend.class);
+    private final Backend backend;
 
-    ErasureTests(Pair ignored) {}
+    /** An extension can report a missing server here, but not in a class invocation's callback. */
+    ErasureTests(Pair pair) {
+      if (!context.isActive()) {
+        open(pair);
+      }
+      backend = context.getBean(Backend.class);
+    }
 
-    @BeforeParameterizedClassInvocation
-    static void open(Pair pair) {
+    private static void open(Pair pair) {
       AnnotationConfigApplicationContext opened = new AnnotationConfigApplicationContext();
       TestPropertyValues.of(properties(pair, "_erasure")).applyTo(opened);
       opened.register(AUTO_CONFIGURATIONS);

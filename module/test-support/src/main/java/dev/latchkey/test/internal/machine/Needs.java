@@ -3,6 +3,8 @@ package dev.latchkey.test.internal.machine;
 import dev.latchkey.test.internal.process.MissingSoftwareException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -18,26 +20,44 @@ final class Needs {
 
   private static final int MAX_CAUSES = 30;
 
+  private static final String NOT_INITIALIZED = "Could not initialize class ";
+
   private final Predicate<String> isTestCode;
+  private final Map<String, String> ofInitializers;
 
   /**
    * @param isTestCode whether a class of this name belongs to the tests. If production code fails
    *     for lack of something, that is a defect
+   * @param ofInitializers the need of each class whose initializer has failed. The JVM gives the
+   *     cause only to the first test that uses such a class
    */
-  Needs(Predicate<String> isTestCode) {
+  Needs(Predicate<String> isTestCode, Map<String, String> ofInitializers) {
     this.isTestCode = isTestCode;
+    this.ofInitializers = ofInitializers;
   }
 
   /** What is missing, and how to get it. */
   Optional<String> unmetIn(Throwable failure) {
-    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-        .limit(MAX_CAUSES)
-        .flatMap(
-            cause ->
-                MissingSoftwareException.needIn(String.valueOf(cause.getMessage()))
-                    .or(() -> isCausedByATest(cause) ? ofTheSystem(cause) : Optional.empty())
-                    .stream())
-        .findFirst();
+    List<Throwable> causes =
+        Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES).toList();
+    Optional<String> need = causes.stream().flatMap(cause -> needOf(cause).stream()).findFirst();
+    need.ifPresent(found -> causes.forEach(cause -> remember(cause, found)));
+    return need;
+  }
+
+  private Optional<String> needOf(Throwable cause) {
+    String message = String.valueOf(cause.getMessage());
+    if (message.startsWith(NOT_INITIALIZED)) {
+      return Optional.ofNullable(ofInitializers.get(message.substring(NOT_INITIALIZED.length())));
+    }
+    return MissingSoftwareException.needIn(message)
+        .or(() -> isCausedByATest(cause) ? ofTheSystem(cause) : Optional.empty());
+  }
+
+  private void remember(Throwable cause, String need) {
+    Stream.of(cause.getStackTrace())
+        .filter(frame -> frame.getMethodName().equals("<clinit>"))
+        .forEach(frame -> ofInitializers.put(frame.getClassName(), need));
   }
 
   private boolean isCausedByATest(Throwable cause) {

@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.LifecycleMethodExecutionExceptionHandler;
@@ -24,6 +26,8 @@ public final class NotRunExtension
 
   /** The configuration parameter that names the directory. */
   static final String DIRECTORY = "tests.not-run.directory";
+
+  private final Map<String, String> needsOfInitializers = new ConcurrentHashMap<>();
 
   @Override
   public <T> T interceptTestClassConstructor(
@@ -69,17 +73,17 @@ public final class NotRunExtension
   }
 
   /** A cleanup cannot succeed if the setup was not run. */
-  private static Throwable afterwards(ExtensionContext context, Throwable failure)
-      throws IOException {
+  private Throwable afterwards(ExtensionContext context, Throwable failure) throws IOException {
     Optional<Throwable> notRun = context.getExecutionException().filter(NotRun.class::isInstance);
     return notRun.isPresent() ? notRun.get() : outcome(context, failure);
   }
 
-  private static Throwable outcome(ExtensionContext context, Throwable failure) throws IOException {
+  private Throwable outcome(ExtensionContext context, Throwable failure) throws IOException {
     Optional<String> directory =
         context.getConfigurationParameter(DIRECTORY).filter(each -> !each.isBlank());
     Class<?> tests = context.getRequiredTestClass();
-    Optional<String> need = new Needs(name -> isTestCode(name, tests)).unmetIn(failure);
+    Optional<String> need =
+        new Needs(name -> isTestCode(name, tests), needsOfInitializers).unmetIn(failure);
     if (directory.isEmpty() || need.isEmpty()) {
       return failure;
     }

@@ -12,6 +12,7 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -38,6 +39,13 @@ class NotRunExtensionTests {
   }
 
   @Test
+  void recordsEveryTestOfAClassWhoseInitializerUsesASharedServer() throws IOException {
+    run(StaticClient.class, directory.toString()).assertStatistics(tests -> tests.aborted(2));
+
+    assertThat(recorded()).containsExactly(NEED, NEED);
+  }
+
+  @Test
   void doesNotFailTheCleanupOfATestThatWasNotRun() throws IOException {
     run(OwnServer.class, directory.toString()).assertStatistics(tests -> tests.aborted(1));
 
@@ -57,10 +65,10 @@ class NotRunExtensionTests {
           catchThrowable(() -> Files.getPosixFilePermissions(withoutModes.getPath("/")));
       Throwable script = catchThrowable(() -> new ProcessBuilder("./absent.sh").start());
 
-      Needs ofTests = new Needs(getClass().getName()::equals);
+      Needs ofTests = new Needs(getClass().getName()::equals, new HashMap<>());
       assertThat(ofTests.unmetIn(modes).orElseThrow()).startsWith("POSIX permissions");
       assertThat(ofTests.unmetIn(script).orElseThrow()).startsWith("shell scripts");
-      assertThat(new Needs(name -> false).unmetIn(modes)).isEmpty();
+      assertThat(new Needs(name -> false, new HashMap<>()).unmetIn(modes)).isEmpty();
     }
   }
 
@@ -112,6 +120,26 @@ class NotRunExtensionTests {
     @Test
     void fails() {
       assertThat(Path.of("")).doesNotExist();
+    }
+  }
+
+  @ExtendWith(NotRunExtension.class)
+  static class StaticClient {
+
+    private static final Path CLIENT = Holder.SERVER.resolve("client");
+
+    private static final class Holder {
+      static final Path SERVER = install();
+    }
+
+    @Test
+    void usesIt() {
+      assertThat(CLIENT).exists();
+    }
+
+    @Test
+    void usesItAgain() {
+      assertThat(CLIENT).exists();
     }
   }
 
