@@ -14,6 +14,10 @@
   <name>Latchkey Command</name>
   <description>The command latchkey: prints policies, checks servers, and moves secrets</description>
 
+  <properties>
+    <forkCount>2</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.latchkey</groupId>

@@ -14,6 +14,10 @@
   <name>Latchkey JPA</name>
   <description>Encrypted attributes of JPA entities, with keys that rotate</description>
 
+  <properties>
+    <forkCount>2</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.latchkey</groupId>

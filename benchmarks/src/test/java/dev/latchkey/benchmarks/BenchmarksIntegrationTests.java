@@ -18,12 +18,14 @@ class BenchmarksIntegrationTests {
   }
 
   @Test
+  @Tag("thorough") // measures for seconds
   void measuresCallsInTurns() throws Exception {
     assertThat(output(CallsInTurns::main, "2 1"))
         .containsPattern("decrypt, 16 B \\| [\\d.]+ \\| [\\d.]+ \\|");
   }
 
   @Test
+  @Tag("thorough") // measures for seconds
   void measuresRotations() throws Exception {
     assertThat(
             output(
@@ -33,12 +35,14 @@ class BenchmarksIntegrationTests {
   }
 
   @Test
+  @Tag("thorough") // measures for seconds
   void measuresHandshakes() throws Exception {
     assertThat(output(Handshakes::main, "1"))
         .containsPattern("TLSv1.3 \\| [\\d.]+ \\| [\\d.]+ \\|");
   }
 
   @Test
+  @Tag("thorough") // measures for seconds
   void measuresReEncryption() throws Exception {
     assertThat(output(ReEncryption::main, "1000 1")).contains("1,000 rows: by hand");
   }

@@ -83,6 +83,7 @@ class AheadOfTimeIntegrationTests {
   }
 
   @Test
+  @Tag("thorough") // starts a process of its own
   void resolvesReferencesInBeanDefinitionsWhenItRuns() throws Exception {
     assertThat(run().output).contains("In a bean definition too: true");
   }
@@ -93,6 +94,7 @@ class AheadOfTimeIntegrationTests {
   }
 
   @Test
+  @Tag("thorough") // starts a process of its own
   void readsSecretsFromMountedFilesAndAwsWhenItRuns() throws Exception {
     String text = "{\"username\":\"app\",\"password\":\"one\"}";
     Path secrets = Files.createDirectories(directory.resolve("secrets"));
@@ -140,6 +142,7 @@ class AheadOfTimeIntegrationTests {
   }
 
   @Test
+  @Tag("thorough") // starts a process of its own
   void takesAnotherTemplateWithTheSamePrimitives() throws Exception {
     Run run = run("--latchkey.keysets.orders.template=AES128_GCM");
 
@@ -166,6 +169,7 @@ class AheadOfTimeIntegrationTests {
   }
 
   @Test
+  @Tag("thorough") // starts a process of its own
   void refusesATemplateWithOtherPrimitives() throws Exception {
     Run run = run("--latchkey.keysets.orders.template=ED25519");
 
@@ -175,6 +179,7 @@ class AheadOfTimeIntegrationTests {
   }
 
   @Test
+  @Tag("thorough") // starts a process of its own
   void refusesARecordComponentWhileProcessing() throws Exception {
     Run run = process(AheadOfTimeApplication.WithRecord.class, directory, fileStore(directory));
 

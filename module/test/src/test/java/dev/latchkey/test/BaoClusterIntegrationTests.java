@@ -6,9 +6,11 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-final class BaoClusterIntegrationTests {
+final @Tag("thorough") // every module waits for this one, and the Vault module starts a cluster too
+class BaoClusterIntegrationTests {
 
   private static BaoCluster cluster;
 

@@ -174,6 +174,7 @@ final class VaultPolicyIntegrationTests {
   }
 
   @Test
+  @Tag("thorough") // runs every action once for each line
   void needsEveryLineOfTheOperatorPolicy() {
     assertSufficientAndMinimal(
         Place::withKeyset, policies -> policies.operator(), Place::failureOfOperator);

@@ -18,8 +18,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.util.FileSystemUtils;
 import tools.jackson.databind.JsonNode;
 
@@ -40,9 +38,18 @@ class QuickstartIntegrationTests {
     home = Files.createDirectory(temp.resolve("home"));
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void decryptsWhatWasEncryptedBeforeRotationAndRestart(boolean aheadOfTime) {
+  @Test
+  @Tag("thorough") // the next test, and TenMinutesIntegrationTests, cover most of it
+  void decryptsWhatWasEncryptedBeforeRotationAndRestart() {
+    assertDecryptsAfterRotationAndRestart(false);
+  }
+
+  @Test
+  void decryptsWhatWasEncryptedBeforeRotationAndRestartWhenProcessedAheadOfTime() {
+    assertDecryptsAfterRotationAndRestart(true);
+  }
+
+  private void assertDecryptsAfterRotationAndRestart(boolean aheadOfTime) {
     String option = "-Dspring.aot.enabled=" + aheadOfTime;
     JsonNode receipt;
     try (QuickstartProcess process = QuickstartProcess.ofJar(directory, home, Map.of(), option)) {
