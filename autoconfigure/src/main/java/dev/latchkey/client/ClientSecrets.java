@@ -151,7 +151,8 @@ final class ClientSecrets {
               ? closeable::close
               : replacement instanceof DisposableBean disposable ? disposable : null;
       if (disposal != null && beans instanceof DefaultSingletonBeanRegistry registry) {
-        String name = client + ".latchkeyReplacement";
+        // the startup summary shows the last segment
+        String name = "latchkeyReplacement." + client;
         registry.registerDisposableBean(name, disposal);
         registry.registerDependentBean(name, client);
         secrets.forEach(secret -> registry.registerDependentBean(name(secret), name));
