@@ -32,9 +32,6 @@ final class References {
   /** A count that takes longer is logged, since it burdens the database. */
   private static final Duration SLOW = Duration.ofSeconds(10);
 
-  /** How long a key that has references is not counted again. */
-  private static final Duration VALID = Duration.ofMinutes(10);
-
   /** How long a finding is shown if the key is not counted again. */
   private static final Duration SHOWN = Duration.ofHours(1);
 
@@ -44,12 +41,14 @@ final class References {
   private final Map<Long, Found> found = new ConcurrentHashMap<>();
   private volatile Map<String, ReferenceSource> listed = Map.of();
 
-  /**
-   * Why a key may still be needed.
-   *
-   * @param failed whether the source could not count
-   */
-  record Found(Block block, ReferenceSource source, boolean failed, Instant at) {}
+  /** Why a key may still be needed. */
+  record Found(Block block, ReferenceSource source, Validity validity) {
+
+    /** Whether the source could not count. */
+    boolean failed() {
+      return validity.isFailure();
+    }
+  }
 
   References(KeysetId keyset, Clock clock) {
     this.keyset = keyset;
@@ -114,7 +113,7 @@ final class References {
           new Block(
               "%s %s are still encrypted with key %s".formatted(count, what, key),
               "Re-encrypt that data first.");
-      return Optional.of(new Found(block, source, false, clock.instant()));
+      return Optional.of(new Found(block, source, Validity.answered(clock.instant())));
     } catch (RuntimeException ex) {
       Block block =
           failure(
@@ -124,7 +123,8 @@ final class References {
       if (!last(key).map(Found::block).equals(Optional.of(block))) {
         logger.warn("Keyset {}: {}. {}", keyset.name(), block.reason(), block.fix());
       }
-      return Optional.of(new Found(block, source, true, clock.instant()));
+      Validity previous = last(key).map(Found::validity).orElse(null);
+      return Optional.of(new Found(block, source, Validity.failed(clock.instant(), previous)));
     } finally {
       Duration taken = Duration.between(start, clock.instant());
       if (taken.compareTo(SLOW) > 0) {
@@ -150,14 +150,14 @@ final class References {
   /** What the last count of a key found, unless that was long ago. */
   Optional<Found> last(long key) {
     return Optional.ofNullable(found.get(key))
-        .filter(it -> Durations.isWithin(SHOWN, it.at(), clock.instant()));
+        .filter(it -> Durations.isWithin(SHOWN, it.validity().at(), clock.instant()));
   }
 
-  /** The keys that recently had references. */
+  /** The keys that recently had references, or could not be counted. */
   Set<Long> found() {
     Instant now = clock.instant();
     return found.entrySet().stream()
-        .filter(each -> Durations.isWithin(VALID, each.getValue().at(), now))
+        .filter(each -> each.getValue().validity().holdsAt(now))
         .map(Map.Entry::getKey)
         .collect(Collectors.toUnmodifiableSet());
   }

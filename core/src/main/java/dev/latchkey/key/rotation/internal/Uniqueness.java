@@ -2,13 +2,11 @@ package dev.latchkey.key.rotation.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
-import dev.latchkey.internal.Durations;
 import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.document.internal.ReferenceNames.Kind;
 import dev.latchkey.key.rotation.internal.data.ReferenceSource;
 import dev.latchkey.key.rotation.internal.plan.Step.Block;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -22,9 +20,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Uniqueness {
 
-  /** How often the database is asked again while the result prevents rotations. */
-  private static final Duration INTERVAL = Duration.ofMinutes(10);
-
   private static final String FORCE =
       "To rotate anyway, pause writes to it, rotate with \"force\": true, and resume them when"
           + " \"reencrypt\" is complete.";
@@ -35,10 +30,7 @@ final class Uniqueness {
   private final Clock clock;
   private volatile @Nullable Answer answer;
 
-  /**
-   * @param failed whether a database could not be asked
-   */
-  private record Answer(@Nullable Block block, boolean failed, Instant at) {}
+  private record Answer(@Nullable Block block, Validity validity) {}
 
   Uniqueness(
       PrimitiveFamily family, References references, RegisteredData registered, Clock clock) {
@@ -62,8 +54,7 @@ final class Uniqueness {
   boolean isOutdated() {
     Answer last = answer;
     return hasColumns()
-        && (last == null
-            || (last.block() != null && !Durations.isWithin(INTERVAL, last.at(), clock.instant())));
+        && (last == null || (last.block() != null && !last.validity().holdsAt(clock.instant())));
   }
 
   /** Asks the databases. */
@@ -82,9 +73,12 @@ final class Uniqueness {
         unknown = References.failure(unknown(each.getKey()), ex);
       }
     }
+    Answer last = answer;
+    Instant now = clock.instant();
     answer =
-        new Answer(
-            unique != null ? unique : unknown, unique == null && unknown != null, clock.instant());
+        unique == null && unknown != null
+            ? new Answer(unknown, Validity.failed(now, last == null ? null : last.validity()))
+            : new Answer(unique, Validity.answered(now));
   }
 
   /** What prevents a rotation without force, as far as this instance has asked and read. */
@@ -124,7 +118,7 @@ final class Uniqueness {
   /** What an operator should know: a unique index is not a fault, a failed query is. */
   Optional<String> attention() {
     return Optional.ofNullable(answer)
-        .filter(Answer::failed)
+        .filter(it -> it.validity().isFailure())
         .map(Answer::block)
         .map(it -> "does not rotate automatically: %s. %s".formatted(it.reason(), it.fix()));
   }

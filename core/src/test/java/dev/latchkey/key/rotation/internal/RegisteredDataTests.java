@@ -330,6 +330,69 @@ class RegisteredDataTests {
   }
 
   @Test
+  void rotatesAnIndexAtTheNextRefreshAfterAnOutageOfTheDatabase() {
+    template = "HMAC_SHA256_PRF";
+    policy = RotationPolicy.NEVER.withPeriod(WEEK);
+    AtomicBoolean reachable = new AtomicBoolean();
+    KeysetOwner web = instance(index(() -> rowsIf(reachable) > 0));
+    long first = active(web);
+    rotateInTheBackground(web);
+    assertThat(active(web)).isEqualTo(first);
+
+    reachable.set(true);
+    refreshInTheBackgroundAfter(Duration.ofMinutes(1), web);
+
+    assertThat(active(web)).isNotEqualTo(first);
+    assertThat(web.status().dataProblems()).isEmpty();
+  }
+
+  @Test
+  void endsAKeyAtTheNextRefreshAfterAnOutageOfTheDatabase() {
+    AtomicBoolean reachable = new AtomicBoolean();
+    KeysetOwner web = instance(rows(IBANS, () -> rowsIf(reachable)));
+    long old = retire(web);
+    refreshInTheBackgroundAfter(DAY, web);
+    assertThat(state(web, old)).isEqualTo(RETIRED);
+
+    reachable.set(true);
+    refreshInTheBackgroundAfter(Duration.ofMinutes(1), web);
+
+    assertThat(state(web, old)).isEqualTo(KeyState.DESTROY_SCHEDULED);
+    assertThat(web.status().dataProblems()).isEmpty();
+  }
+
+  @Test
+  void asksADatabaseThatKeepsFailingEveryTenMinutesInTheEnd() {
+    template = "HMAC_SHA256_PRF";
+    policy = RotationPolicy.NEVER.withPeriod(WEEK);
+    AtomicInteger queries = new AtomicInteger();
+    KeysetOwner web =
+        instance(
+            index(
+                () -> {
+                  queries.incrementAndGet();
+                  throw new LatchkeyException("The table does not exist", "Create it.");
+                }));
+    for (int minute = 0; minute < 60; minute++) {
+      refreshInTheBackgroundAfter(Duration.ofMinutes(1), web);
+    }
+
+    queries.set(0);
+    for (int minute = 0; minute < 60; minute++) {
+      refreshInTheBackgroundAfter(Duration.ofMinutes(1), web);
+    }
+
+    assertThat(queries).hasValue(6);
+  }
+
+  private static long rowsIf(AtomicBoolean reachable) {
+    if (!reachable.get()) {
+      throw new LatchkeyException("The database is not reachable", "Wait.");
+    }
+    return 0;
+  }
+
+  @Test
   void rotatesAnIndexThatIsNotUniqueUnderAnOlderPolicy() {
     template = "HMAC_SHA256_PRF";
     policy = RotationPolicy.NEVER.withPeriod(WEEK);
@@ -343,7 +406,11 @@ class RegisteredDataTests {
   }
 
   private void rotateInTheBackground(KeysetOwner instance) {
-    clock.advance(WEEK);
+    refreshInTheBackgroundAfter(WEEK, instance);
+  }
+
+  private void refreshInTheBackgroundAfter(Duration time, KeysetOwner instance) {
+    clock.advance(time);
     instance.refreshKeys();
     if (instance.hasPostponedSteps()) {
       instance.takePostponedSteps();

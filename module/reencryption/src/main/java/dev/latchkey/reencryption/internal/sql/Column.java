@@ -92,8 +92,8 @@ public record Column<I>(JdbcColumnSql<I> sql, CiphertextEncoding encoding, Route
     return new LatchkeyException(
         "The %s cannot be %s: %s (SQL state %s)"
             .formatted(what(), verb, failure.getClass().getSimpleName(), failure.getSQLState()),
-        "See the cause below. Batches before this one are written: resume from the last reported"
-            + " position.",
+        "Remove the cause that the SQL state names. A re-encryption keeps the batches that it has"
+            + " written, and can resume from its last reported position.",
         row == null ? failure : row);
   }
 }

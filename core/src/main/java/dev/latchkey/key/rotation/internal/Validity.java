@@ -1,0 +1,40 @@
+package dev.latchkey.key.rotation.internal;
+
+import dev.latchkey.internal.Backoff;
+import dev.latchkey.internal.Durations;
+import java.time.Duration;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How long a result that holds back a step spares the database the same query. A query that failed
+ * has established nothing, so it is repeated sooner, with backoff.
+ *
+ * @param at when the query ended
+ * @param failures how many queries in a row have failed; 0 if this one was answered
+ */
+record Validity(Instant at, int failures) {
+
+  private static final Duration FIRST_RETRY = Duration.ofSeconds(10);
+  private static final Duration LONGEST = Duration.ofMinutes(10);
+
+  static Validity answered(Instant at) {
+    return new Validity(at, 0);
+  }
+
+  /**
+   * @param previous that of the query before, or null
+   */
+  static Validity failed(Instant at, @Nullable Validity previous) {
+    return new Validity(at, previous == null ? 1 : previous.failures() + 1);
+  }
+
+  boolean isFailure() {
+    return failures > 0;
+  }
+
+  boolean holdsAt(Instant now) {
+    return Durations.isWithin(
+        isFailure() ? Backoff.doubled(FIRST_RETRY, failures - 1L, LONGEST) : LONGEST, at, now);
+  }
+}
