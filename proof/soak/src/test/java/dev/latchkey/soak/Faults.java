@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -41,9 +42,11 @@ final class Faults {
 
   void causeNext() {
     if (round.isEmpty()) {
-      round.addAll(List.of(Fault.values()));
-      round.add(Fault.JVM_KILLED);
+      round.addAll(EnumSet.complementOf(EnumSet.of(Fault.JVM_KILLED)));
       Collections.shuffle(round, random);
+      // far apart, so that two instances serve nearly all the time
+      round.add(1, Fault.JVM_KILLED);
+      round.add(5, Fault.JVM_KILLED);
     }
     Fault fault = round.remove(0);
     Episode episode = new Episode(fault, target(fault), Instant.now(), Instant.MAX);

@@ -9,8 +9,8 @@ import java.util.stream.IntStream;
 /** Three instances. The first is never killed, so that its heap and threads mean something. */
 final class Fleet implements AutoCloseable {
 
-  /** The backoff of a certificate's renewal doubles, so it may take as long as the outage did. */
-  private static final Duration RECOVERY = Duration.ofSeconds(30);
+  /** Backoffs double, so a retry may come as long after an outage as that lasted. */
+  private static final Duration RECOVERY = Duration.ofSeconds(40);
 
   private final List<Instance> instances;
   private final Report report;
