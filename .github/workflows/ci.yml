@@ -27,6 +27,10 @@ jobs:
           - mysql
           - rolling-upgrade
           - quickstart
+          - fuzz
+          - model-faults
+          - mutation
+          - soak
           - release
     name: .ci/${{ matrix.script }}
     steps:
