@@ -64,4 +64,67 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <!-- Mutation testing with quick tests only: see .ci/mutation. -->
+      <id>mutation</id>
+      <properties>
+        <mutation.threshold>85</mutation.threshold>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <version>1.30.2</version>
+            <dependencies>
+              <dependency>
+                <groupId>org.pitest</groupId>
+                <artifactId>pitest-junit5-plugin</artifactId>
+                <version>1.2.3</version>
+              </dependency>
+            </dependencies>
+            <configuration>
+              <mutationThreshold>${mutation.threshold}</mutationThreshold>
+              <thresholdPrecision>2</thresholdPrecision>
+              <outputFormats>HTML,XML</outputFormats>
+              <threads>2</threads>
+              <!-- Each class gets a JVM of its own, which lives for seconds. -->
+              <jvmArgs>-XX:TieredStopAtLevel=1,-XX:+UseSerialGC,-XX:MetaspaceSize=256m,-Xmn64m,-Xmx512m</jvmArgs>
+            </configuration>
+            <executions>
+              <execution>
+                <id>field-codec</id>
+                <phase>process-test-classes</phase>
+                <goals>
+                  <goal>mutationCoverage</goal>
+                </goals>
+                <configuration>
+                  <reportsDirectory>${project.build.directory}/mutation/field-codec</reportsDirectory>
+                  <targetClasses>
+                    <glob>dev.latchkey.fields.internal.ExactNumbers</glob>
+                    <glob>dev.latchkey.fields.internal.FieldCodec</glob>
+                    <glob>dev.latchkey.fields.internal.ValueComparison</glob>
+                    <glob>dev.latchkey.fields.value.internal.Context</glob>
+                    <glob>dev.latchkey.fields.value.internal.PlaintextReader</glob>
+                    <glob>dev.latchkey.fields.value.internal.PlaintextTimes</glob>
+                    <glob>dev.latchkey.fields.value.internal.RowIds</glob>
+                    <glob>dev.latchkey.fields.value.internal.StoredForm</glob>
+                    <glob>dev.latchkey.fields.value.internal.StoredValues</glob>
+                    <glob>dev.latchkey.fields.value.internal.ValueCipher</glob>
+                  </targetClasses>
+                  <targetTests>
+                    <glob>dev.latchkey.fields.FaithfulValuesTests</glob>
+                    <glob>dev.latchkey.fields.internal.*Tests</glob>
+                    <glob>dev.latchkey.fields.value.*Tests</glob>
+                  </targetTests>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -83,4 +83,70 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <!-- Mutation testing with quick tests only: see .ci/mutation. -->
+      <id>mutation</id>
+      <properties>
+        <mutation.threshold>85</mutation.threshold>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <version>1.30.2</version>
+            <dependencies>
+              <dependency>
+                <groupId>org.pitest</groupId>
+                <artifactId>pitest-junit5-plugin</artifactId>
+                <version>1.2.3</version>
+              </dependency>
+            </dependencies>
+            <configuration>
+              <mutationThreshold>${mutation.threshold}</mutationThreshold>
+              <thresholdPrecision>2</thresholdPrecision>
+              <outputFormats>HTML,XML</outputFormats>
+              <threads>2</threads>
+              <!-- Each class gets a JVM of its own, which lives for seconds. -->
+              <jvmArgs>-XX:TieredStopAtLevel=1,-XX:+UseSerialGC,-XX:MetaspaceSize=256m,-Xmn64m,-Xmx512m</jvmArgs>
+            </configuration>
+            <executions>
+              <execution>
+                <id>reference-counting</id>
+                <phase>process-test-classes</phase>
+                <goals>
+                  <goal>mutationCoverage</goal>
+                </goals>
+                <configuration>
+                  <reportsDirectory>${project.build.directory}/mutation/reference-counting</reportsDirectory>
+                  <targetClasses>
+                    <glob>dev.latchkey.reencryption.JdbcColumn</glob>
+                    <glob>dev.latchkey.reencryption.Reencryption</glob>
+                    <glob>dev.latchkey.reencryption.Tenants</glob>
+                    <glob>dev.latchkey.reencryption.internal.sql.CiphertextEncoding$Text</glob>
+                    <glob>dev.latchkey.reencryption.internal.sql.PrefixCounter</glob>
+                    <glob>dev.latchkey.reencryption.internal.sql.TextHeads</glob>
+                    <glob>dev.latchkey.reencryption.internal.sql.Visibility</glob>
+                    <glob>dev.latchkey.reencryption.internal.catalog.CatalogEntry</glob>
+                    <glob>dev.latchkey.reencryption.internal.catalog.PlainView</glob>
+                    <glob>dev.latchkey.reencryption.internal.catalog.SqlText</glob>
+                  </targetClasses>
+                  <!-- These re-encrypt, and do not count. -->
+                  <excludedMethods>run,lambda$run$*,start,finish,lambda$finish$*,after,inOrder,replace,startingAfter,onProgress,withBatch,withAssociatedData*,lambda$withAssociatedData$*</excludedMethods>
+                  <targetTests>
+                    <glob>dev.latchkey.reencryption.JdbcColumnCountTests</glob>
+                    <glob>dev.latchkey.reencryption.ReencryptionTests</glob>
+                    <glob>dev.latchkey.reencryption.TenantsTests</glob>
+                    <glob>dev.latchkey.reencryption.internal.catalog.*Tests</glob>
+                  </targetTests>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>
