@@ -1,0 +1,97 @@
+package dev.latchkey.proof.model;
+
+import dev.latchkey.autoconfigure.RotatingKeyAutoConfiguration;
+import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
+import dev.latchkey.fields.FieldCipherAutoConfiguration;
+import dev.latchkey.internal.ApplicationTime;
+import dev.latchkey.jdbc.JdbcStoreAutoConfiguration;
+import dev.latchkey.jpa.EncryptedEntitiesAutoConfiguration;
+import dev.latchkey.reencryption.ReencryptionAutoConfiguration;
+import java.nio.file.Path;
+import java.util.List;
+import javax.sql.DataSource;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfiguration;
+import org.springframework.boot.test.util.TestPropertyValues;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
+
+/**
+ * The application of which a sequence runs instances.
+ *
+ * @param key the file of the key-encryption key
+ * @param automatic whether it also rotates, re-encrypts and destroys keys without an operator
+ */
+record Application(Database database, Path key, boolean automatic) {
+
+  @Configuration(proxyBeanMethods = false)
+  @ImportAutoConfiguration({
+    KeysetAutoConfiguration.class,
+    RotatingKeyAutoConfiguration.class,
+    JdbcStoreAutoConfiguration.class,
+    FieldCipherAutoConfiguration.class,
+    EncryptedEntitiesAutoConfiguration.class,
+    ReencryptionAutoConfiguration.class,
+    HibernateJpaAutoConfiguration.class
+  })
+  static class Beans {}
+
+  Instance start(String name, List<Table> tables) {
+    Wire wire = new Wire(database.pool());
+    AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
+    properties().applyTo(context);
+    context.register(Beans.class);
+    context.registerBean(DataSource.class, () -> wire);
+    context.registerBean(
+        PersistenceManagedTypes.class,
+        () ->
+            PersistenceManagedTypes.of(
+                tables.stream().map(table -> table.entity.getName()).toArray(String[]::new)));
+    context.getBeanFactory().addBeanPostProcessor(new SetClock(database));
+    context.refresh();
+    Instance instance = new Instance(name, tables, context, wire);
+    instance.refresh();
+    return instance;
+  }
+
+  private TestPropertyValues properties() {
+    TestPropertyValues properties =
+        TestPropertyValues.of(
+            "latchkey.owner=" + Instance.OWNER,
+            "latchkey.store.type=jdbc",
+            "latchkey.kms.type=file",
+            "latchkey.store.file.key=" + key,
+            // the sequence decides when an instance polls
+            "latchkey.refresh.interval=1h",
+            // the checks read all rows, which would otherwise protect their keys
+            "latchkey.rotation.recent-use=0s",
+            "latchkey.keysets.values.template=AES256_GCM",
+            "latchkey.keysets.indexes.template=HMAC_SHA256_PRF",
+            "spring.jpa.hibernate.ddl-auto=none",
+            "spring.jpa.properties.hibernate.jdbc.batch_size=500");
+    for (String keyset : automatic ? Column.KEYSETS : List.<String>of()) {
+      String prefix = "latchkey.keysets." + keyset;
+      properties =
+          properties.and(
+              prefix + ".reencrypt=after-rotation",
+              prefix + ".rotation.period=15d",
+              prefix + ".rotation.decrypt-for=1d",
+              prefix + ".rotation.destroy-after=7d");
+    }
+    return properties;
+  }
+
+  /** Sets the clock of an instance to that of the store, before the keysets open. */
+  private record SetClock(Database database) implements BeanPostProcessor {
+
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+      if (bean instanceof ApplicationTime time) {
+        time.advance(database.ahead());
+      }
+      return bean;
+    }
+  }
+}

@@ -1,0 +1,149 @@
+package dev.latchkey.proof.model;
+
+import dev.latchkey.fields.BlindIndexes;
+import dev.latchkey.internal.ApplicationTime;
+import dev.latchkey.key.KeyMetadata;
+import dev.latchkey.key.KeyState;
+import dev.latchkey.key.KeysetMetadata;
+import dev.latchkey.key.rotation.KeyAction;
+import dev.latchkey.key.rotation.KeysetStatus;
+import dev.latchkey.key.rotation.RotationRefusedException;
+import dev.latchkey.key.rotation.internal.KeysetOwner;
+import dev.latchkey.key.rotation.internal.RotationService;
+import jakarta.persistence.EntityManagerFactory;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.hibernate.SessionFactory;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/**
+ * A running instance, as its users and its operator see it.
+ *
+ * @param tables the entities that it has
+ */
+record Instance(
+    String name, List<Table> tables, ConfigurableApplicationContext context, Wire wire) {
+
+  static final String OWNER = "shop";
+
+  SessionFactory sessions() {
+    return context.getBean(EntityManagerFactory.class).unwrap(SessionFactory.class);
+  }
+
+  /** Loads all rows of a table but some. */
+  List<? extends Row> readAllBut(Table table, Collection<Long> ids) {
+    String query = "from %s where id not in :ids".formatted(table.entity.getSimpleName());
+    return sessions()
+        .fromTransaction(
+            session ->
+                session
+                    .createSelectionQuery(query, table.entity)
+                    .setParameterList("ids", ids)
+                    .setReadOnly(true)
+                    .list());
+  }
+
+  /** The IDs of the customers with an email address. */
+  List<Long> search(String email) {
+    List<byte[]> indexes = context.getBean(BlindIndexes.class).of(Column.INDEXES).of(email);
+    return sessions()
+        .fromTransaction(
+            session ->
+                session
+                    .createSelectionQuery(
+                        "select id from Customer where emailIndex in :indexes", Long.class)
+                    .setParameterList("indexes", indexes)
+                    .list());
+  }
+
+  /** Does what the timer of an instance does at each refresh interval. */
+  void refresh() {
+    context.getBean(RotationService.class).poll(OWNER);
+    for (String each : Column.KEYSETS) {
+      KeysetOwner keyset = keyset(each);
+      keyset.refreshKeys();
+      if (keyset.hasPostponedSteps()) {
+        keyset.takePostponedSteps();
+      }
+    }
+  }
+
+  /** Lets its re-encryptions work until they have nothing to do, or are held. */
+  void settle() {
+    Column.KEYSETS.forEach(each -> Job.of(keyset(each), wire).ifPresent(Job::settle));
+  }
+
+  void advance(Duration by) {
+    context.getBean(ApplicationTime.class).advance(by);
+  }
+
+  /** Sends an action, and returns why it is refused. */
+  Optional<String> send(KeyAction action, String keyset, @Nullable Long key, boolean force) {
+    try {
+      keyset(keyset).perform(action, key, force, "operator");
+      return Optional.empty();
+    } catch (RotationRefusedException ex) {
+      return Optional.of(String.valueOf(ex.getMessage()));
+    }
+  }
+
+  KeysetStatus status(String keyset) {
+    return keyset(keyset).status();
+  }
+
+  KeysetMetadata metadata(String keyset) {
+    return keyset(keyset).data().metadata();
+  }
+
+  /** The IDs of the keys in some states, the oldest first. */
+  List<Long> keys(String keyset, Set<KeyState> states) {
+    return metadata(keyset).keys().stream()
+        .filter(key -> states.contains(key.state()))
+        .map(KeyMetadata::id)
+        .toList();
+  }
+
+  boolean saysDoNotRestart(String keyset) {
+    return String.valueOf(status(keyset).problem()).contains("DO NOT RESTART");
+  }
+
+  boolean saysDoNotRestart() {
+    return Column.KEYSETS.stream().anyMatch(this::saysDoNotRestart);
+  }
+
+  /** Whether it has not read a keyset for longer than {@code max-staleness}. */
+  boolean isStale() {
+    return Column.KEYSETS.stream()
+        .anyMatch(each -> status(each).freshness().state() == KeysetStatus.Freshness.State.STALE);
+  }
+
+  private KeysetOwner keyset(String keyset) {
+    return context.getBean(RotationService.class).owned(keyset).orElseThrow();
+  }
+
+  void stop() {
+    wire.release();
+    context.close();
+    wire.cut();
+  }
+
+  /** Nothing that it does from now on reaches the database: no batch, no release of its claim. */
+  void kill() {
+    wire.cut();
+    context.close();
+  }
+
+  @Override
+  public String toString() {
+    return Stream.of(Table.values())
+        .filter(table -> !tables.contains(table))
+        .map(table -> "%s without %s".formatted(name, table))
+        .findFirst()
+        .orElse(name);
+  }
+}

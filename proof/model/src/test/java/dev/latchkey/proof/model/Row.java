@@ -1,0 +1,13 @@
+package dev.latchkey.proof.model;
+
+import org.jspecify.annotations.Nullable;
+
+/** An entity with one encrypted value. */
+interface Row {
+
+  long id();
+
+  @Nullable String value();
+
+  void set(@Nullable String value);
+}
