@@ -51,6 +51,10 @@ public final class NearestName {
       }
       String expected = String.join("_", name.subList(first, name.size() - last));
       String actual = String.join("_", typo.subList(first, typo.size() - last));
+      if (actual.length() > 2 * expected.length() + 1) {
+        // it is far anyway, and counting would take long for a long text
+        return new Difference(actual.length() - expected.length(), expected.length());
+      }
       return new Difference(typos(actual, expected), expected.length());
     }
 

@@ -43,6 +43,11 @@ class NearestNameTests {
   }
 
   @Test
+  void findsNothingForVeryLongText() {
+    assertThat(NearestName.of("orders" + "s".repeat(1_000_000), List.of("orders"))).isEmpty();
+  }
+
+  @Test
   void prefersTheNameWithFewerTypos() {
     assertThat(NearestName.of("invoicse", List.of("invoicing", "invoices"))).contains("invoices");
   }
