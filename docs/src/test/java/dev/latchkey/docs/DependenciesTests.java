@@ -22,11 +22,6 @@ class DependenciesTests {
       Pattern.compile(
           "<groupId>(.*)</groupId>\\s+<artifactId>(.*)</artifactId>(\\s+<version>(.*)</version>)?");
 
-  /** Modules that no application uses. */
-  private static final Pattern INTERNAL =
-      Pattern.compile(
-          "bom|docs|\\.mvn/.*|module/test-support|benchmarks.*|compatibility.*|samples/.*");
-
   static Stream<Page> pages() {
     return Page.all().filter(page -> page.snippets("xml").findAny().isPresent());
   }
@@ -35,8 +30,9 @@ class DependenciesTests {
   void bomHasEveryModuleThatApplicationsUse() {
     List<String> modules =
         find(MODULE, read("pom.xml"))
-            .filter(module -> !INTERNAL.matcher(module).matches())
+            .filter(module -> !module.equals("bom"))
             .map(module -> read(module + "/pom.xml"))
+            .filter(pom -> !pom.contains("<maven.deploy.skip>true<"))
             .map(pom -> pom.substring(pom.indexOf("</parent>")))
             .map(pom -> find(ARTIFACT, pom).findFirst().orElseThrow())
             .toList();
