@@ -23,7 +23,10 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
+import org.springframework.http.HttpRequest;
 import org.springframework.http.MediaType;
+import org.springframework.http.client.ClientHttpRequestExecution;
+import org.springframework.http.client.ClientHttpResponse;
 import org.springframework.vault.client.RestTemplateBuilder;
 import org.springframework.vault.client.VaultEndpoint;
 import org.springframework.vault.client.VaultHttpHeaders;
@@ -104,7 +107,21 @@ final class VaultHttp {
     RestTemplateBuilder templates =
         RestTemplateBuilder.builder().endpoint(endpoint).requestFactory(requests);
     defaultHeaders().forEach(templates::defaultHeader);
+    templates.customizers(template -> template.getInterceptors().add(this::withoutRedirect));
     return new SilentRestTemplate(templates.build());
+  }
+
+  /** A login follows no redirect. Spring Vault would take one for a success without a token. */
+  private ClientHttpResponse withoutRedirect(
+      HttpRequest request, byte[] body, ClientHttpRequestExecution execution) throws IOException {
+    ClientHttpResponse response = execution.execute(request, body);
+    int status = response.getStatusCode().value();
+    if (REDIRECTS.contains(status)) {
+      VaultAnswer answer = VaultAnswer.of(status, response.getHeaders(), new byte[0]);
+      response.close();
+      throw notFollowed(request.getURI(), answer);
+    }
+    return response;
   }
 
   /** Whether the server ever responded, with whatever status. */
@@ -151,23 +168,32 @@ final class VaultHttp {
   private URI redirect(HttpMethod method, URI from, VaultAnswer answer, boolean isLast) {
     URI location = from.resolve(Objects.requireNonNull(answer.location()));
     boolean keepsMethod = method == HttpMethod.GET || answer.status() >= 307;
-    boolean elsewhere = location.getHost() == null || !VaultAddress.isSameOrigin(from, location);
-    if (isFromStandby(answer, from, location) && (elsewhere || isLast)) {
-      throw standby(elsewhere ? origin(location) : "itself");
+    if (isElsewhere(from, location) || !keepsMethod || isLast) {
+      throw notFollowed(from, answer);
+    }
+    return location;
+  }
+
+  private LatchkeyException notFollowed(URI from, VaultAnswer answer) {
+    URI location = answer.location() == null ? from : from.resolve(answer.location());
+    boolean elsewhere = isElsewhere(from, location);
+    if (isFromStandby(answer, from, location)) {
+      return standby(elsewhere ? origin(location) : "itself");
     }
     if (elsewhere) {
-      throw new LatchkeyException(
+      return new LatchkeyException(
           "%s redirects to %s, which must not receive the token"
               .formatted(address, origin(location)),
           "Set latchkey.vault.uri to the active node or to a load balancer that routes to it.");
     }
-    if (!keepsMethod || isLast) {
-      throw new LatchkeyException(
-          "%s sends a redirect that cannot be followed (status %s)"
-              .formatted(address, answer.status()),
-          "Check that latchkey.vault.uri is the server's own address.");
-    }
-    return location;
+    return new LatchkeyException(
+        "%s sends a redirect that cannot be followed (status %s)"
+            .formatted(address, answer.status()),
+        "Check that latchkey.vault.uri is the server's own address.");
+  }
+
+  private static boolean isElsewhere(URI from, URI location) {
+    return location.getHost() == null || !VaultAddress.isSameOrigin(from, location);
   }
 
   /** Whether a standby that does not forward requests redirects to the active node. */

@@ -365,6 +365,23 @@ final class VaultAnswersTests {
   }
 
   @Test
+  void isUnavailableWhileAStandbyRedirectsALogin() {
+    String login = "auth/approle/login";
+    for (String active : List.of(elsewhere.uri().toString(), "")) {
+      vault.answers(login, 307, "", "Location", active + "/v1/" + login);
+      try (VaultConnection connection =
+          VaultConnection.to(
+              VaultTestConnection.settings(vault.uri()),
+              new VaultTestConnection.AppRole("role", "secret"))) {
+        assertThatThrownBy(() -> connection.get("secret/data/x"))
+            .isInstanceOf(StoreUnavailableException.class)
+            .hasMessageContaining("it is a standby");
+      }
+    }
+    assertThat(elsewhere.requests()).isEmpty();
+  }
+
+  @Test
   void stopsAfterThreeRedirects() {
     vault.answers(DOCUMENT, 308, "", "Location", "/v1/" + DOCUMENT);
 
