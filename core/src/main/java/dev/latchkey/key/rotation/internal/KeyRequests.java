@@ -7,6 +7,7 @@ import dev.latchkey.key.KeyUsage;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.internal.DataChecks.Findings;
+import dev.latchkey.key.rotation.internal.plan.RotationPlanner;
 import dev.latchkey.key.rotation.internal.plan.Step;
 import java.time.Clock;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,10 +67,10 @@ record KeyRequests(
     }
     long active = keyset.metadata().active().id();
     for (int attempt = 1; ; attempt++) {
+      RotationPlanner planner = steps.planner(keyset.held().reading().readAt());
       Step step =
-          steps
-              .planner(keyset.held().reading().readAt())
-              .requested(action, key, force, id -> data.needFor(id, findings), this::usedRecently);
+          planner.requested(
+              action, key, force, id -> data.needFor(id, findings), this::usedRecently);
       Step.Block block =
           step.promotes() ? data.uniqueness().obstacle().orElse(step.block()) : step.block();
       if (block != null && !(force && block.overridable())) {
@@ -86,7 +88,7 @@ record KeyRequests(
         }
         return Optional.ofNullable(block)
             .map(it -> it.refusal(keyset.id()).getMessage())
-            .or(() -> risk(action, key));
+            .or(() -> risk(action, key, planner));
       } catch (WriteConflictException ex) {
         if (attempt == ATTEMPTS) {
           throw ex;
@@ -121,10 +123,27 @@ record KeyRequests(
   }
 
   /** What an operator should know who ended the use of a key: others may still need it. */
-  private Optional<String> risk(KeyAction action, @Nullable Long key) {
-    boolean endsUse = action == KeyAction.DISABLE || action == KeyAction.SCHEDULE_DESTROY;
+  private Optional<String> risk(KeyAction action, @Nullable Long key, RotationPlanner planner) {
+    if (key == null || (action != KeyAction.DISABLE && action != KeyAction.SCHEDULE_DESTROY)) {
+      return Optional.empty();
+    }
+    return Stream.concat(otherUses(key).stream(), lateWrites(key, planner).stream())
+        .reduce((first, second) -> first + ". " + second);
+  }
+
+  private Optional<String> lateWrites(long key, RotationPlanner planner) {
+    return planner
+        .unnoticedReplacement(key)
+        .map(
+            replaced ->
+                ("Keyset %s: key %s was active until %s. An instance that has not refreshed since"
+                        + " still protects data with it, which is not usable until you undo this action")
+                    .formatted(name(), key, replaced.truncatedTo(ChronoUnit.SECONDS)));
+  }
+
+  private Optional<String> otherUses(long key) {
     boolean counted = data.references().areCounted();
-    if (key == null || !endsUse || (counted && isKnownToBeUnused(key))) {
+    if (counted && isKnownToBeUnused(key)) {
       return Optional.empty();
     }
     String found =

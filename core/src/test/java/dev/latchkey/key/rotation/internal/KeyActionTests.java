@@ -201,6 +201,37 @@ class KeyActionTests {
   }
 
   @Test
+  void namesTheRiskOfLateWritesUntilEveryInstanceHasNoticedARotation() {
+    Instance orders = shared();
+    clock.advance(DAY);
+    orders.perform(KeyAction.ROTATE, null);
+    Instant rotated = clock.instant();
+    long old = orders.id(0);
+    clock.advance(EMERGENCY.minusSeconds(1));
+
+    assertThat(orders.perform(KeyAction.DISABLE, old).orElseThrow())
+        .startsWith("Keyset orders: key %d was active until %s. ".formatted(old, rotated));
+    assertThat(orders.perform(KeyAction.SCHEDULE_DESTROY, old).orElseThrow())
+        .contains("has not refreshed since", "until you undo");
+    assertThat(orders.perform(KeyAction.CANCEL_DESTROY, old)).isEmpty();
+
+    clock.advance(Duration.ofSeconds(1));
+    assertThat(orders.perform(KeyAction.SCHEDULE_DESTROY, old)).isEmpty();
+  }
+
+  @Test
+  void namesTheRiskOfLateWritesForACompromisedKeyOnlyIfItWasActive() {
+    Instance orders = shared();
+    long active = orders.id(0);
+    long spare = orders.id(1);
+    orders.rotator.perform(KeyAction.COMPROMISE, null, true, "unknown");
+
+    assertThat(orders.perform(KeyAction.SCHEDULE_DESTROY, active).orElseThrow())
+        .contains("was active until");
+    assertThat(orders.perform(KeyAction.SCHEDULE_DESTROY, spare)).isEmpty();
+  }
+
+  @Test
   void namesTheRiskWithoutReferencesWhenUsesAreNotCounted() {
     Instance orders = new Instance(KeysetTemplate.of("AES256_GCM_RAW"), false);
     orders.rotator.open();
@@ -399,6 +430,18 @@ class KeyActionTests {
     return instance;
   }
 
+  /** One of several instances, whose data has no references. */
+  private Instance shared() {
+    Instance instance =
+        new Instance(
+            KeysetTemplate.of("AES256_GCM"),
+            RotationPolicy.of("rotation.", Duration.ofDays(90), DAY, EMERGENCY, false),
+            Duration.ofHours(12));
+    instance.rotator.open();
+    instance.rotator.data().add(TestKeysets.counted(new NoReferences()));
+    return instance;
+  }
+
   private final class Instance {
 
     private final KeysetRegistry registry;
@@ -413,10 +456,18 @@ class KeyActionTests {
     }
 
     private Instance(KeysetTemplate template, RotationPolicy policy) {
+      this(template, policy, null);
+    }
+
+    private Instance(
+        KeysetTemplate template, RotationPolicy policy, @Nullable Duration maxStaleness) {
       registry = new KeysetRegistry(Map.of("orders", template.family()));
       rotator =
           repository.owner(
-              TestKeysets.own(ORDERS, template, policy, true, null), registry, clock, events::add);
+              TestKeysets.own(ORDERS, template, policy, true, maxStaleness),
+              registry,
+              clock,
+              events::add);
     }
 
     private Optional<String> perform(KeyAction action, @Nullable Long key) {

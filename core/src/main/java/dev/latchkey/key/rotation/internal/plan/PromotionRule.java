@@ -1,6 +1,7 @@
 package dev.latchkey.key.rotation.internal.plan;
 
 import dev.latchkey.key.KeyMetadata;
+import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.internal.PolledKeysetStore;
@@ -75,6 +76,19 @@ public record PromotionRule(
             .formatted(spare.publishedAt()),
         promotable,
         true);
+  }
+
+  /**
+   * When a key was replaced, if an instance may not have noticed that yet, and so still protects
+   * with it. What it writes meanwhile is in no count of references.
+   */
+  public Optional<Instant> unnoticedReplacement(
+      KeyMetadata key, KeyMetadata active, Instant storeNow) {
+    if (maxStaleness == null || !key.times().containsKey(KeyState.ACTIVE)) {
+      return Optional.empty();
+    }
+    return Optional.ofNullable(key.times().getOrDefault(KeyState.RETIRED, active.since()))
+        .filter(replaced -> storeNow.isBefore(replaced.plus(emergencyPropagation)));
   }
 
   private Optional<Instant> noticeableSince(KeyMetadata spare) {

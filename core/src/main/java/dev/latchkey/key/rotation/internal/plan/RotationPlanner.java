@@ -212,6 +212,13 @@ public record RotationPlanner(
     };
   }
 
+  /** When a key was replaced, if that is so recent that an instance may still protect with it. */
+  public Optional<Instant> unnoticedReplacement(long id) {
+    return metadata
+        .find(id)
+        .flatMap(key -> rule.unnoticedReplacement(key, metadata.active(), storeNow));
+  }
+
   private Step rotate() {
     KeyMetadata spare = metadata.spare().orElse(null);
     if (spare == null) {
