@@ -246,6 +246,12 @@ public final class VaultConnection implements AutoCloseable {
       throw Unreachable.because(ex, address);
     } catch (RestClientException ex) { // Spring Vault 4.1 does not wrap these
       throw loginFailure(new VaultException(String.valueOf(ex.getMessage()), ex));
+    } catch (IllegalStateException | IllegalArgumentException ex) { // Spring Vault's assertions
+      throw new LatchkeyException(
+          "The login to %s returned no token: %s".formatted(address, ex.getMessage()),
+          "Check that latchkey.vault.uri is the address of Vault, and that the login requires no"
+              + " second factor (MFA).",
+          ex);
     }
   }
 

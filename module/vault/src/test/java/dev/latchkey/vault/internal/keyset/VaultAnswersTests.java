@@ -382,6 +382,23 @@ final class VaultAnswersTests {
   }
 
   @Test
+  void namesTheCausesWhenALoginSucceedsWithoutAToken() {
+    for (String body : List.of("{}", "{\"auth\":{\"client_token\":\"\",\"mfa_requirement\":{}}}")) {
+      vault.answers("auth/approle/login", 200, body);
+      try (VaultConnection connection =
+          VaultConnection.to(
+              VaultTestConnection.settings(vault.uri()),
+              new VaultTestConnection.AppRole("role", "secret"))) {
+        assertThatThrownBy(() -> connection.get("secret/data/x"))
+            .hasMessageContaining("returned no token")
+            .isInstanceOfSatisfying(
+                LatchkeyException.class,
+                failure -> assertThat(failure.action()).contains("latchkey.vault.uri", "MFA"));
+      }
+    }
+  }
+
+  @Test
   void stopsAfterThreeRedirects() {
     vault.answers(DOCUMENT, 308, "", "Location", "/v1/" + DOCUMENT);
 
