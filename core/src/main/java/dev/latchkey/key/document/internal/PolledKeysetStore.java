@@ -86,14 +86,6 @@ public final class PolledKeysetStore implements KeysetStore {
         : Collections.min(List.of(maxStaleness.dividedBy(2), LONGEST_READ_INTERVAL));
   }
 
-  /**
-   * A store without its polls, for reads that overlap with a refresh or a write. Otherwise, a slow
-   * one could leave an older document for the next refresh, which would report a rollback.
-   */
-  public static KeysetStore unpolled(KeysetStore store) {
-    return store instanceof PolledKeysetStore polled ? polled.store : store;
-  }
-
   /** The same store for documents that no key depends on: they are read only when they changed. */
   public KeysetStore readingOnlyChanges() {
     return new PolledKeysetStore(store, clock, random, UNLIMITED, polls);

@@ -7,7 +7,6 @@ import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.internal.KeysetErasure;
 import dev.latchkey.key.document.internal.KeysetRepository;
 import dev.latchkey.key.document.internal.OwnedDocuments;
-import dev.latchkey.key.document.internal.PolledKeysetStore;
 import dev.latchkey.key.internal.KeysetEditor;
 import dev.latchkey.key.internal.KeysetSnapshot;
 import dev.latchkey.key.internal.TinkKeys;
@@ -89,8 +88,7 @@ public final class KeysetOwner implements Rotator {
     usage =
         new SharedUsage(
             definition, keyset, documents.usage(), registry.usage(definition.id().name()), events);
-    KeysetRepository unpolled =
-        new KeysetRepository(PolledKeysetStore.unpolled(documents.keysets()), keyEncryptionKeys);
+    KeysetRepository unpolled = new KeysetRepository(documents.unpolled(), keyEncryptionKeys);
     data = new DataChecks(definition, keyset, unpolled, documents.references(), clock);
     destroyer = new KeyDestroyer(keyset, writer, erasure, data, events, clock);
     oldGenerations = new OldGenerations(keyset, writer, erasure);

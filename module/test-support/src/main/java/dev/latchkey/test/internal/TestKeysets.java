@@ -127,6 +127,7 @@ public record TestKeysets(
     OwnedDocuments documents =
         new OwnedDocuments(
             store,
+            store,
             keyEncryptionKeys,
             maxDocumentSize,
             usage != null ? usage : new UsageTotals(memory()),
