@@ -138,12 +138,24 @@ public final class PropertyLookups implements ImportedFields {
           reader.get(
               properties
                   .insteadOf(SecretReference.parse(name))
-                  .orElseThrow(() -> uses.failureOf(name, absent))));
+                  .orElseThrow(() -> failureOf(name, uses, absent))));
     } catch (SecretLookupException failure) {
       throw failure;
     } catch (LatchkeyException failure) {
-      throw ReferenceUses.in(properties).failureOf(name, failure);
+      throw failureOf(name, ReferenceUses.in(properties), failure);
     }
+  }
+
+  /**
+   * Properties and annotations are checked for secrets in names. A text that the application passes
+   * to the environment itself is not, and a failure would show what Spring has made of it.
+   */
+  private SecretLookupException failureOf(
+      String name, ReferenceUses uses, LatchkeyException cause) {
+    SecretLookupException failure = uses.failureOf(name, cause);
+    return failure.failures().get(0).property() == null && secrets.mayHaveFormed(name)
+        ? RawProperties.secretInName("${...}", Place.OUTSIDE_PROPERTIES)
+        : failure;
   }
 
   /** Returns the quoted text of an imported property, or null if the import does not have it. */

@@ -199,18 +199,22 @@ public final class RawProperties implements Iterable<PropertySource<?>> {
     for (Placeholder placeholder : Placeholders.in(text)) {
       refuseMistyped(placeholder, place);
       if (leadsToSecret(placeholder.name())) {
-        throw new SecretLookupException(
-            "${" + placeholder.name() + "}",
-            place,
-            new LatchkeyException(
-                "A secret cannot be part of a property name",
-                "Property names are not kept secret: select the property by a value that is not"
-                    + " secret."));
+        throw secretInName("${" + placeholder.name() + "}", place);
       }
       if (placeholder.fallback() != null) {
         refuseMisuse(placeholder.fallback(), place);
       }
     }
+  }
+
+  static SecretLookupException secretInName(String placeholder, Place place) {
+    return new SecretLookupException(
+        placeholder,
+        place,
+        new LatchkeyException(
+            "A secret cannot be part of a property name",
+            "Property names are not kept secret: select the property by a value that is not"
+                + " secret."));
   }
 
   /**

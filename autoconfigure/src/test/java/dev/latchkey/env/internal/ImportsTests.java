@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.assertj.core.util.Throwables;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -162,6 +163,27 @@ class ImportsTests {
     assertThatExceptionOfType(SecretLookupException.class)
         .isThrownBy(() -> run(environment -> {}))
         .withMessageContaining("A secret cannot be part of a property name");
+  }
+
+  @Test
+  void showsNoReferenceThatTheApplicationBuildsFromASecret() throws Exception {
+    secrets.with("secret/names", "team", "canary-5d1f");
+    file("application.properties", "app.team=${vault@secret/names#team}");
+
+    run(
+        environment -> {
+          for (String text : List.of("${vault@team/${app.team}#x}", "${vault@]/${app.team}}")) {
+            assertThatExceptionOfType(SecretLookupException.class)
+                .isThrownBy(() -> environment.resolvePlaceholders(text))
+                .withMessageContaining("A secret cannot be part of a property name")
+                .satisfies(
+                    failure ->
+                        assertThat(Throwables.getStackTrace(failure)).doesNotContain("canary"));
+          }
+          assertThatExceptionOfType(SecretLookupException.class)
+              .isThrownBy(() -> environment.resolvePlaceholders("${vault@team/a#x}"))
+              .withMessageContaining("vault@team/a#x");
+        });
   }
 
   @Test

@@ -95,6 +95,17 @@ public final class SecretTexts {
     return all.stream().filter(secret -> MORE_THAN_A_WORD.matcher(secret).find());
   }
 
+  /**
+   * Returns whether the name of a placeholder contains a secret that is not short, and is not
+   * written like that in the text that the current thread is resolving.
+   */
+  public boolean mayHaveFormed(String name) {
+    String original = current.get().original;
+    return (original == null || !original.contains(name))
+        && all.stream()
+            .anyMatch(secret -> secret.length() >= SHORTEST_DISTINCT && name.contains(secret));
+  }
+
   /** Returns whether a text is or contains a secret, however short. */
   public boolean mayBeIn(String text) {
     return all.stream().anyMatch(text::contains);

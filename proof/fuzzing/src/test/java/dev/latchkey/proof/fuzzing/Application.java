@@ -3,6 +3,7 @@ package dev.latchkey.proof.fuzzing;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.env.internal.LookupsPostProcessor;
 import dev.latchkey.env.internal.PropertyLookups;
+import dev.latchkey.env.internal.text.Placeholders;
 import dev.latchkey.secret.SecretSource;
 import java.util.Map;
 import java.util.TreeMap;
@@ -35,6 +36,9 @@ final class Application {
     LookupsPostProcessor.join(context, lookups, prefix -> false)
         .postProcessBeanFactory(context.getBeanFactory());
     Map<String, String> values = new TreeMap<>();
+    if (properties.values().stream().map(Object::toString).anyMatch(Placeholders::isTooDeep)) {
+      return values; // startup skips a name that does not bind, and Spring's own parser overflows
+    }
     properties.forEach(
         (name, value) -> values.put(name, environment.resolvePlaceholders(value.toString())));
     return values;
