@@ -200,7 +200,7 @@ public final class Plan {
       Optional<String> obstacle =
           jasypt == null
               ? Optional.of("encrypted with jasypt; add --jasypt-password to move it")
-              : obstacle(setting, activation, value);
+              : obstacle(setting, activation, ValuePart.whole(value));
       obstacle.ifPresent(each -> manual.add(location + ": " + each));
       return jasypt == null || obstacle.isPresent()
           ? value
@@ -221,25 +221,24 @@ public final class Plan {
       if (found.isEmpty()) {
         return value;
       }
-      String secret = value.substring(found.get().start(), found.get().end());
+      ValuePart secret = new ValuePart(value, found.get().start(), found.get().end());
       Optional<String> obstacle = obstacle(setting, activation, secret);
       if (obstacle.isPresent()) {
         manual.add(location + ": " + obstacle.get());
         return value;
       }
-      if (value.strip().equals(secret.strip())) {
+      if (value.strip().equals(secret.text().strip())) {
         // a reference must not have spaces or line breaks around it
         return add(new Secret(target, field(setting, value), value, location));
       }
       value =
-          value.substring(0, found.get().start())
-              + add(new Secret(target, field(setting, value), secret, location))
-              + value.substring(found.get().end());
+          secret.replacedBy(
+              add(new Secret(target, field(setting, value), secret.text(), location)));
     }
     return value;
   }
 
-  private Optional<String> obstacle(Setting setting, Activation activation, String secret) {
+  private Optional<String> obstacle(Setting setting, Activation activation, ValuePart secret) {
     if (early.contains(setting)) {
       return Optional.of(
           "read before secrets are looked up; use an environment variable or a file");
@@ -259,7 +258,7 @@ public final class Plan {
     }
     boolean isEditable =
         List.of(Form.PROPERTIES, Form.YAML, Form.YAML_FLOW).contains(setting.form());
-    return !isEditable || secret.contains("${") || secret.contains("#{")
+    return !isEditable || !secret.canBeAReference()
         ? Optional.of("a reference cannot replace this part of the value")
         : Optional.empty();
   }

@@ -1,0 +1,63 @@
+package dev.latchkey.command.migrate.internal;
+
+import dev.latchkey.env.internal.text.Placeholders;
+import dev.latchkey.env.internal.text.Placeholders.Placeholder;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The part of a property's value that is a secret. */
+record ValuePart(String value, int start, int end) {
+
+  private static final Placeholder REFERENCE = new Placeholder("vault@moved#moved", null);
+
+  private static final String REFERENCE_TEXT = "${" + REFERENCE.text() + "}";
+
+  static ValuePart whole(String value) {
+    return new ValuePart(value, 0, value.length());
+  }
+
+  String text() {
+    return value.substring(start, end);
+  }
+
+  String replacedBy(String reference) {
+    return value.substring(0, start) + reference + value.substring(end);
+  }
+
+  /**
+   * Whether Spring would resolve a reference in its place, and read the rest as before. It does not
+   * if the part is in the name of a placeholder, follows an escape, or has a brace that ends one.
+   */
+  boolean canBeAReference() {
+    if (text().contains("${") || text().contains("#{")) {
+      return false;
+    }
+    List<Placeholder> after = placeholders(replacedBy(REFERENCE_TEXT));
+    return after.remove(REFERENCE)
+        && after.stream().map(this::resolved).toList().equals(placeholders(value));
+  }
+
+  private Placeholder resolved(Placeholder placeholder) {
+    String fallback = placeholder.fallback();
+    return fallback == null
+        ? placeholder
+        : new Placeholder(placeholder.name(), fallback.replace(REFERENCE_TEXT, text()));
+  }
+
+  /** The outermost ones, and those in their fallbacks. */
+  private static List<Placeholder> placeholders(String text) {
+    List<Placeholder> all = new ArrayList<>();
+    for (Placeholder each : Placeholders.in(text)) {
+      all.add(each);
+      if (each.fallback() != null) {
+        all.addAll(placeholders(each.fallback()));
+      }
+    }
+    return all;
+  }
+
+  @Override
+  public String toString() {
+    return "ValuePart[%s to %s]".formatted(start, end);
+  }
+}
