@@ -679,6 +679,9 @@
             <artifactId>maven-jar-plugin</artifactId>
             <configuration>
               <archive>
+                <manifest>
+                  <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
+                </manifest>
                 <manifestEntries>
                   <Automatic-Module-Name>${module.name}</Automatic-Module-Name>
                 </manifestEntries>

@@ -177,6 +177,8 @@
             <configuration>
               <classifier>exec</classifier>
               <includeOptional>true</includeOptional>
+              <!-- The SBOM lists dependencies only. -->
+              <includeTools>false</includeTools>
               <mainClass>dev.latchkey.command.LatchkeyCommand</mainClass>
             </configuration>
           </execution>

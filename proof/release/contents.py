@@ -26,7 +26,10 @@ def own_dependencies(pom: Path) -> set[str]:
 def jar_problems(file: Path, artifact: str) -> Iterator[str]:
     with ZipFile(file) as jar:
         names = jar.namelist()
+        is_readable = all(each.external_attr >> 16 & 0o004 for each in jar.infolist() if each.external_attr >> 16)
         manifest = jar.read("META-INF/MANIFEST.MF").decode().replace("\r\n ", "")
+    if not is_readable:
+        yield "has entries that only their owner can read"
     if "META-INF/LICENSE" not in names:
         yield "has no license"
     if f"Automatic-Module-Name: dev.{artifact.replace('-', '.')}" not in manifest.splitlines():

@@ -11,8 +11,8 @@ from xml.sax.saxutils import escape
 
 
 def version_of(snapshot: str) -> str:
-    version = os.environ.get("RELEASE_VERSION", "").removeprefix("v") or snapshot.removesuffix("-SNAPSHOT")
-    if not re.fullmatch(r"\d+\.\d+\.\d+(-(M|RC)\d+)?", version):
+    version = (os.environ.get("RELEASE_VERSION") or snapshot.removesuffix("-SNAPSHOT")).removeprefix("v")
+    if not re.fullmatch(r"(0|[1-9][0-9]*)(\.(0|[1-9][0-9]*)){2}(-(M|RC)[0-9]+)?", version):
         sys.exit(f"RELEASE_VERSION is '{version}'. Use a version such as 1.2.3, 1.2.3-M1 or 1.2.3-RC1.")
     return version
 
@@ -28,6 +28,8 @@ def developer(number: int, line: str) -> str:
     match = re.fullmatch(r"([^<>]+?)\s*<([^<>\s@]+@[^<>\s@]+)>", line)
     if not match:
         sys.exit(f"Line {number} of RELEASE_DEVELOPERS is not 'Name <email address>'. Write one developer on each line.")
+    if re.search("[\udc80-\udcff]", line):
+        sys.exit(f"Line {number} of RELEASE_DEVELOPERS is not UTF-8. Save it in that encoding.")
     name, email = map(escape, match.groups())
     return f"    <developer>\n      <name>{name}</name>\n      <email>{email}</email>\n    </developer>\n"
 
@@ -67,4 +69,6 @@ def main(clone: Path) -> None:
 
 
 if __name__ == "__main__":
+    if len(sys.argv) != 2:
+        sys.exit(__doc__)
     main(Path(sys.argv[1]))

@@ -18,14 +18,17 @@
       <source>src/main/archive/latchkey.cmd</source>
       <outputDirectory>bin</outputDirectory>
       <lineEnding>windows</lineEnding>
+      <fileMode>0644</fileMode>
     </file>
     <file>
       <source>${project.build.directory}/${project.build.finalName}-exec.jar</source>
       <outputDirectory>lib</outputDirectory>
       <destName>latchkey.jar</destName>
+      <fileMode>0644</fileMode>
     </file>
     <file>
       <source>../../LICENSE</source>
+      <fileMode>0644</fileMode>
     </file>
   </files>
 </assembly>
