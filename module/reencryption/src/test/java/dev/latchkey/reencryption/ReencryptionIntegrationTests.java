@@ -3,6 +3,7 @@ package dev.latchkey.reencryption;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import com.google.crypto.tink.Aead;
 import dev.latchkey.annotation.RotatingKey;
@@ -119,7 +120,11 @@ final class ReencryptionIntegrationTests {
           assertThat(end.reencrypted()).isEqualTo(ROWS);
           assertThat(ibans.countByKey().counts())
               .isEqualTo(Map.of(activeKey(rotator), (long) ROWS));
-          assertThat(rotator.perform(KeyAction.SCHEDULE_DESTROY, old, false, "unknown")).isEmpty();
+          assertThat(rotator.perform(KeyAction.SCHEDULE_DESTROY, old, false, "unknown"))
+              .get(STRING)
+              .as("the only risk is that the rotation is recent")
+              .startsWith("Keyset customers: key %d was active until".formatted(old))
+              .containsOnlyOnce("Keyset customers:");
           assertThatExceptionOfType(RotationRefusedException.class)
               .isThrownBy(() -> rotator.perform(KeyAction.DESTROY, old, false, "unknown"))
               .satisfies(ex -> assertThat(ex.allowedFrom()).isNotNull());
