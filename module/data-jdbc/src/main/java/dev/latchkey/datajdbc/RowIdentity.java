@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.springframework.data.relational.core.mapping.AggregatePath;
 import org.springframework.data.relational.core.mapping.RelationalPersistentProperty;
@@ -50,13 +51,17 @@ final class RowIdentity {
     return columns;
   }
 
-  /** A set has no keys, and the database may take two keys of a map for equal. */
+  /**
+   * A set has no keys, and the database may take two keys of a map for equal. An ID separates a row
+   * from its siblings, and not from those below another element of a collection further out.
+   */
   private static boolean isUnique(AggregatePath row) {
     List<RelationalPersistentProperty> keyed = keyedSteps(row);
+    Predicate<RelationalPersistentProperty> isToldApart =
+        it -> keyed.contains(it) || !(it.isMap() || it.isCollectionLike());
     return row.hasIdProperty()
-        || (!row.isRoot()
-            && steps(row)
-                .allMatch(it -> !it.isMap() && (!it.isCollectionLike() || keyed.contains(it))));
+        ? steps(row).skip(1).allMatch(isToldApart)
+        : !row.isRoot() && steps(row).allMatch(isToldApart.and(it -> !it.isMap()));
   }
 
   /** The lists and maps whose keys Spring Data writes into a row, the innermost first. */

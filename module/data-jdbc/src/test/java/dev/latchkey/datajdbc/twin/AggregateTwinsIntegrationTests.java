@@ -44,7 +44,7 @@ class AggregateTwinsIntegrationTests {
 
   @TestFactory
   Stream<DynamicTest> behaveAlikeOnPostgreSql() throws IOException {
-    return twins(Database.POSTGRESQL, IntStream.rangeClosed(1, 8), 1);
+    return twins(Database.POSTGRESQL, IntStream.of(1, 2, 3, 4, 5, 6, 7, 8, 117), 1);
   }
 
   @TestFactory
