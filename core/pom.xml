@@ -257,12 +257,15 @@
                     <glob>dev.latchkey.key.rotation.internal.data.*</glob>
                   </targetClasses>
                   <targetTests>
-                    <glob>dev.latchkey.key.rotation.internal.data.ReferencesTests</glob>
+                    <glob>dev.latchkey.key.rotation.internal.data.*Tests</glob>
                     <glob>dev.latchkey.key.rotation.internal.KeyActionTests</glob>
                     <glob>dev.latchkey.key.rotation.internal.KeyDestroyerTests</glob>
                     <glob>dev.latchkey.key.rotation.internal.KeyDestructionTests</glob>
-                    <glob>dev.latchkey.key.rotation.internal.KeysetDataTests</glob>
+                                        <glob>dev.latchkey.key.rotation.internal.KeysetDataTests</glob>
                     <glob>dev.latchkey.key.rotation.internal.RegisteredDataTests</glob>
+                    <glob>dev.latchkey.key.rotation.internal.RestoreTests</glob>
+                    <glob>dev.latchkey.key.rotation.internal.StrandedDataTests</glob>
+
                   </targetTests>
                 </configuration>
               </execution>

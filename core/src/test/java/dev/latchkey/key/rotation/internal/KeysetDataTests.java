@@ -42,8 +42,9 @@ class KeysetDataTests {
   private final MutableClock clock = new MutableClock(Instant.parse("2026-01-01T00:00:00Z"));
   private final ScriptedBackend list = new ScriptedBackend(clock);
   private final ReferenceNames names = new ReferenceNames(list);
+  private final MemoryKeysetStore store = new MemoryKeysetStore(clock);
   private final TestKeysets keysets =
-      new TestKeysets(new MemoryKeysetStore(clock), new MemoryKeyEncryptionKeys()).listingIn(names);
+      new TestKeysets(store, new MemoryKeyEncryptionKeys()).listingIn(names);
   private final TestInstance instance =
       new TestInstance(keysets, RotationPolicy.NEVER.withEnd("rotation.", DAY, null), clock);
   private final KeysetData data = instance.rotator.data();
@@ -286,6 +287,54 @@ class KeysetDataTests {
   }
 
   @Test
+  void countsTheColumnsOfEachKeyThatCanHaveRowsWhenAJobAsks() {
+    ibans.found = 3;
+    Rows files = new Rows("files");
+    start(column(ibans), TestKeysets.counted(files));
+    long old = retire();
+    data.countWith(data::count);
+    data.countSoon();
+    assertThat(data.lastCounts()).isEmpty();
+
+    data.reencryptWith(job);
+    data.countSoon();
+
+    KeysetStatus.References columnsOnly =
+        new KeysetStatus.References(3, clock.instant(), false, Map.of("ibans", 3L));
+    assertThat(data.lastCounts())
+        .isEqualTo(Map.of(old, columnsOnly, instance.activeKey(), columnsOnly));
+    assertThat(files.counts).isZero();
+    assertThat(data.status())
+        .containsExactly(
+            new KeysetStatus.Data("ibans", true, false),
+            new KeysetStatus.Data("files", false, false));
+    assertThat(data.neededKeys()).isEmpty();
+  }
+
+  @Test
+  void marksACountAsIncompleteOnlyWhenAColumnFails() {
+    start(column(ibans));
+
+    data.count();
+    assertThat(data.lastCounts().get(instance.activeKey()))
+        .isEqualTo(new KeysetStatus.References(0, clock.instant(), true, Map.of("ibans", 0L)));
+
+    ibans.failure = new IllegalStateException("The table is locked");
+    data.count();
+    assertThat(data.lastCounts().get(instance.activeKey()))
+        .isEqualTo(new KeysetStatus.References(0, clock.instant(), false, Map.of()));
+    assertThat(instance.status().dataProblems()).isEmpty();
+  }
+
+  @Test
+  void tellsAJobWhetherAStoreHoldsTheKeysInUse() {
+    retire();
+
+    assertThat(data.isStoredIn(store)).isTrue();
+    assertThat(data.isStoredIn(new MemoryKeysetStore(clock))).isFalse();
+  }
+
+  @Test
   void dropsAPostponedCountWhenTheKeysetHasChanged() {
     start(TestKeysets.counted(ibans));
     long old = retire();
@@ -297,6 +346,10 @@ class KeysetDataTests {
 
     assertThat(ibans.counts).isOne();
     assertThat(instance.rotator.hasPostponedSteps()).isFalse();
+  }
+
+  private static ReferenceSource column(Rows rows) {
+    return new ReferenceSource(rows, null, true, () -> false, false, true);
   }
 
   private void register(String name) {
@@ -330,6 +383,7 @@ class KeysetDataTests {
     private final String what;
     private long found;
     private int counts;
+    private @Nullable RuntimeException failure;
 
     Rows(String what) {
       this.what = what;
@@ -338,6 +392,10 @@ class KeysetDataTests {
     @Override
     public long count(KeysetId keyset, long keyId) {
       counts++;
+      if (failure != null) {
+        throw failure;
+      }
+
       return found;
     }
 
