@@ -11,11 +11,16 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Stores keyset documents in the store's file. */
 final class FileKeysetStore implements KeysetStore {
 
+  private static final Logger logger = LoggerFactory.getLogger(FileKeysetStore.class);
+
   private final StoreFile file;
+
   private final Clock clock;
 
   FileKeysetStore(StoreFile file, Clock clock) {
@@ -32,6 +37,9 @@ final class FileKeysetStore implements KeysetStore {
   @Override
   public StoredDocument save(KeysetId keyset, String content, long expectedGeneration) {
     String name = keyset.toString();
+    if (expectedGeneration == 0) {
+      warnOfOtherOwners(keyset);
+    }
     return file.update(
         contents -> {
           Document held = contents.document(name);
@@ -43,6 +51,28 @@ final class FileKeysetStore implements KeysetStore {
           Document next = new Document(content, generation + 1, now);
           return new Change<>(contents.with(name, next), stored(next, now));
         });
+  }
+
+  /** One application uses a store, so another owner is usually its former name. */
+  private void warnOfOtherOwners(KeysetId keyset) {
+    if (keyset.name().contains(".")) {
+      return; // a document next to a keyset
+    }
+    String suffix = "/" + keyset.name();
+    file.read().documents().keySet().stream()
+        .filter(each -> each.endsWith(suffix))
+        .map(each -> each.substring(0, each.length() - suffix.length()))
+        .filter(owner -> !owner.equals(keyset.owner()))
+        .forEach(
+            owner ->
+                logger.warn(
+                    "Keyset {} gets new keys for '{}', but the store has its keys for '{}'. If"
+                        + " spring.application.name has changed, existing data does not decrypt:"
+                        + " set latchkey.owner={}, and restart",
+                    keyset.name(),
+                    keyset.owner(),
+                    owner,
+                    owner));
   }
 
   /**

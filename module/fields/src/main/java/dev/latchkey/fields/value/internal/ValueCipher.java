@@ -241,7 +241,8 @@ public record ValueCipher<T>(
                 "encrypted for another column or row, with another keyset, or changed"
                     + (namesKey(ciphertext)
                         ? ""
-                        : ". Its key is unknown, as after a restore of the store from an older backup"));
+                        : ". Its key is unknown, as after a change of spring.application.name, or a"
+                            + " restore of the store from an older backup"));
     throw new IllegalStateException("Cannot decrypt %s: %s".formatted(name, why), reason);
   }
 
