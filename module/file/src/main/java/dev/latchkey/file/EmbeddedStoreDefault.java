@@ -1,6 +1,7 @@
 package dev.latchkey.file;
 
 import dev.latchkey.LatchkeyException;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -47,11 +48,12 @@ final class EmbeddedStoreDefault {
     }
     String[] profiles = environment.getActiveProfiles();
     if (profiles.length > 0) {
-      throw notByDefault(
+      boolean isPackaging = !fromBuildDirectory && DEVELOPMENT.containsAll(List.of(profiles));
+      String active =
           profiles.length == 1
               ? "the profile '%s' is active".formatted(profiles[0])
-              : "the profiles '%s' are active".formatted(String.join("', '", profiles)),
-          "latchkey.store.type=file");
+              : "the profiles '%s' are active".formatted(String.join("', '", profiles));
+      throw notByDefault(isPackaging ? "a jar, and " + active : active, "latchkey.store.type=file");
     }
     CloudPlatform platform = platform();
     if (platform != null) {
@@ -81,8 +83,8 @@ final class EmbeddedStoreDefault {
 
             latchkey.store.type=memory
 
-        The embedded store is the default if the application runs from its build directory, with
-        no profile or only dev, development or local.\
+        The embedded store is the default if the application runs from its build directory and
+        not from a jar, with no profile or only dev, development or local.\
         """
             .formatted(line));
   }

@@ -108,7 +108,7 @@ class EmbeddedStoreDefaultTests {
   void failsWhenAPackagedApplicationHasTheProfileOfADeveloper() {
     environment.setActiveProfiles("dev");
 
-    fails(false, "the profile 'dev' is active", "    latchkey.store.type=file\n");
+    fails(false, "a jar, and the profile 'dev' is active", "    latchkey.store.type=file\n");
   }
 
   @Test
