@@ -10,11 +10,12 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Opens a few rows of a column, to notice at startup that its names or its binding changed. */
+/** Opens a few rows of a column, to notice at startup what has changed since they were saved. */
 final class RowSample {
 
   private static final Logger logger = LoggerFactory.getLogger(RowSample.class);
@@ -32,6 +33,8 @@ final class RowSample {
   private int opened;
   private int unopened;
   private int unreadable;
+  private int unindexed;
+
   private @Nullable String problem;
 
   private RowSample(TableColumn column) {
@@ -66,21 +69,37 @@ final class RowSample {
           column,
           first.problem);
     }
+    if (first.unindexed > 0) {
+      logger.warn(
+          "{} of {} sampled rows of {} have no blind index yet. A search misses them, and a unique"
+              + " constraint on the index does not see them. Send \"reencrypt\" to keyset {}",
+          first.unindexed,
+          first.read,
+          column,
+          column.declared().keysets().get(0).keyset());
+    }
   }
 
   private static RowSample of(TableColumn column, String condition, int rows, Connection connection)
       throws SQLException {
     RowSample sample = new RowSample(column);
+    TableColumn.Index index = column.index();
+    String selected =
+        Stream.concat(Stream.ofNullable(index).map(TableColumn.Index::name), column.columns())
+            .collect(joining(", "));
     String sql =
         "select %s from %s where %s %s"
-            .formatted(
-                column.columns().collect(joining(", ")), column.table(), column.name(), condition);
+            .formatted(selected, column.table(), column.name(), condition);
     try (Statement query = connection.createStatement()) {
       int timeout = query.getQueryTimeout();
       query.setMaxRows(rows);
       query.setQueryTimeout(TIMEOUT_SECONDS);
       try (ResultSet row = query.executeQuery(sql)) {
         while (row.next()) {
+          if (index != null && row.getObject(1) == null) {
+            sample.unindexed++;
+          }
+
           sample.take(requireNonNull(column.stored(row)), column.cipher(row));
         }
       } finally {
