@@ -148,6 +148,15 @@ public final class EncryptedAttribute implements UserType<Object> {
             + " encrypt another attribute.");
   }
 
+  /** The same for a unique constraint, which an index can take over. */
+  static LatchkeyException refusedAsUnique(String name) {
+    return new LatchkeyException(
+        "%s cannot be encrypted: it has a unique constraint".formatted(name),
+        "Ciphertexts of equal values differ, so the constraint would notice no duplicate. Add"
+            + " index = @BlindIndex(...) to @Encrypted, and move the constraint to the attribute"
+            + " of the index.");
+  }
+
   private static Type type(Member member) {
     return member instanceof Field field
         ? field.getGenericType()

@@ -108,7 +108,7 @@ public final class EncryptedEntities implements Integrator {
           && (column.isUnique()
               || table.getUniqueKeys().values().stream()
                   .anyMatch(key -> key.containsColumn(column)))) {
-        throw EncryptedAttribute.refused(attribute.toString(), "it has a unique constraint");
+        throw EncryptedAttribute.refusedAsUnique(attribute.toString());
       }
     }
   }

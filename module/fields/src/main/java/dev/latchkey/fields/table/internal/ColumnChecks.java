@@ -155,7 +155,7 @@ public final class ColumnChecks {
     if (entry.isUnique()) {
       logger.warn(
           "Column {} has a unique constraint, which does not notice equal values once they are"
-              + " encrypted. Add a blind index for {}, and move the constraint there",
+              + " encrypted. Move it to the column of a blind index for {}",
           column,
           attribute(column));
     }
