@@ -60,7 +60,7 @@ record JobProgress(
 
   @Override
   public String toString() {
-    return "%s rows read, %s re-encrypted, %s not decrypted, %s"
+    return "%s rows read, %s re-encrypted, %s failed, %s"
         .formatted(read, reencrypted, failed, rest(total, read, perSecond));
   }
 
