@@ -32,6 +32,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.context.annotation.Bean;
+import org.springframework.security.config.Customizer;
+import org.springframework.security.config.annotation.web.builders.HttpSecurity;
+import org.springframework.security.web.SecurityFilterChain;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -104,9 +108,37 @@ class EndpointPageTests {
   }
 
   @Test
-  void pageShowsTheTestedSecurityConfiguration() throws IOException {
-    String source =
-        Files.readString(Path.of("src/test/java/dev/latchkey/docs/ActuatorSecurity.java"));
+  void asksForCredentialsBesideAFormLogin() throws Exception {
+    HttpResponse<String> refused =
+        EndpointRequestor.page("unknown", ActuatorSecurity.class, FormLogin.class);
+
+    assertThat(refused.statusCode()).isEqualTo(401);
+    assertThat(refused.headers().allValues("WWW-Authenticate")).isNotEmpty();
+  }
+
+  @Test
+  void postNeedsNoLoginOnTheMachineOfADeveloper() throws Exception {
+    assertThat(
+            EndpointRequestor.send("POST", "unknown", OpenRotation.class, FormLogin.class)
+                .statusCode())
+        .isEqualTo(200);
+  }
+
+  static class FormLogin {
+
+    @Bean
+    SecurityFilterChain application(HttpSecurity http) {
+      return http.authorizeHttpRequests(requests -> requests.anyRequest().authenticated())
+          .formLogin(Customizer.withDefaults())
+          .build();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ActuatorSecurity", "OpenRotation"})
+  void pageShowsTheTestedSecurityConfiguration(String name) throws IOException {
+    String source = Files.readString(Path.of("src/test/java/dev/latchkey/docs", name + ".java"));
+
     assertThat(SECURING.text()).contains(source.substring(source.indexOf("@Configuration")));
   }
 

@@ -45,6 +45,7 @@ final class EndpointRequestor {
         new SpringApplication(sources)
             .run(
                 "--server.port=0",
+                "--spring.profiles.active=dev",
                 "--latchkey.store.type=memory",
                 "--latchkey.keysets.orders.template=AES256_GCM",
                 "--management.endpoints.web.exposure.include=rotation",

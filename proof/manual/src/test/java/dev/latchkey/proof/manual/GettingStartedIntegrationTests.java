@@ -103,7 +103,10 @@ class GettingStartedIntegrationTests {
               .toList();
       return shop.latchkey(
           words.stream().filter(word -> word.startsWith("-D")).toList(),
-          words.stream().filter(word -> !word.startsWith("-D")).toList());
+          Stream.concat(
+                  words.stream().filter(word -> !word.startsWith("-D")),
+                  Stream.of("--class-path", System.getProperty("java.class.path"))) // as each goal
+              .toList());
     }
     assertThat(command).startsWith("curl ").contains(" localhost:8080/");
     return shop.outputOf(
