@@ -116,12 +116,17 @@ final class FollowedValues {
    * Checks another version of a path as startup would.
    *
    * @param requireQuotable checks the text of a field
-   * @throws LatchkeyException if it lacks a field that is in use, or cannot be imported
+   * @throws LatchkeyException if it lacks a field that is in use, has something other than a text
+   *     in place of a fallback, or cannot be imported
    */
   void requireUsable(
       SecretReference path, SecretValue held, SecretValue next, Consumer<String> requireQuotable) {
     Stream.concat(references.properties().keySet().stream(), holders.references())
-        .filter(each -> each.at(null).equals(path) && LookupVersion.textIn(held, each).isPresent())
+        .filter(each -> each.at(null).equals(path))
+        .filter(
+            each ->
+                LookupVersion.textIn(held, each).isPresent()
+                    || (LookupVersion.isAbsent(held, each) && !LookupVersion.isAbsent(next, each)))
         .forEach(each -> requireQuotable.accept(next.get(String.valueOf(each.field()))));
     for (SecretConfigDataResource each : references.imports()) {
       if (each.imported().path().equals(path)) {

@@ -39,6 +39,11 @@ final class LookupVersion {
     }
   }
 
+  /** Whether the fallback of a reference applies. */
+  static boolean isAbsent(SecretValue value, SecretReference reference) {
+    return !value.has(String.valueOf(reference.field())) && !value.isText();
+  }
+
   SecretValue value() {
     return value;
   }
@@ -53,9 +58,9 @@ final class LookupVersion {
     try {
       return value.get(field);
     } catch (LatchkeyException ex) {
-      throw value.has(field) || value.isText()
-          ? ex
-          : new AbsentSecretException(String.valueOf(ex.getMessage()), ex.action());
+      throw isAbsent(value, reference)
+          ? new AbsentSecretException(String.valueOf(ex.getMessage()), ex.action())
+          : ex;
     }
   }
 

@@ -183,6 +183,25 @@ final class FollowedLookupsTests {
     await().until(() -> problems().isEmpty());
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"a list", "half of a JSON object"})
+  void keepsAFallbackAndReportsWhenTheSecretThatAppearsIs(String fault) {
+    run(Nothing.class, "app.key=${own@new#key:none}");
+
+    source.values.put(
+        "new",
+        fault.equals("a list")
+            ? SecretValue.keyValue("new", Map.of("key", List.of("one")), 1)
+            : SecretValue.ofText("new", "{\"key\": \"pre", null));
+
+    await().until(() -> !problems().isEmpty());
+    assertThat(problems()).singleElement().asString().startsWith("Lookup own@new keeps its last");
+    assertThat(get("app.key")).isEqualTo("none");
+
+    source.put("new", Map.of("key", "present"));
+    awaitValue("app.key", "present");
+  }
+
   @Test
   void keepsAnImportedFieldThatABeanHasRead() {
     run(Readers.class, "spring.config.import=latchkey:own@db?prefix=app.");
