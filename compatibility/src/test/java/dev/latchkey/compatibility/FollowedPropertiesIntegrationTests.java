@@ -1,6 +1,7 @@
 package dev.latchkey.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.latchkey.actuate.RotationEndpoint;
@@ -9,6 +10,8 @@ import dev.latchkey.test.internal.MountedVolume;
 import dev.latchkey.test.internal.RecordingProxy;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,6 +47,8 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
+import org.springframework.validation.Errors;
+import org.springframework.validation.Validator;
 
 /** Properties that follow OpenBao and mounted files, in an application with Spring Cloud. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -186,6 +191,54 @@ final class FollowedPropertiesIntegrationTests {
   }
 
   @Test
+  void showsNoSecretWhenARefreshCannotBindIt(CapturedOutput output) throws Exception {
+    write(0);
+    try (ConfigurableApplicationContext context = run(server.uri(), "1h", Validating.class)) {
+      RefreshEndpoint endpoint = context.getBean(RefreshEndpoint.class);
+      write(1);
+
+      assertThatThrownBy(endpoint::refresh)
+          .satisfies(
+              failure ->
+                  assertThat(trace(failure)).contains("app.password").doesNotContain("canary"));
+      assertThat(attention(context)).anyMatch(text -> text.startsWith("Spring Cloud failed"));
+      assertThat(attention(context) + output.toString()).doesNotContain("canary");
+
+      write(2);
+      assertThat(endpoint.refresh()).contains("app.password");
+      assertThat(attention(context)).isEmpty();
+    }
+  }
+
+  @Test
+  void countsNothingThatARefreshItselfReadsAsAHolder() throws Exception {
+    write(0);
+    try (ConfigurableApplicationContext context = run(server.uri(), "100ms", Scoped.class)) {
+      context.getBean(RefreshEndpoint.class).refresh();
+
+      write(1);
+
+      await().until(() -> pairs(context).stream().allMatch(it -> it.text().endsWith("canary-1")));
+      assertThat(attention(context)).isEmpty();
+    }
+  }
+
+  @Test
+  void followsASecretThatWasDeletedAndStartsAgainAtTheSameVersion() throws Exception {
+    write(0);
+    try (ConfigurableApplicationContext context = run(server.uri(), "100ms", Scoped.class)) {
+      server.exchange(server.rootToken(), "DELETE", mount + "/metadata/db", null);
+      await().until(() -> !attention(context).isEmpty());
+      assertThat(pairs(context)).extracting(Pair::text).containsOnly("user-0:canary-0");
+
+      write(1);
+
+      await().until(() -> pairs(context).stream().allMatch(it -> it.text().endsWith("canary-1")));
+      await().until(() -> attention(context).isEmpty());
+    }
+  }
+
+  @Test
   void asksOnlyForTheMetadataOfEachPathWhileNothingChanges() throws Exception {
     write(0);
     try (RecordingProxy proxy = RecordingProxy.before(server);
@@ -199,6 +252,12 @@ final class FollowedPropertiesIntegrationTests {
           .containsOnly("GET /v1/%s/metadata/db".formatted(mount));
       assertThat(attention(context)).isEmpty();
     }
+  }
+
+  private static String trace(Throwable failure) {
+    StringWriter text = new StringWriter();
+    failure.printStackTrace(new PrintWriter(text));
+    return text.toString();
   }
 
   private static List<Pair> pairs(ConfigurableApplicationContext context) {
@@ -326,6 +385,26 @@ final class FollowedPropertiesIntegrationTests {
     @RefreshScope
     Pair port(@Value("${vault@${app.mount}/port#port}") int port) {
       return new Pair("port", String.valueOf(port));
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @EnableConfigurationProperties(Checked.class)
+  static class Validating {}
+
+  @ConfigurationProperties("app")
+  static class Checked extends Login implements Validator {
+
+    @Override
+    public boolean supports(Class<?> type) {
+      return type == Checked.class;
+    }
+
+    @Override
+    public void validate(Object target, Errors errors) {
+      if (((Checked) target).getPassword().endsWith("-1")) {
+        errors.rejectValue("password", "weak");
+      }
     }
   }
 

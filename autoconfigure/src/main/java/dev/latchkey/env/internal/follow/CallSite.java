@@ -23,6 +23,7 @@ record CallSite(String type, String method) {
       Pattern.compile(
           "dev\\.latchkey\\..*\\.(RawProperties|ReferenceUses|SecretProperties|EffectiveProperty)"
               + "|org\\.springframework\\.(boot\\.actuate|cloud\\.context\\.refresh"
+              + "|cloud\\.bootstrap\\.encrypt"
               + "|boot\\.autoconfigure\\.condition)\\..*|.*Condition");
 
   /** Returns the caller of the current lookup, unless it only looks at the value. */
