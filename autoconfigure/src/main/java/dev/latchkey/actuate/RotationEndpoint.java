@@ -135,6 +135,7 @@ public class RotationEndpoint implements EnvironmentAware {
         Stream.concat(
                 Attention.of(rotation, status, bundles, storeProblem.get()).stream(),
                 lookupProblems.get().stream().map(text -> new Problem(null, text, List.of(), null)))
+            .distinct() // lookups and keysets may share a login
             .toList());
   }
 

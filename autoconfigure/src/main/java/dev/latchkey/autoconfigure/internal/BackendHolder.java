@@ -167,6 +167,11 @@ public final class BackendHolder implements AutoCloseable {
     }
   }
 
+  /** The sources of the values that were looked up. */
+  public List<PinnedSecretSource> pinned() {
+    return List.copyOf(pinned);
+  }
+
   public SourceRegistry sources() {
     return sources;
   }

@@ -1,12 +1,14 @@
 package dev.latchkey.autoconfigure.status;
 
 import dev.latchkey.actuate.RotatingCertificates;
+import dev.latchkey.autoconfigure.internal.BackendHolder;
 import dev.latchkey.env.internal.FollowedLookups;
 import dev.latchkey.env.internal.PropertyLookups;
 import dev.latchkey.key.rotation.RotationStatus;
 import dev.latchkey.secret.LookupStatus;
 import dev.latchkey.secret.rotating.internal.RotatingSecrets;
 import dev.latchkey.store.Backend;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -40,10 +42,20 @@ final class ApplicationStatus {
     return bean.getIfAvailable(() -> RotatingCertificates.NONE);
   }
 
-  /** What an operator has to do about properties that follow their secrets. */
-  static Supplier<List<String>> lookupProblems(ObjectProvider<PropertyLookups> lookups) {
+  /** What an operator has to do about properties that were looked up. */
+  static Supplier<List<String>> lookupProblems(
+      ObjectProvider<PropertyLookups> lookups, ObjectProvider<BackendHolder> holder) {
     Optional<FollowedLookups> followed = followed(lookups);
-    return () -> followed.map(FollowedLookups::problems).orElse(List.of());
+    Supplier<List<LookupStatus>> lookedUp = lookups(lookups);
+    BackendHolder sources = holder.getIfAvailable();
+    return () -> {
+      List<String> problems = new ArrayList<>();
+      if (sources != null) {
+        sources.pinned().forEach(each -> problems.addAll(PinnedProblems.of(each, lookedUp)));
+      }
+      followed.map(FollowedLookups::problems).ifPresent(problems::addAll);
+      return problems;
+    };
   }
 
   static Optional<FollowedLookups> followed(ObjectProvider<PropertyLookups> lookups) {

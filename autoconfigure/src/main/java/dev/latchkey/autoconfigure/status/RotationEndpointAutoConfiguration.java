@@ -5,6 +5,7 @@ import dev.latchkey.actuate.RotationEndpoint;
 import dev.latchkey.actuate.RotationEndpointJmxExtension;
 import dev.latchkey.actuate.RotationEndpointWebExtension;
 import dev.latchkey.actuate.internal.RotationAudit;
+import dev.latchkey.autoconfigure.internal.BackendHolder;
 import dev.latchkey.autoconfigure.internal.ConfiguredPolicies;
 import dev.latchkey.autoconfigure.internal.StartupSummary;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
@@ -52,6 +53,7 @@ public final class RotationEndpointAutoConfiguration {
       ObjectProvider<RotatingCertificates> bundles,
       ObjectProvider<PropertyLookups> lookups,
       ObjectProvider<Backend> backend,
+      ObjectProvider<BackendHolder> holder,
       ApplicationEventPublisher events) {
     RotatingCertificates certificates = ApplicationStatus.certificates(bundles);
     return new RotationEndpoint(
@@ -59,7 +61,7 @@ public final class RotationEndpointAutoConfiguration {
         secrets,
         certificates,
         ApplicationStatus.lookups(lookups),
-        ApplicationStatus.lookupProblems(lookups),
+        ApplicationStatus.lookupProblems(lookups, holder),
         () -> ApplicationStatus.problem(rotation, secrets, certificates, backend),
         events);
   }

@@ -13,6 +13,7 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,6 +29,8 @@ final class PinnedLease implements Followed {
   private final Clock clock;
   private final Pacing pacing = new Pacing(new SecureRandom());
   private final Following following;
+  private volatile @Nullable String end;
+  private volatile @Nullable String outage;
 
   /** Starts to follow a lease that was requested at {@code takenAt}. */
   static PinnedLease follow(
@@ -63,8 +66,10 @@ final class PinnedLease implements Followed {
     try {
       leases.renew(term, Duration.ZERO, now);
       pacing.succeeded();
+      outage = null;
     } catch (StoreUnavailableException ex) {
       if (!term.isOver(now)) {
+        outage = "expires at %s unless its store is available by then".formatted(term.endsAt());
         return new Step(pacing.backoff(term.longestBackoff()), false);
       }
       return expires("expired while the store was unavailable");
@@ -97,7 +102,20 @@ final class PinnedLease implements Followed {
     return Step.last();
   }
 
+  /** How the lease expires, once that is near or certain. */
+  Optional<String> ending() {
+    return Optional.ofNullable(end != null ? end : outage)
+        .or(
+            () ->
+                leases
+                    .term()
+                    .filter(term -> term.capped() && term.isDue(clock.instant()))
+                    .map(term -> "expires at " + term.endsAt()))
+        .map("its lease "::concat);
+  }
+
   private void warn(String how) {
+    end = how;
     logger.warn(
         "The lease of {} {}. Whatever uses these credentials fails from then on, until you restart"
             + " the application",

@@ -3,6 +3,7 @@ package dev.latchkey.secret.rotating.internal;
 import dev.latchkey.follow.internal.Followers;
 import dev.latchkey.follow.internal.Following;
 import dev.latchkey.secret.Lease;
+import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.secret.SecretValue;
 import dev.latchkey.secret.SecretValue.Kind;
@@ -10,10 +11,13 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,6 +39,7 @@ public final class PinnedSecretSource implements SecretSource, AutoCloseable {
   private final Clock clock;
   private final boolean onlyLeases;
   private final List<PinnedLease> leases = new ArrayList<>();
+  private final Map<String, Supplier<Optional<String>>> endings = new ConcurrentSkipListMap<>();
   private boolean closed;
 
   public PinnedSecretSource(SecretSource source, Followers followers, Clock clock) {
@@ -68,13 +73,21 @@ public final class PinnedSecretSource implements SecretSource, AutoCloseable {
   private void pin(String path, SecretValue value, Instant at) {
     if (value.kind() == Kind.STATIC_ROLE && !onlyLeases) {
       warn(path, "the credentials of a static role, which the store rotates");
+      value.changesIn().map(at::plus).ifPresent(due -> endings.put(path, () -> rotation(due)));
     }
     value.lease().ifPresent(lease -> pin(path, lease, at));
+  }
+
+  private Optional<String> rotation(Instant due) {
+    return clock.instant().isBefore(due)
+        ? Optional.empty()
+        : Optional.of("the store rotates its password, first at " + due);
   }
 
   private void pin(String path, Lease lease, Instant at) {
     warn(path, "leased credentials (%ss)".formatted(lease.duration().toSeconds()));
     PinnedLease pinned = PinnedLease.follow(path, lease, at, source, followers, clock);
+    endings.put(path, pinned::ending);
     boolean isLate;
     synchronized (leases) {
       isLate = closed;
@@ -93,6 +106,29 @@ public final class PinnedSecretSource implements SecretSource, AutoCloseable {
         what,
         prefix(),
         path);
+  }
+
+  /** The paths whose credentials have stopped working or soon will, each with the reason. */
+  public Map<SecretReference, String> endings() {
+    Map<SecretReference, String> found = new LinkedHashMap<>();
+    endings.forEach(
+        (path, ending) ->
+            ending
+                .get()
+                .ifPresent(
+                    how -> found.put(new SecretReference(prefix(), path, null, null, null), how)));
+    return found;
+  }
+
+  /** It matters only while something depends on the source. */
+  @Override
+  public Optional<String> problem() {
+    synchronized (leases) {
+      if (!onlyLeases && leases.isEmpty()) {
+        return Optional.empty();
+      }
+    }
+    return source.problem();
   }
 
   @Override

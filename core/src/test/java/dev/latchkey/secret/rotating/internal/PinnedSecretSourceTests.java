@@ -9,6 +9,7 @@ import ch.qos.logback.core.read.ListAppender;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.follow.internal.Followers;
+import dev.latchkey.secret.Lease;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.test.MutableClock;
 import java.time.Duration;
@@ -124,6 +125,46 @@ class PinnedSecretSourceTests {
     source.renewFailure = new StoreUnavailableException("the test's store is down", "Start it");
 
     assertThat(lease.step().next()).isNull();
+  }
+
+  @Test
+  void reportsAnOutageUntilTheLeaseIsRenewed() {
+    PinnedLease lease = lease();
+    source.isCutOff();
+    lease.step();
+    assertThat(lease.ending().orElseThrow()).contains("expires at 2026-01-01T00:01:00Z unless");
+
+    source.isBack();
+    lease.step();
+
+    assertThat(lease.ending()).isEmpty();
+  }
+
+  @Test
+  void reportsALeaseThatCannotBeRenewedInItsLastThird() {
+    Lease fixed = new Lease("fixed", Duration.ofHours(3), false);
+    PinnedLease lease = PinnedLease.follow("aws/sts/app", fixed, START, source, followers, clock);
+    clock.advance(Duration.ofMinutes(119));
+    assertThat(lease.ending()).isEmpty();
+
+    clock.advance(Duration.ofMinutes(1));
+
+    assertThat(lease.ending()).contains("its lease expires at 2026-01-01T03:00:00Z");
+  }
+
+  @Test
+  void reportsAStaticRoleOnceItsPasswordRotatesUnlessItIsFollowed() {
+    PinnedSecretSource followed = new PinnedSecretSource(source, followers, clock, true);
+    source.holdsStatic("v1", Duration.ofHours(1));
+    pinned.read("database/static-creds/orders", null);
+    followed.read("database/static-creds/orders", null);
+    assertThat(pinned.endings()).isEmpty();
+
+    clock.advance(Duration.ofHours(1));
+
+    assertThat(pinned.endings().values())
+        .containsExactly("the store rotates its password, first at 2026-01-01T01:00:00Z");
+    assertThat(followed.endings()).isEmpty();
   }
 
   @Test

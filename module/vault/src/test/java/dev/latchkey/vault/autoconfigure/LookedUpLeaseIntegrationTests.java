@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.latchkey.actuate.RotationEndpoint;
 import dev.latchkey.test.BaoServer;
 import dev.latchkey.test.internal.RecordingProxy;
 import dev.latchkey.test.internal.database.DatabaseSecrets;
@@ -12,6 +13,7 @@ import dev.latchkey.test.internal.database.PostgresServer;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -86,9 +88,22 @@ final class LookedUpLeaseIntegrationTests {
   void warnsWhenALeaseReachesItsMaximumTtl(CapturedOutput output) {
     String path = engine.role(Duration.ofSeconds(8), Duration.ofSeconds(8));
 
-    try (ConfigurableApplicationContext ignored =
-        run("--app.user=${vault@%s#username}".formatted(path))) {
-      await().until(() -> output.toString().contains("The lease of " + path + " expires at"));
+    String ofMigrations = engine.role(Duration.ofSeconds(8), Duration.ofSeconds(8));
+
+    try (ConfigurableApplicationContext context =
+        run(
+            "--management.endpoints.web.exposure.include=rotation",
+            "--app.user=${vault@%s#username}".formatted(path),
+            "--spring.flyway.user=${vault@%s#username}".formatted(ofMigrations))) {
+      for (String each : List.of(path, ofMigrations)) {
+        await().until(() -> output.toString().contains("The lease of " + each + " expires at"));
+      }
+
+      assertThat(context.getBean(RotationEndpoint.class).rotation().attention())
+          .singleElement()
+          .asString()
+          .startsWith("Lookup vault@%s (app.user) was read once, and its lease".formatted(path))
+          .contains("Restart the application, or use a rotating secret");
     }
   }
 

@@ -1,0 +1,53 @@
+package dev.latchkey.autoconfigure.status;
+
+import dev.latchkey.secret.LookupStatus;
+import dev.latchkey.secret.SecretReference;
+import dev.latchkey.secret.rotating.internal.PinnedSecretSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+/** Reports credentials in properties that stop working, since they are read only once. */
+final class PinnedProblems {
+
+  /** Migrations have run by then. */
+  private static final Pattern ONLY_AT_STARTUP =
+      Pattern.compile("(?i)spring[._](flyway|liquibase)[._].*");
+
+  private PinnedProblems() {}
+
+  static List<String> of(PinnedSecretSource source, Supplier<List<LookupStatus>> lookups) {
+    List<String> problems = new ArrayList<>();
+    source.problem().ifPresent(problems::add);
+    source
+        .endings()
+        .forEach(
+            (path, reason) -> {
+              List<String> properties = propertiesOf(path, lookups.get());
+              if (properties.isEmpty()
+                  || !properties.stream().allMatch(ONLY_AT_STARTUP.asMatchPredicate())) {
+                problems.add(text(path, properties, reason));
+              }
+            });
+    return problems;
+  }
+
+  private static List<String> propertiesOf(SecretReference path, List<LookupStatus> lookups) {
+    return lookups.stream()
+        .filter(each -> each.reference().at(null).equals(path))
+        .map(LookupStatus::property)
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  private static String text(SecretReference path, List<String> properties, String reason) {
+    return ("Lookup %s%s was read once, and %s. Whatever uses these credentials fails from then on."
+            + " Restart the application, or use a rotating secret for them.")
+        .formatted(
+            path,
+            properties.isEmpty() ? "" : " (%s)".formatted(String.join(", ", properties)),
+            reason);
+  }
+}
