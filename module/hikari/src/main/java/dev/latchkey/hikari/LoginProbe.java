@@ -2,13 +2,11 @@ package dev.latchkey.hikari;
 
 import dev.latchkey.client.RotatingCredentials;
 import dev.latchkey.client.UsernamePassword;
-import dev.latchkey.client.internal.AuthenticationErrors;
 import dev.latchkey.internal.DaemonThreads;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.concurrent.atomic.AtomicBoolean;
-import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,11 +15,11 @@ final class LoginProbe {
 
   private static final Logger logger = LoggerFactory.getLogger(LoginProbe.class);
 
-  private final DataSource target;
+  private final RotatingDataSource target;
   private final RotatingCredentials credentials;
   private final AtomicBoolean running = new AtomicBoolean();
 
-  LoginProbe(DataSource target, RotatingCredentials credentials) {
+  LoginProbe(RotatingDataSource target, RotatingCredentials credentials) {
     this.target = target;
     this.credentials = credentials;
   }
@@ -35,7 +33,7 @@ final class LoginProbe {
 
   private void run() {
     try {
-      credentials.login(this::logIn, AuthenticationErrors::rejectsLogin);
+      credentials.login(this::logIn, RotatingDataSource::isRejection);
     } catch (SQLException | RuntimeException ex) {
       logger.debug("{}: a trial login failed: {}", credentials, ex.getClass().getName());
     } finally {
@@ -45,7 +43,7 @@ final class LoginProbe {
 
   /** MariaDB may accept an expired password, and then reject each query. */
   private boolean logIn(UsernamePassword used) throws SQLException {
-    try (Connection connection = target.getConnection(used.username(), used.password());
+    try (Connection connection = target.connect(used);
         Statement statement = connection.createStatement()) {
       return statement.execute("SELECT 1");
     }

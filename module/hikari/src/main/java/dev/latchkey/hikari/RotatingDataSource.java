@@ -31,12 +31,24 @@ final class RotatingDataSource implements DataSource {
   @Override
   public Connection getConnection() throws SQLException {
     while (true) {
-      Opened opened = credentials.login(this::open, AuthenticationErrors::rejectsLogin);
+      Opened opened = credentials.login(this::open, RotatingDataSource::isRejection);
       if (opened.isCurrent(credentials)) {
-        return inRole(opened.connection);
+        return opened.connection;
       }
       opened.connection.close(); // rotated meanwhile, and the pool does not know the connection yet
     }
+  }
+
+  /** A user that may not enter the database, or take the role, is as useless as a dropped one. */
+  static boolean isRejection(Exception failure) {
+    return failure instanceof SQLException sql
+        ? AuthenticationErrors.mayEndSession(sql)
+        : SessionRole.isRefusal(failure);
+  }
+
+  /** One login, which takes the role and is not repeated. */
+  Connection connect(UsernamePassword used) throws SQLException {
+    return inRole(target.getConnection(used.username(), used.password()));
   }
 
   private Connection inRole(Connection connection) throws SQLException {
@@ -52,7 +64,7 @@ final class RotatingDataSource implements DataSource {
   }
 
   private Opened open(UsernamePassword used) throws SQLException {
-    return new Opened(target.getConnection(used.username(), used.password()), used);
+    return new Opened(connect(used), used);
   }
 
   /** HikariCP passes the credentials that its provider gave a moment ago; they may have rotated. */

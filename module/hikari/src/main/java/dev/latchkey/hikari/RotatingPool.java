@@ -102,8 +102,9 @@ final class RotatingPool {
     }
     Runnable probe = () -> {};
     if (target != null) {
-      pool.setDataSource(new RotatingDataSource(target, credentials, role));
-      probe = new LoginProbe(target, credentials)::start;
+      RotatingDataSource logins = new RotatingDataSource(target, credentials, role);
+      pool.setDataSource(logins);
+      probe = new LoginProbe(logins, credentials)::start;
     }
     pool.setExceptionOverride(
         new SessionWatch(secret, rotatingPool::hurry, probe, clock, pool.getExceptionOverride()));

@@ -17,6 +17,11 @@ record SessionRole(String property, String name) {
   /** Failures of the connection itself, in the standard's classes of states. */
   private static final String CONNECTION_FAILED = "08";
 
+  /** Whether it is how {@link #takeIn} reports that the database does not allow it. */
+  static boolean isRefusal(Exception failure) {
+    return failure instanceof LatchkeyException && failure.getCause() instanceof SQLException;
+  }
+
   /**
    * @throws LatchkeyException if the database does not allow it
    */

@@ -2,6 +2,7 @@ package dev.latchkey.hikari;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
+import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.latchkey.LatchkeyException;
@@ -24,6 +25,8 @@ import java.util.Map;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -165,10 +168,37 @@ class PoolIntegrationTests {
                     .isThrownBy(() -> TableReaders.read(context.getBean(DataSource.class)))
                     .havingCause()
                     .isInstanceOf(LatchkeyException.class)
-                    .withMessage(
-                        "latchkey.datasource.role=postgres: the database user '%s' is not a member"
-                            + " of that role",
-                        user(context, "ordersDb")));
+                    .withMessageMatching(
+                        "latchkey.datasource.role=postgres: the database user 'v-[\\w-]+' is not a"
+                            + " member of that role"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"database", "role"})
+  void getsAnotherLeaseWhenTheUserHasLostItsAccessToThe(String what) {
+    String name = "members_of_" + what;
+    database.execute("CREATE ROLE " + name);
+    database.execute("GRANT %s TO %s".formatted(name, PostgresServer.READERS));
+    String setting = "latchkey.datasource.role=" + name;
+    if (what.equals("database")) {
+      database.execute("CREATE DATABASE " + name);
+      database.execute("REVOKE CONNECT ON DATABASE %s FROM PUBLIC".formatted(name));
+      database.execute("GRANT CONNECT ON DATABASE %1$s TO %1$s".formatted(name));
+      setting = "spring.datasource.url=" + database.url().replaceFirst("postgres$", name);
+    }
+    runner
+        .withPropertyValues(secret("orders-db", secrets.role(HOUR, HOUR)), setting)
+        .run(
+            context -> {
+              String lost = user(context, "ordersDb");
+              database.execute("REVOKE %s FROM \"%s\"".formatted(PostgresServer.READERS, lost));
+
+              await()
+                  .ignoreExceptions()
+                  .untilAsserted(() -> context.getBean(DataSource.class).getConnection().close());
+
+              assertThat(user(context, "ordersDb")).isNotEqualTo(lost);
+            });
   }
 
   @Test

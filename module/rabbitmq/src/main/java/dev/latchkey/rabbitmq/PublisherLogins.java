@@ -1,6 +1,5 @@
 package dev.latchkey.rabbitmq;
 
-import com.rabbitmq.client.AuthenticationFailureException;
 import dev.latchkey.client.RotatingCredentials;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +20,7 @@ record PublisherLogins(Supplier<RotatingCredentials> credentials) implements Con
 
   @Override
   public void onFailed(Exception failure) {
-    if (failure instanceof AuthenticationFailureException) {
+    if (BrokerErrors.rejectsLogin(failure)) {
       RotatingCredentials rotating = credentials.get();
       rotating.reject(rotating.current());
     }

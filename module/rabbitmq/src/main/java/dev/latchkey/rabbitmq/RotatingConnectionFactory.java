@@ -129,9 +129,7 @@ public final class RotatingConnectionFactory extends AbstractRoutingConnectionFa
   @Override
   public Connection createConnection() {
     try {
-      return credentials
-          .get()
-          .login(used -> super.createConnection(), AmqpAuthenticationException.class::isInstance);
+      return credentials.get().login(used -> super.createConnection(), BrokerErrors::rejectsLogin);
     } catch (AmqpAuthenticationException ex) {
       throw new AmqpConnectException(
           "RabbitMQ rejects the credentials of secret '%s'".formatted(secret.name()), ex);

@@ -285,6 +285,20 @@ final class RabbitSecretIntegrationTests {
   }
 
   @Test
+  void readsTheSecretWhenTheUserMayNoLongerEnterTheVirtualHost() {
+    try (ConfigurableApplicationContext application = application(List.of(), Application.class)) {
+      server.clearPermissions("user1");
+      server.makeUser("user2", PASSWORD + 2);
+      write(application, "user2", PASSWORD + 2);
+      RabbitTemplate template = application.getBean(RabbitTemplate.class);
+
+      template.convertAndSend(OTHER_QUEUE, "first");
+
+      assertThat(receive(template)).isEqualTo("first");
+    }
+  }
+
+  @Test
   void readsTheSecretWhenTheLoginOfAPublisherConnectionIsRejected() {
     try (ConfigurableApplicationContext application = application(List.of(), Application.class)) {
       server.makeUser("user1", PASSWORD + "changed");

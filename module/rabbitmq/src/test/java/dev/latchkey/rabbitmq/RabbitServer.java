@@ -127,6 +127,11 @@ final class RabbitServer implements AutoCloseable {
     put("permissions/%2F/" + name, Map.of("configure", ".*", "write", ".*", "read", ".*"));
   }
 
+  /** Takes all permissions from a user, as a virtual host that is created again does. */
+  void clearPermissions(String name) {
+    exchange("DELETE", "permissions/%2F/" + name, null);
+  }
+
   /** Deletes a user, whose open connections the server then closes. */
   void deleteUser(String name) {
     exchange("DELETE", "users/" + name, null);

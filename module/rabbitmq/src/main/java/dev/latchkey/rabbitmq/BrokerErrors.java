@@ -1,0 +1,30 @@
+package dev.latchkey.rabbitmq;
+
+import com.rabbitmq.client.AMQP;
+import com.rabbitmq.client.AuthenticationFailureException;
+import com.rabbitmq.client.ShutdownSignalException;
+import dev.latchkey.internal.failure.Causes;
+import java.util.regex.Pattern;
+import org.springframework.amqp.AmqpAuthenticationException;
+
+/** What the broker reports when credentials are no longer valid. */
+final class BrokerErrors {
+
+  /** If a limit of connections is the reason, the text ends with it. */
+  private static final Pattern NO_PERMISSION =
+      Pattern.compile("NOT_ALLOWED - access to vhost '.*' refused for user '.*'");
+
+  private BrokerErrors() {}
+
+  /** A virtual host that was created again has none of its former permissions. */
+  static boolean rejectsLogin(Exception failure) {
+    return Causes.of(failure)
+        .anyMatch(
+            each ->
+                each instanceof AmqpAuthenticationException
+                    || each instanceof AuthenticationFailureException
+                    || (each instanceof ShutdownSignalException signal
+                        && signal.getReason() instanceof AMQP.Connection.Close close
+                        && NO_PERMISSION.matcher(close.getReplyText()).matches()));
+  }
+}
