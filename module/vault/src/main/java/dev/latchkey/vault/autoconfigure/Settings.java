@@ -97,7 +97,7 @@ final class Settings {
             ConfigurationPropertyName.adapt("spring.ssl.bundle.jks." + name, '.'),
             Bindable.of(JksSslBundleProperties.class));
     if (pem.isBound()) {
-      return loaded(name, () -> PropertiesSslBundle.get(pem.get()));
+      return loaded(name, () -> PropertiesSslBundle.get(pem.get(), new PemFiles()));
     }
     if (jks.isBound()) {
       return loaded(name, () -> PropertiesSslBundle.get(jks.get()));

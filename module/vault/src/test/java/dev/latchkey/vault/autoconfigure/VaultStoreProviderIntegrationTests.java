@@ -17,6 +17,7 @@ import dev.latchkey.test.internal.RecordingProxy;
 import dev.latchkey.vault.LoginFactory;
 import dev.latchkey.vault.internal.client.VaultSettings;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
@@ -177,6 +178,10 @@ final class VaultStoreProviderIntegrationTests {
           .withProperty(
               "spring.ssl.bundle.pem.vault-pem.truststore.certificate", pem.toUri().toString());
       assertThat(Backend.create(environment).keysets().load(ORDERS)).isEmpty();
+
+      // as Windows PowerShell 5 writes it
+      Files.writeString(pem, "\uFEFF" + Files.readString(pem), StandardCharsets.UTF_16LE);
+      fails("vault.pem is in UTF-16", "Check its files");
     }
   }
 
