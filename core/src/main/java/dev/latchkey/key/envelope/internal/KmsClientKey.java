@@ -35,8 +35,12 @@ record KmsClientKey(KmsClient client, String uri) {
   private static final List<Pattern> REJECTING_TEXTS =
       List.of(
           Pattern.compile(
-              "(?s)^(?!.*FAILED_PRECONDITION)(?=.*INVALID_ARGUMENT)(?=.*(?i:decrypt|ciphertext))"),
+              "(?s)^(?!.*FAILED_PRECONDITION)(?=.*INVALID_ARGUMENT)(?=.*(?i:(?<!:)decrypt|ciphertext))"),
           Pattern.compile("message authentication failed|invalid ciphertext"));
+
+  /** Over HTTP, the message names the method, whichever of its arguments is invalid. */
+  private static final Pattern INVALID_REQUEST =
+      Pattern.compile("(?s)^(?!.*FAILED_PRECONDITION).*:decrypt\\b.*INVALID_ARGUMENT");
 
   /** The request or the response was changed on its way. */
   private static final Pattern IN_TRANSIT = Pattern.compile("(?i)checksum|crc32c");
@@ -111,7 +115,8 @@ record KmsClientKey(KmsClient client, String uri) {
   /** Then it is a rejection only if it happens again after the key has worked for another text. */
   private static boolean givesNoReason(Exception failure) {
     return !isInTransit(failure)
-        && Causes.of(failure).allMatch(GeneralSecurityException.class::isInstance);
+        && (Causes.of(failure).allMatch(GeneralSecurityException.class::isInstance)
+            || Causes.of(failure).anyMatch(each -> says(each, INVALID_REQUEST)));
   }
 
   private static boolean isInTransit(Exception failure) {

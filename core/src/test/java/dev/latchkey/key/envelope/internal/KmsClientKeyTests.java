@@ -19,6 +19,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class KmsClientKeyTests {
 
   private static final byte[] DOCUMENT = {1, 2, 3};
+  private static final String INVALID_REQUEST =
+      "400 Bad Request\nPOST /v1/key:decrypt\n{\"status\": \"INVALID_ARGUMENT\"}";
 
   private final Client client = new Client();
   private final KmsClientKey key = new KmsClientKey(client, "kms://key");
@@ -28,6 +30,7 @@ class KmsClientKeyTests {
         new IllegalStateException(
             "INVALID_ARGUMENT: Decryption failed: the ciphertext is invalid."),
         new InvalidCiphertextException(),
+        new IOException(INVALID_REQUEST),
         new IOException("status 400: cipher: message authentication failed"),
         null);
   }
@@ -65,6 +68,16 @@ class KmsClientKeyTests {
 
     assertThatThrownBy(() -> key.decrypt(DOCUMENT, DOCUMENT))
         .isInstanceOf(StoreUnavailableException.class);
+  }
+
+  @Test
+  void reportsAnOutageWhenEveryRequestIsInvalid() {
+    client.isDown = true;
+    client.cause = new IOException(INVALID_REQUEST);
+
+    assertThatThrownBy(() -> key.decrypt(DOCUMENT, DOCUMENT))
+        .isInstanceOf(StoreUnavailableException.class)
+        .hasMessageEndingWith("INVALID_ARGUMENT");
   }
 
   @Test
