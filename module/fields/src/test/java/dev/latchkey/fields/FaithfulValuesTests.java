@@ -10,6 +10,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.latchkey.test.internal.RotatingKeyset;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TimeZone;
 import java.util.UUID;
@@ -33,6 +35,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.ParameterizedTypeReference;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /** What is read means the same as what was saved, or it is refused. */
 class FaithfulValuesTests {
@@ -90,6 +94,20 @@ class FaithfulValuesTests {
     }
   }
 
+  record Counted(OptionalInt times) {}
+
+  static class Shortening {
+    private List<String> codes = List.of("secret", "secret", "a");
+
+    public List<String> getCodes() {
+      return codes.stream().limit(2).toList();
+    }
+  }
+
+  private static JsonNode tree(BigDecimal number) {
+    return JsonNodeFactory.instance.objectNode().put("secret", number);
+  }
+
   static Stream<Arguments> lossy() {
     return Stream.of(
         arguments(Page.class, Page.before("secret"), "Page.next"),
@@ -101,6 +119,8 @@ class FaithfulValuesTests {
             "Wallet.masked[Masked].number"),
         arguments(Defaulting.class, Defaulting.without(), "Defaulting.country"),
         arguments(Pet.class, new Dog(), "Dog would not read back"),
+        arguments(JsonNode.class, tree(new BigDecimal("12345678901234567.89")), "ObjectNode"),
+        arguments(Shortening.class, new Shortening(), "Shortening.codes"),
         arguments(Map.class, Map.of("secret", new Masked()), "[Masked].number"),
         arguments(
             Map.class, Map.of("secret", Timestamp.from(Instant.EPOCH.plusNanos(1))), "[Timestamp]"),
@@ -152,6 +172,14 @@ class FaithfulValuesTests {
         arguments(Map.class, Map.of("secret", new BigDecimal("7.50")), Map.of("secret", 7.5)),
         arguments(Map.class, Map.of("secret", LocalDate.EPOCH), Map.of("secret", "1970-01-01")),
         arguments(Map.class, Map.of(1, "secret"), Map.of("1", "secret")),
+        arguments(Map.class, Map.of(true, "secret"), Map.of("true", "secret")),
+        arguments(List.class, List.of(StandardCharsets.UTF_8), List.of("UTF-8")),
+        arguments(List.class, List.of(TimeZone.getTimeZone("Asia/Tokyo")), List.of("Asia/Tokyo")),
+        arguments(
+            JsonNode.class,
+            tree(new BigDecimal("7.50")),
+            JsonNodeFactory.instance.objectNode().put("secret", 7.5)),
+        arguments(Counted.class, new Counted(null), new Counted(OptionalInt.empty())),
         arguments(List.class, List.of(new Card("secret")), List.of(Map.of("number", "secret"))),
         arguments(List.class, List.of(new int[] {1}), List.of(List.of(1))),
         arguments(Set.class, Set.of(1L, 2L), Set.of(1, 2)),
@@ -178,6 +206,48 @@ class FaithfulValuesTests {
     assertThat(column.fromText(column.toText(new Lenient().cached())))
         .extracting(Lenient::getNote, Lenient::getCountry, Lenient::getTags, Lenient::getCode)
         .containsExactly("", "DE", List.of(), "DE02");
+  }
+
+  static class Tidy {
+    private String title = "  ";
+    private int size;
+    private List<String> tags = List.of("b", "a");
+    private String name = " Ada ";
+
+    @JsonProperty(access = JsonProperty.Access.READ_ONLY)
+    private String greeting;
+
+    public String getTitle() {
+      return title == null || title.isBlank() ? null : title;
+    }
+
+    public int getSize() {
+      return size == 0 ? 10 : size;
+    }
+
+    public List<String> getTags() {
+      return tags.stream().sorted().toList();
+    }
+
+    public void setName(String name) {
+      this.name = name.strip();
+    }
+
+    public String getGreeting() {
+      if (greeting == null) {
+        greeting = "Dear " + name.strip();
+      }
+      return greeting;
+    }
+  }
+
+  @Test
+  void savesAnObjectWhoseAccessorsDropNoInformation() {
+    EncryptedColumn<Tidy> column = cipher.column("customer", "data", Tidy.class);
+
+    assertThat(column.fromText(column.toText(new Tidy())))
+        .extracting(Tidy::getTitle, Tidy::getSize, Tidy::getTags, Tidy::getGreeting)
+        .containsExactly(null, 10, List.of("a", "b"), "Dear Ada");
   }
 
   @ParameterizedTest(name = "{2}")

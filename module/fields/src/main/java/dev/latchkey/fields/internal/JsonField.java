@@ -55,6 +55,12 @@ record JsonField(Field field, Class<?> owner, @Nullable JsonField parent) {
         .findFirst();
   }
 
+  Optional<Method> setter() {
+    return Optional.ofNullable(
+        ReflectionUtils.findMethod(
+            owner, "set" + StringUtils.capitalize(field.getName()), field.getType()));
+  }
+
   private <A extends Annotation> Stream<A> ofOwner(Class<A> type) {
     return Stream.concat(
         Stream.ofNullable(findMergedAnnotation(owner, type)),
@@ -62,10 +68,8 @@ record JsonField(Field field, Class<?> owner, @Nullable JsonField parent) {
   }
 
   private <A extends Annotation> Stream<A> annotations(Class<A> type) {
-    Method setter =
-        ReflectionUtils.findMethod(
-            owner, "set" + StringUtils.capitalize(field.getName()), field.getType());
-    return Stream.<@Nullable AnnotatedElement>of(field, getter().orElse(null), setter)
+    return Stream.<@Nullable AnnotatedElement>of(
+            field, getter().orElse(null), setter().orElse(null))
         .filter(Objects::nonNull)
         .map(each -> findMergedAnnotation(each, type))
         .filter(Objects::nonNull);

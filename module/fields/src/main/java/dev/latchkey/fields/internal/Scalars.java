@@ -1,20 +1,41 @@
 package dev.latchkey.fields.internal;
 
 import java.math.BigDecimal;
+import java.net.InetAddress;
 import java.net.URL;
+import java.nio.ByteBuffer;
+import java.nio.charset.Charset;
+import java.nio.file.Path;
 import java.sql.Time;
 import java.sql.Timestamp;
 import java.util.Calendar;
 import java.util.Date;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.TimeZone;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.ObjectUtils;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.NullNode;
 
 /** Compares values whose fields cannot be read, such as those of the JDK. */
 final class Scalars {
+
+  /** Types of the JDK that Jackson reads, but not by the classes of their values. */
+  private static final List<Class<?>> ABSTRACT =
+      List.of(TimeZone.class, Charset.class, Path.class, InetAddress.class, ByteBuffer.class);
+
+  private static final List<Object> ABSENT =
+      List.of(
+          OptionalInt.empty(),
+          OptionalLong.empty(),
+          OptionalDouble.empty(),
+          NullNode.getInstance());
 
   private Scalars() {}
 
@@ -27,6 +48,29 @@ final class Scalars {
   static boolean isOfThePlatform(Class<?> type) {
     ClassLoader loader = type.getClassLoader();
     return loader == null || loader.equals(ClassLoader.getPlatformClassLoader());
+  }
+
+  /** The type by which an application knows a value: that of UTF-8 is {@code Charset}. */
+  static Class<?> publicType(Object value) {
+    if (value instanceof Enum<?> constant) {
+      return constant.getDeclaringClass();
+    }
+    return ABSTRACT.stream()
+        .filter(each -> each.isInstance(value))
+        .findFirst()
+        .orElse(value.getClass());
+  }
+
+  /** Whether it is null, or as good as null. */
+  static boolean isAbsent(@Nullable Object value) {
+    return ObjectUtils.isEmpty(value) || ABSENT.contains(value);
+  }
+
+  /** Whether it is absent, blank, or what a primitive field starts with. */
+  static boolean isUnset(@Nullable Object value) {
+    return isAbsent(value)
+        || (value instanceof String text && text.isBlank())
+        || (value instanceof Number number && number.toString().matches("0(\\.0*)?"));
   }
 
   static boolean areEqual(Object one, Object other) {

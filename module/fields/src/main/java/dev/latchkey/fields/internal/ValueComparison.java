@@ -8,6 +8,7 @@ import static dev.latchkey.fields.internal.Difference.worse;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
@@ -16,12 +17,15 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.util.ObjectUtils;
 import org.springframework.util.ReflectionUtils;
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
 /**
@@ -54,7 +58,12 @@ final class ValueComparison {
       if (saved == read) {
         return null;
       }
-      return ObjectUtils.isEmpty(saved) && ObjectUtils.isEmpty(read) ? HARMLESS : LOSS;
+      return Scalars.isAbsent(saved) && Scalars.isAbsent(read) ? HARMLESS : LOSS;
+    }
+    if (saved instanceof JsonNode one && read instanceof JsonNode other) {
+      return Scalars.areEqual(one, other)
+          ? null
+          : worse(HARMLESS, compare(content(one), content(other)));
     }
     if (saved instanceof Map<?, ?> one && read instanceof Map<?, ?> other) {
       return worse(entries(one, other), added(saved, read));
@@ -94,6 +103,13 @@ final class ValueComparison {
         : LOSS;
   }
 
+  /** The maps, lists and scalars of a tree, with all digits of its numbers. */
+  private @Nullable Object content(JsonNode tree) {
+    return json.readerFor(Object.class)
+        .with(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+        .readValue(tree.toString());
+  }
+
   /** The fields that a class adds to a collection of the JDK. Jackson writes only the elements. */
   private @Nullable Difference added(Object saved, Object read) {
     Class<?> base = saved.getClass();
@@ -115,15 +131,16 @@ final class ValueComparison {
 
   /** The text of a date is harmless if an application that knows the type gets the date back. */
   private Difference withoutType(Object saved, Object read) {
-    Class<?> type =
-        saved instanceof Enum<?> constant ? constant.getDeclaringClass() : saved.getClass();
     Object typed;
     try {
-      typed = json.convertValue(read, type);
+      typed = json.convertValue(read, Scalars.publicType(saved));
     } catch (JacksonException | IllegalArgumentException ex) {
       return read instanceof Map ? HARMLESS : LOSS; // a class that is only written, by its fields
     }
-    boolean isRestored = saved instanceof Number ? typed instanceof Number : !isUntyped(typed);
+    boolean isRestored =
+        saved instanceof Number
+            ? typed instanceof Number
+            : saved instanceof Boolean || !isUntyped(typed);
     Difference difference = isRestored ? compare(saved, typed) : LOSS;
     return difference == null ? HARMLESS : difference;
   }
@@ -214,26 +231,50 @@ final class ValueComparison {
     Object value = ReflectionUtils.getField(field, saved);
     Object other = ReflectionUtils.getField(field, read);
     Difference difference = compare(value, other);
-    boolean isNormalized =
-        value == null
-            || (value instanceof String text
-                && other instanceof String shown
-                && text.strip().equalsIgnoreCase(shown));
-    return isLoss(difference)
-            && (compared.isIgnored() || (isNormalized && showsTheSame(compared, saved, read)))
+    return isLoss(difference) && (compared.isIgnored() || isNormalized(compared, saved, read))
         ? HARMLESS
         : difference;
   }
 
-  /** Whether a getter hides the difference: it has a default for null, or normalizes text. */
-  private boolean showsTheSame(JsonField field, Object saved, Object read) {
-    Method getter = field.getter().orElse(null);
-    return getter != null
-        && getter.trySetAccessible()
-        && !isLoss(
-            compare(
-                ReflectionUtils.invokeMethod(getter, saved),
-                ReflectionUtils.invokeMethod(getter, read)));
+  /** Whether the accessors of a field make the difference, and drop no information by it. */
+  private boolean isNormalized(JsonField field, Object saved, Object read) {
+    Object value = ReflectionUtils.getField(field.field(), saved);
+    Object other = ReflectionUtils.getField(field.field(), read);
+    boolean isRespelled =
+        value instanceof String text
+            && other instanceof String shown
+            && text.strip().equalsIgnoreCase(shown);
+    if (isRespelled && field.setter().isPresent()) {
+      return true;
+    }
+    Method getter = field.getter().filter(Method::trySetAccessible).orElse(null);
+    if (getter == null) {
+      return false;
+    }
+    Object shown = ReflectionUtils.invokeMethod(getter, read);
+    return !isLoss(compare(ReflectionUtils.invokeMethod(getter, saved), shown))
+        && (isRespelled
+            || Scalars.isUnset(value)
+            || isReordered(value, other)
+            || !isLoss(compare(value, shown))); // the getter computes it again
+  }
+
+  private boolean isReordered(@Nullable Object saved, @Nullable Object read) {
+    if (!(saved instanceof List<?> one && read instanceof List<?> other)) {
+      return false;
+    }
+    List<?> left = new ArrayList<>(other);
+    for (Object each : one) {
+      OptionalInt same =
+          IntStream.range(0, left.size())
+              .filter(i -> !isLoss(compare(each, left.get(i))))
+              .findFirst();
+      if (same.isEmpty()) {
+        return false;
+      }
+      left.remove(same.getAsInt());
+    }
+    return left.isEmpty();
   }
 
   private static boolean isState(Field field) {
