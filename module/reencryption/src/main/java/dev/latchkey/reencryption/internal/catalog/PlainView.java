@@ -42,6 +42,12 @@ record PlainView(SqlName table, String column, @Nullable String condition) {
           "(?i)(?:(?<table>%1$s)\\.)*(?<name>%1$s)(?:\\s+as\\s+(?<alias>%1$s))?"
               .formatted(SqlName.PART));
 
+  /** A limit, an aggregate without a window, or a function that may return no row. */
+  private static final Pattern FEWER_ROWS =
+      Pattern.compile(
+          "(?i)^top\\b|\\b(unnest|generate_\\w+|regexp_matches|\\w+_to_table|jsonb?_(each|array_elements|object_keys|path_query)(_text)?"
+              + "|count|min|max|sum|avg|group_concat)\\s*\\(_*\\)(?!\\s*(over|filter)\\b)");
+
   private static final Pattern COMMA = Pattern.compile(",");
 
   /** Null if the query computes the column, or if its table is not certain. */
@@ -58,12 +64,18 @@ record PlainView(SqlName table, String column, @Nullable String condition) {
         String alias = selected.group("alias");
         if ((alias == null ? name : SqlName.of(alias).name()).equalsIgnoreCase(column)) {
           String from = part(query, found, "rest");
-          PlainView simple = found.group("distinct") == null ? ofOneTable(from, name) : null;
+          boolean keepsRows =
+              found.group("distinct") == null && keepsRows(part(query, found, "columns"));
+          PlainView simple = keepsRows ? ofOneTable(from, name) : null;
           return simple == null ? ofJoin(from, selected.group("table"), name) : simple;
         }
       }
     }
     return null;
+  }
+
+  private static boolean keepsRows(String columns) {
+    return !FEWER_ROWS.matcher(SqlText.topLevel(columns)).find();
   }
 
   private static @Nullable PlainView ofOneTable(String from, String column) {

@@ -19,6 +19,10 @@ class PlainViewTests {
           select id, name from person                                       | person | name |
           select concat(a, ', from '), p.iban as name from person p;        | person | iban |
           select name from person where (id > 1) and a = ' limit '          | person | name | (id > 1) and a = ' limit '
+          select top (10) id, name from person                              | person | name | unknown
+          select name, unnest(tags) as tag from person                      | person | name | unknown
+          select name, max(id) as latest from person                        | person | name | unknown
+          select name, count(*) over (), (select max(id) from a) from person | person | name |
           select distinct name from person                                  | person | name | unknown
           select name from person where id > 1 limit 1                      | person | name | unknown
           select p.name from guest g join person p on g.id = p.id           | person | name | unknown
