@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.latchkey.fields.annotation.BlindIndex;
 import dev.latchkey.fields.annotation.Encrypted;
 import jakarta.persistence.Column;
+import jakarta.persistence.ElementCollection;
 import jakarta.persistence.Embeddable;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
@@ -18,6 +19,8 @@ import jakarta.persistence.OneToMany;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.hibernate.annotations.ColumnDefault;
+import org.hibernate.query.sqm.mutation.internal.inline.InlineMutationStrategy;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
@@ -30,11 +33,30 @@ class BulkStatementTests {
     String street = "Main Street";
   }
 
+  @Embeddable
+  static class Payment {
+    String currency;
+  }
+
+  @Embeddable
+  static class Card extends Payment {
+    @Encrypted("customers")
+    String pan;
+  }
+
+  @Entity(name = "Till")
+  static class Till {
+    @Id Long id;
+    Payment payment;
+  }
+
   @Entity(name = "Party")
   @Inheritance(strategy = InheritanceType.JOINED)
   static class Party {
     @Id Long id = 1L;
     String city;
+    @ManyToOne Party partner;
+    @ElementCollection List<String> tags;
   }
 
   @Entity(name = "Firm")
@@ -66,7 +88,7 @@ class BulkStatementTests {
 
   private static void withFirm(Consumer<Application> test) {
     run(
-        Entities.with(Party.class, Firm.class)
+        Entities.with(Party.class, Firm.class, Till.class, Payment.class, Card.class)
             .withPropertyValues("latchkey.keysets.index.template=HMAC_SHA256_PRF"),
         application -> {
           application.save(new Firm());
@@ -111,6 +133,9 @@ class BulkStatementTests {
                   "select f from Firm f where ?1 in indices(f.branches)",
                   "select f from Firm f where maxindex(f.branches) = ?1",
                   "select f from Firm f join f.site s order by s",
+                  "select p from Party p join treat(p.partner as Firm) f on f.mail = ?1",
+                  "select distinct payment from Till",
+                  "select first_value(id) filter (where mail = ?1) over () from Firm",
                   "select new dev.latchkey.jpa.BulkStatementTests$Pair(city, mail as m) from Firm"
                       + " order by m")) {
             assertThat(refusal(() -> execute(statement, "a@example.com", application)))
@@ -130,6 +155,14 @@ class BulkStatementTests {
           execute("update Firm set mail = ?1", "b@example.com", application);
           execute("update Firm set vat = null, vatIndex = null, iban = null", null, application);
           execute("update Firm set site = null", null, application);
+          execute("insert into Firm (id, mail) values (2, null)", null, application);
+          execute("delete from Firm where id = 2", null, application);
+          application.inTransaction(
+              session -> {
+                var update = session.getCriteriaBuilder().createCriteriaUpdate(Firm.class);
+                update.from(Firm.class);
+                session.createMutationQuery(update.set("iban", (Object) null)).executeUpdate();
+              });
           execute("select key(b) from Firm f join f.branches b", null, application);
 
           assertThat(application.find(Firm.class, 1L))
@@ -169,6 +202,51 @@ class BulkStatementTests {
                       .executeUpdate());
 
           assertThat(stored(application)).startsWith("lk:");
+        });
+  }
+
+  @Test
+  void executesStatementsWithTheInlineStrategy() {
+    run(
+        Entities.with(Party.class, Firm.class)
+            .withPropertyValues(
+                "latchkey.keysets.index.template=HMAC_SHA256_PRF",
+                "spring.jpa.properties.hibernate.query.mutation_strategy="
+                    + InlineMutationStrategy.class.getName()),
+        application -> {
+          application.save(new Firm());
+
+          execute("update Firm set city = ?1", "Oslo", application);
+
+          assertThat(application.find(Firm.class, 1L).city).isEqualTo("Oslo");
+        });
+  }
+
+  @Embeddable
+  static class Grade {
+    String scale = "A";
+
+    @Column(insertable = false)
+    @ColumnDefault("'none'")
+    @Encrypted("customers")
+    String mark;
+  }
+
+  @Entity(name = "Pupil")
+  static class Pupil {
+    @Id Long id = 1L;
+    Grade grade = new Grade();
+  }
+
+  @Test
+  void refusesAnInsertThatLeavesOutAColumnWithADefault() {
+    run(
+        Entities.with(Pupil.class),
+        application -> {
+          assertThat(refusal(() -> execute("insert into Pupil (id) values (1)", null, application)))
+              .hasMessageContaining("would store the default of pupil.mark as plaintext");
+          assertThat(refusal(() -> application.save(new Pupil())))
+              .hasMessageContaining("would store the default of pupil.mark as plaintext");
         });
   }
 

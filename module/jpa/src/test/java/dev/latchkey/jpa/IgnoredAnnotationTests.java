@@ -90,6 +90,55 @@ class IgnoredAnnotationTests {
         .hasMessageContaining("ban cannot be encrypted: Hibernate does not map it to a column");
   }
 
+  @Embeddable
+  static class Method {
+    String currency;
+  }
+
+  @Embeddable
+  static class Debit extends Method {
+    @Encrypted("customers")
+    String iban;
+  }
+
+  @Entity
+  static class InAnEmbeddedSubclass {
+    @Id Long id;
+
+    @JdbcTypeCode(SqlTypes.JSON)
+    Method method;
+  }
+
+  @Test
+  void failsStartupForASubclassOfAnEmbeddable() {
+    assertThat(refusal(Entities.with(InAnEmbeddedSubclass.class, Method.class, Debit.class)))
+        .hasMessageContaining("Debit.iban cannot be encrypted");
+  }
+
+  @Entity
+  static class InObjects extends Document<Object> {}
+
+  @Test
+  void refusesToSaveWhatOnlyTheValueShows() {
+    run(
+        Entities.with(InObjects.class),
+        application -> {
+          InObjects saved = new InObjects();
+          saved.content = List.of(Map.of("from", new Transfer(null)));
+          application.save(saved);
+
+          assertThat(
+                  refusal(
+                      () ->
+                          application.inTransaction(
+                              session ->
+                                  session.find(InObjects.class, 1L).content =
+                                      List.of(Map.of("from", new Transfer(new Account("DE02")))))))
+              .hasMessageContaining(
+                  "Account.iban cannot be saved: it would be stored as plaintext");
+        });
+  }
+
   @MappedSuperclass
   static class EncryptedDocument<T> {
     @Id Long id = 1L;

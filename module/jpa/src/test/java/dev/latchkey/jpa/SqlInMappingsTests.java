@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.latchkey.fields.annotation.Encrypted;
+import jakarta.persistence.Embeddable;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.MapKey;
@@ -28,6 +29,7 @@ import org.hibernate.annotations.SQLInsert;
 import org.hibernate.annotations.SQLRestriction;
 import org.hibernate.annotations.SQLUpdate;
 import org.hibernate.annotations.SourceType;
+import org.hibernate.annotations.Subselect;
 import org.hibernate.annotations.UpdateTimestamp;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -120,8 +122,59 @@ class SqlInMappingsTests {
     String code;
   }
 
+  @Entity(name = "Referring")
+  static class WithSubquery extends WithMail {
+    @Formula("(select r.mail from referring r where r.id = 1)")
+    String first;
+  }
+
+  @Entity
+  static class WithGeneratedLength extends WithMail {
+    @Generated(sql = "length(mail)")
+    Integer length;
+  }
+
+  @Embeddable
+  record Site(@Encrypted("customers") String street) {}
+
+  @Entity
+  static class WithEmbeddedOrder extends WithMail {
+    Site site;
+
+    @OneToMany
+    @OrderBy("site")
+    List<WithEmbeddedOrder> others;
+  }
+
+  @Entity(name = "Source")
+  static class Source extends WithMail {}
+
+  @Entity
+  @Subselect("select id from source where mail like '%.org'")
+  static class Filtering {
+    @Id Long id;
+  }
+
+  @Entity
+  @Subselect("select s.id, s.mail as address from source s")
+  static class Showing {
+    @Id Long id;
+    String address;
+  }
+
+  @Test
+  void failsStartupWhenAQueryUsesTheColumnOfAnotherEntity() {
+    assertThat(refusal(Entities.with(Source.class, Filtering.class)))
+        .hasMessageContaining("@Subselect would compute");
+    assertThat(refusal(Entities.with(Source.class, Showing.class)))
+        .hasMessageContaining("would read its ciphertext as the value");
+  }
+
   static Stream<Arguments> computing() {
     return Stream.of(
+        arguments(WithSubquery.class, "@Formula would compute"),
+        arguments(WithGeneratedLength.class, "@Generated would compute"),
+        arguments(WithEmbeddedOrder.class, "@OrderBy of"),
         arguments(WithFormula.class, "@Formula would compute"),
         arguments(WithGeneratedColumn.class, "@GeneratedColumn would compute"),
         arguments(WithRestriction.class, "@SQLRestriction would compute"),
@@ -168,8 +221,11 @@ class SqlInMappingsTests {
   @SQLInsert(sql = "insert into passing (mail, id) values (cast(? as varchar), ?)")
   @SQLUpdate(sql = "update passing set mail = coalesce(?, mail) where id = ?")
   static class Passing extends WithMail {
-    @Formula("(select count(*) from passing p where p.mail like 'l%')")
+    @Formula("(select count(*) from passing p where p.mail like 'lk:%')")
     int encrypted;
+
+    @Formula("(select count(p.mail) from passing p where p.mail is not null)")
+    int known;
 
     @Formula("mail is null")
     boolean isAnonymous;

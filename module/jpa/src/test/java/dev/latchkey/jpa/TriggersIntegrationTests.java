@@ -124,10 +124,42 @@ class TriggersIntegrationTests {
                                   session -> session.update(Firm.in(1, "Loud")))))
               .hasMessageContaining(CHANGED);
 
+          assertThat(
+                  refusal(
+                      () ->
+                          application.inTransaction(
+                              session ->
+                                  session
+                                      .createMutationQuery("update Firm set city = 'Loud'")
+                                      .executeUpdate())))
+              .hasMessageContaining("Firm.mail cannot be saved by a bulk statement");
+
           assertThat(application.find(Firm.class, 1L).mail).isEqualTo("Info@Example.com");
           assertThat(application.find(Firm.class, 2L)).isNull();
         });
     assertThat(schema.text("select count(*) from history")).isEqualTo("3");
+  }
+
+  @Entity(name = "Contact")
+  static class Contact {
+    @Id Long firm = 1L;
+
+    @Column(updatable = false)
+    String city = "Bonn";
+
+    @Encrypted(value = "customers", bindTo = "city")
+    String mail = "Info@Example.com";
+  }
+
+  @Test
+  void rollsBackWhenATriggerChangesWhatAValueIsBoundTo() {
+    Schema schema = withTrigger(Database.POSTGRESQL, "new.city = upper(new.city)");
+    run(
+        version(schema, keys, Contact.class),
+        application ->
+            assertThat(refusal(() -> application.save(new Contact())))
+                .hasMessageContaining("does not have the city to which it is bound"));
+    assertThat(schema.text("select count(*) from contact")).isEqualTo("0");
   }
 
   @Test

@@ -1,5 +1,7 @@
 package dev.latchkey.jpa.internal;
 
+import static dev.latchkey.jpa.column.internal.SqlUses.operand;
+
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.value.internal.StoredForm;
 import java.nio.charset.StandardCharsets;
@@ -7,7 +9,6 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
@@ -21,15 +22,6 @@ import org.jspecify.annotations.Nullable;
  * database shows that it keeps a value of each new length.
  */
 final class Casts {
-
-  private static final String TYPE = "[\\w.\"` ]+(?:\\([\\w ]+\\))?[\\w ]*";
-
-  private static final List<Pattern> CASTS =
-      List.of(
-          Pattern.compile("(?is)cast\\s*\\((.+)\\sas\\s" + TYPE + "\\)"),
-          Pattern.compile("(?is)convert\\s*\\((.+)(?:,|\\susing\\s)" + TYPE + "\\)"),
-          Pattern.compile("(?s)(.+)::\\s*[\\w.\"]+(?i: varying)?(?:\\s*\\(\\d+\\))?"),
-          Pattern.compile("(?s)\\((.+)\\)"));
 
   /** Writes a parameter, and reads it. */
   private final String expression;
@@ -63,16 +55,6 @@ final class Casts {
         read.replaceFirst(
             "(?<!\\w)" + Pattern.quote(operand) + "(?![\\w(])",
             Matcher.quoteReplacement("(" + write + ")")));
-  }
-
-  /** An expression without its casts. */
-  static String operand(String expression) {
-    return CASTS.stream()
-        .map(cast -> cast.matcher(expression.strip()))
-        .filter(Matcher::matches)
-        .findFirst()
-        .map(cast -> operand(cast.group(1)))
-        .orElse(expression.strip());
   }
 
   /** Fails if the casts would change the ciphertext of a value. */

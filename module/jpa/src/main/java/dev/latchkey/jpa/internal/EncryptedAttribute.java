@@ -33,10 +33,12 @@ import java.lang.reflect.Type;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.hibernate.Length;
 import org.hibernate.annotations.NaturalId;
@@ -85,6 +87,8 @@ public final class EncryptedAttribute implements UserType<Object> {
   private final boolean isBound;
   private final @Nullable BlindIndex index;
   private final Map<String, Column> rowColumns = new LinkedHashMap<>();
+  private final Set<String> rowWriters = new HashSet<>();
+  private boolean isReadBack;
   private @Nullable DeclaredColumn declared;
   private @Nullable Column indexColumn;
   private @Nullable Long length;
@@ -243,6 +247,20 @@ public final class EncryptedAttribute implements UserType<Object> {
   /** The column of each attribute that identifies the row, now or formerly. */
   Map<String, Column> rowColumns() {
     return rowColumns;
+  }
+
+  /** The attributes that have one of those columns. */
+  public Set<String> rowWriters() {
+    return rowWriters;
+  }
+
+  /** Notes that only a written row shows whether it has the value to which it is bound. */
+  void readBack() {
+    isReadBack = true;
+  }
+
+  boolean isReadBack() {
+    return isReadBack;
   }
 
   /** Whether its ciphertexts are bound to their rows, or were so formerly. */

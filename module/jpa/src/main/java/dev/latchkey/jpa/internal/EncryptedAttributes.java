@@ -7,17 +7,19 @@ import dev.latchkey.fields.BlindIndexes;
 import dev.latchkey.fields.internal.EncryptedType;
 import dev.latchkey.fields.internal.EncryptedTypes;
 import dev.latchkey.fields.value.internal.ColumnCiphers;
+import dev.latchkey.jpa.column.internal.BulkWrites;
 import jakarta.persistence.EntityManagerFactory;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Stream;
 import org.hibernate.engine.OptimisticLockStyle;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.hibernate.mapping.BasicValue;
 import org.hibernate.mapping.Column;
-import org.hibernate.mapping.Component;
 import org.hibernate.mapping.PersistentClass;
 import org.hibernate.mapping.Property;
 import org.hibernate.mapping.Value;
@@ -36,8 +38,12 @@ public final class EncryptedAttributes implements EncryptedTypes {
   private final BlindIndexes indexes;
   private final EncryptedFactories factories;
   private final Map<String, EncryptedAttribute> columns = new LinkedHashMap<>();
+  private final BulkWrites bulk = new BulkWrites();
+  private final Map<Member, EncryptedAttribute> shown = new HashMap<>();
   private @Nullable LatchkeyException refusal;
   private @Nullable Writes writes;
+
+  private record Member(Class<?> entity, String name) {}
 
   public EncryptedAttributes(
       ColumnCiphers ciphers, BlindIndexes indexes, EncryptedFactories factories) {
@@ -104,6 +110,20 @@ public final class EncryptedAttributes implements EncryptedTypes {
     return requireNonNull(writes);
   }
 
+  public BulkWrites bulk() {
+    return bulk;
+  }
+
+  /** Notes an attribute without the annotation that reads the column of an encrypted one. */
+  void show(Class<?> entity, String name, EncryptedAttribute encrypted) {
+    shown.put(new Member(entity, name), encrypted);
+  }
+
+  /** The encrypted attribute whose ciphertexts another attribute reads. */
+  public Optional<EncryptedAttribute> shownBy(Class<?> entity, String name) {
+    return Optional.ofNullable(shown.get(new Member(entity, name)));
+  }
+
   EncryptedFactories factories() {
     return factories;
   }
@@ -144,9 +164,7 @@ public final class EncryptedAttributes implements EncryptedTypes {
               + " @Convert(disableConversion = true). Update existing rows first: Latchkey does"
               + " not know what the converter wrote.");
     }
-    if (entity.getIdentifier() instanceof Component id && id.getProperties().contains(attribute)) {
-      throw EncryptedAttribute.refused(encrypted.toString(), "it is part of an ID");
-    }
+
     OptimisticLockStyle locking = entity.getRootClass().getOptimisticLockStyle();
     if (locking == OptimisticLockStyle.ALL || locking == OptimisticLockStyle.DIRTY) {
       throw EncryptedAttribute.refused(

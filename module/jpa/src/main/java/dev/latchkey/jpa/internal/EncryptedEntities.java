@@ -1,10 +1,9 @@
 package dev.latchkey.jpa.internal;
 
+import dev.latchkey.jpa.column.internal.Leaves;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
-import java.util.UUID;
 import java.util.stream.Stream;
 import org.hibernate.SessionFactory;
 import org.hibernate.SessionFactoryObserver;
@@ -23,16 +22,11 @@ import org.hibernate.tool.schema.Action;
 import org.hibernate.tool.schema.spi.SchemaManagementToolCoordinator.ActionGrouping;
 import org.hibernate.type.ComponentType;
 import org.jspecify.annotations.Nullable;
-import org.springframework.util.ClassUtils;
 
 /**
  * Completes the encrypted attributes of a session factory when Hibernate has mapped all entities.
  */
 public final class EncryptedEntities implements Integrator {
-
-  /** Types whose values the application and the database write alike. */
-  private static final Set<Class<?>> ROW_TYPES =
-      Set.of(String.class, UUID.class, Long.class, Integer.class, Short.class);
 
   @Override
   public void integrate(
@@ -50,8 +44,11 @@ public final class EncryptedEntities implements Integrator {
         .forEach(
             entity -> {
               ignored.refuseIn(entity);
-              complete(entity.getProperties(), null, entity, shared, rows);
+              refuseInId(entity);
+              complete(
+                  entity.getProperties(), null, new RowColumns(metadata, entity), shared, rows);
             });
+    new HiddenAnnotations(ignored.open()).register(factory);
     MappedTables mapped = new MappedTables(metadata, factory);
     if (mapped.readable().isEmpty()) {
       return;
@@ -61,7 +58,7 @@ public final class EncryptedEntities implements Integrator {
           mapped.readable().get(0).declared().attribute(),
           "the query cache is enabled (hibernate.cache.use_query_cache)");
     }
-    SqlFragments.check(metadata);
+    SqlFragments.check(metadata, attributes);
     Collection<Table> tables = metadata.collectTableMappings();
     tables.forEach(table -> table.getForeignKeyCollection().forEach(EncryptedEntities::check));
     tables.stream().filter(Table::isPhysicalTable).forEach(EncryptedEntities::check);
@@ -85,6 +82,10 @@ public final class EncryptedEntities implements Integrator {
     WriteGuard writes = new WriteGuard(metadata, mapped);
     writes.register(listeners);
     attributes.guardedBy(writes::require);
+    for (PersistentClass entity : metadata.getEntityBindings()) {
+      List<String> names = encrypted(entity.getPropertyClosure()).map(String::valueOf).toList();
+      attributes.bulk().add(entity.getEntityName(), names, mapped.writtenBy(entity));
+    }
     EncryptedFactory encrypted = new EncryptedFactory(factory, mapped.stored(), mapped.readable());
     new TriggerGuard(metadata, mapped).register(listeners);
     if (ActionGrouping.interpret(factory.getProperties()).databaseAction() == Action.VALIDATE) {
@@ -99,6 +100,21 @@ public final class EncryptedEntities implements Integrator {
             attributes.factories().add(encrypted);
           }
         });
+  }
+
+  private static Stream<EncryptedAttribute> encrypted(List<Property> properties) {
+    return Leaves.of(properties)
+        .flatMap(each -> Stream.ofNullable(EncryptedAttributes.find(each.getValue())));
+  }
+
+  private static void refuseInId(PersistentClass entity) {
+    if (entity.getIdentifier() instanceof Component id) {
+      encrypted(id.getProperties())
+          .forEach(
+              attribute -> {
+                throw EncryptedAttribute.refused(attribute.toString(), "it is part of an ID");
+              });
+    }
   }
 
   private static void check(Table table) {
@@ -121,15 +137,15 @@ public final class EncryptedEntities implements Integrator {
   private static void complete(
       List<Property> properties,
       @Nullable ComponentType embeddable,
-      PersistentClass entity,
+      RowColumns columns,
       SharedColumns shared,
       RowBinding rows) {
     for (Property property : properties) {
-      shared.add(property, entity);
+      shared.add(property, columns.entity());
       EncryptedAttribute attribute = EncryptedAttributes.find(property.getValue());
       if (property.getValue() instanceof Component component) {
         complete(
-            component.getProperties(), (ComponentType) component.getType(), entity, shared, rows);
+            component.getProperties(), (ComponentType) component.getType(), columns, shared, rows);
       } else if (attribute != null) {
         boolean isEmbedded = embeddable != null;
         Property index =
@@ -138,46 +154,12 @@ public final class EncryptedEntities implements Integrator {
                 : IndexMapping.follow(property, attribute, properties, embeddable);
         GeneratedValues.map(property, attribute, index, isEmbedded);
         attribute.declare(property.getColumns().get(0).getLength());
-        for (String bindTo : attribute.declared().boundTo()) {
-          attribute.rowColumns().put(bindTo, row(attribute, bindTo, property, isEmbedded, entity));
-        }
+        columns.map(attribute, property, isEmbedded);
         if (attribute.isBound()) {
           BoundAccess.map(property, rows);
         }
       }
     }
-  }
-
-  private static Column row(
-      EncryptedAttribute attribute,
-      String bindTo,
-      Property property,
-      boolean isEmbedded,
-      PersistentClass entity) {
-    if (isEmbedded) {
-      throw attribute.unbindable(bindTo, "only attributes of the entity itself can be bound");
-    }
-    Property id = entity.getIdentifierProperty();
-    boolean isId = id != null && id.getName().equals(bindTo);
-    if (!isId && !entity.hasProperty(bindTo)) {
-      throw attribute.unbindable(bindTo, "the entity has no such attribute");
-    }
-    Property row = entity.getProperty(bindTo);
-    if (!isId && row.isUpdatable()) {
-      throw attribute.unbindable(bindTo, "it can change; add @Column(updatable = false)");
-    }
-    if (!isId && row.getValueGeneratorCreator() != null) {
-      throw attribute.unbindable(bindTo, "its value is generated after the ciphertext");
-    }
-    if (!isId && row.getValue().getTable() != property.getValue().getTable()) {
-      throw attribute.unbindable(bindTo, "it is a column of another table");
-    }
-    Class<?> type = ClassUtils.resolvePrimitiveIfNecessary(row.getType().getReturnedClass());
-    if (!ROW_TYPES.contains(type)) {
-      throw attribute.unbindable(
-          bindTo, "its type is %s, not text, UUID or an integer".formatted(type.getSimpleName()));
-    }
-    return row.getColumns().get(0);
   }
 
   private static void check(ForeignKey key) {

@@ -1,5 +1,7 @@
 package dev.latchkey.jpa.internal;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.latchkey.fields.table.internal.ColumnChecks;
 import dev.latchkey.fields.table.internal.TableColumn;
 import java.util.List;
@@ -15,7 +17,9 @@ record EncryptedFactory(
     SessionFactoryImplementor factory, List<TableColumn> stored, List<TableColumn> readable) {
 
   void checkDefinitions() {
-    ColumnChecks.checkDefinitions(stored, FactoryDataSource.of(factory));
+    requireNonNull(EncryptedAttributes.of(factory))
+        .bulk()
+        .observe(ColumnChecks.checkDefinitions(stored, FactoryDataSource.of(factory)));
   }
 
   void checkRows() {

@@ -11,7 +11,9 @@ import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -23,6 +25,7 @@ import org.hibernate.mapping.IndexedCollection;
 import org.hibernate.mapping.PersistentClass;
 import org.hibernate.mapping.Property;
 import org.hibernate.mapping.Value;
+import org.hibernate.type.Type;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
@@ -37,6 +40,13 @@ final class IgnoredAnnotations {
 
   /** The classes in which no annotation was found, or is being looked for. */
   private final Set<Class<?>> searched = new HashSet<>();
+
+  /** The types of attributes that may hold other classes than they declare. */
+  private final Set<Type> open = Collections.newSetFromMap(new IdentityHashMap<>());
+
+  Set<Type> open() {
+    return open;
+  }
 
   /** Refuses them in everything that an entity stores. */
   void refuseIn(PersistentClass entity) {
@@ -57,8 +67,11 @@ final class IgnoredAnnotations {
     if (value instanceof Component component && !component.isDynamic()) {
       Class<?> type = component.getComponentClass();
       if (component.getAggregateColumn() != null || component.getParentAggregateColumn() != null) {
-        search(ResolvableType.forClass(type)); // one column, in which nothing is re-encrypted
+        // one column, in which nothing is re-encrypted
+        classes(component).forEach(each -> search(ResolvableType.forClass(each)));
+        open.add(component.getType());
       } else if (!component.isEmbedded()) { // else the parts of an ID, in the entity itself
+        classes(component).forEach(each -> refuse(each, component.getProperties()));
         refuseIn(
             declared.toClass() == type ? declared : ResolvableType.forClass(type),
             component.getProperties());
@@ -76,8 +89,21 @@ final class IgnoredAnnotations {
       }
     } else if (value instanceof BasicValue && EncryptedAttributes.find(value) == null) {
       search(declared);
-      search(ResolvableType.forClass(value.getType().getReturnedClass()));
+      Class<?> returned = value.getType().getReturnedClass();
+      search(ResolvableType.forClass(returned));
+      if (HiddenAnnotations.mayContainObjects(returned)) {
+        open.add(value.getType());
+      }
     }
+  }
+
+  /** The class of an embeddable, and its subclasses. */
+  private static Stream<Class<?>> classes(Component embeddable) {
+    Class<?> type = embeddable.getComponentClass();
+    return embeddable.isPolymorphic()
+        ? embeddable.getDiscriminatorValues().values().stream()
+            .map(name -> ClassUtils.resolveClassName(name, type.getClassLoader()))
+        : Stream.of(type);
   }
 
   private static ResolvableType typeOf(Property attribute, ResolvableType owner) {
@@ -117,7 +143,7 @@ final class IgnoredAnnotations {
     subtypes(raw).forEach(each -> search(ResolvableType.forClass(each)));
   }
 
-  private static boolean isStored(Field field) {
+  static boolean isStored(Field field) {
     return (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0
         && !field.isSynthetic()
         && !field.isAnnotationPresent(JsonIgnore.class);

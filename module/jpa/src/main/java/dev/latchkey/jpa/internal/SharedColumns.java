@@ -35,6 +35,11 @@ final class SharedColumns {
             + folded(column.getQuotedName());
     EncryptedAttribute added = EncryptedAttributes.find(value);
     if (added != null) {
+      // a table knows only the first attribute of a column, which may be one that only reads it
+      Column stored = value.getTable().getColumn(column);
+      if (stored != null && EncryptedAttributes.find(stored.getValue()) == null) {
+        stored.setValue(value);
+      }
       EncryptedAttribute other = encrypted.put(name, added);
       if (other != null && !other.isStoredLike(added)) {
         throw refusal(added, other.toString());

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.hibernate.boot.Metadata;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.hibernate.engine.spi.TransactionCompletionCallbacks.BeforeCompletionCallback;
@@ -26,21 +27,35 @@ import org.hibernate.metamodel.mapping.TableDetails;
 import org.hibernate.metamodel.mapping.TableDetails.KeyColumn;
 import org.hibernate.persister.entity.EntityPersister;
 
-/** Keeps a transaction from committing a ciphertext that a trigger has changed. */
+/**
+ * Keeps a transaction from committing a ciphertext that a trigger has changed, or that is bound to
+ * another value than its row has.
+ */
 final class TriggerGuard
     implements PostInsertEventListener, PostUpdateEventListener, PostUpsertEventListener {
 
-  private record Watched(TableColumn column, ColumnRoom room) {}
+  private record Watched(TableColumn column, ColumnRoom room, boolean isAlwaysRead) {}
 
   private final Map<String, List<Watched>> byEntity = new HashMap<>();
 
   TriggerGuard(Metadata metadata, MappedTables tables) {
-    IdentityHashMap<TableColumn, Watched> shared = new IdentityHashMap<>();
+    IdentityHashMap<TableColumn, ColumnRoom> rooms = new IdentityHashMap<>();
     for (PersistentClass entity : metadata.getEntityBindings()) {
+      List<String> alwaysRead =
+          entity.getPropertyClosure().stream()
+              .flatMap(each -> Stream.ofNullable(EncryptedAttributes.find(each.getValue())))
+              .filter(EncryptedAttribute::isReadBack)
+              .map(each -> each.declared().cipher().name())
+              .toList();
       byEntity.put(
           entity.getEntityName(),
           tables.writtenBy(entity).stream()
-              .map(each -> shared.computeIfAbsent(each, it -> new Watched(it, new ColumnRoom(it))))
+              .map(
+                  each ->
+                      new Watched(
+                          each,
+                          rooms.computeIfAbsent(each, ColumnRoom::new),
+                          alwaysRead.contains(each.declared().cipher().name())))
               .toList());
     }
   }
@@ -71,7 +86,7 @@ final class TriggerGuard
     SharedSessionContractImplementor session = event.getSession();
     EntityPersister entity = event.getPersister();
     for (Watched each : byEntity.getOrDefault(entity.getEntityName(), List.of())) {
-      if (each.room.needsReadBack(Sessions.connection(session))) {
+      if (each.isAlwaysRead || each.room.needsReadBack(Sessions.connection(session))) {
         Object id = event.getId();
         if (session.isTransactionInProgress()) {
           session

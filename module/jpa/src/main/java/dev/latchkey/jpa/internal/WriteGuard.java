@@ -1,12 +1,16 @@
 package dev.latchkey.jpa.internal;
 
 import dev.latchkey.fields.table.internal.ColumnRoom;
+import dev.latchkey.fields.table.internal.DeclaredColumn;
 import dev.latchkey.fields.table.internal.TableColumn;
+import dev.latchkey.jpa.column.internal.Leaves;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import org.hibernate.boot.Metadata;
 import org.hibernate.bytecode.enhance.spi.LazyPropertyInitializer;
@@ -18,6 +22,7 @@ import org.hibernate.event.spi.PreInsertEventListener;
 import org.hibernate.event.spi.PreUpdateEvent;
 import org.hibernate.event.spi.PreUpdateEventListener;
 import org.hibernate.mapping.PersistentClass;
+import org.hibernate.mapping.Property;
 import org.hibernate.persister.entity.EntityPersister;
 import org.hibernate.type.ComponentType;
 import org.hibernate.type.Type;
@@ -30,9 +35,19 @@ final class WriteGuard implements PreInsertEventListener, PreUpdateEventListener
   /** By the name of an entity, and by the table and column of one of its attributes. */
   private final transient Map<String, Map<String, List<ColumnRoom>>> rooms = new HashMap<>();
 
+  /** The attributes of embeddables that an insert leaves out, although it has the embeddable. */
+  private final transient Set<DeclaredColumn> notInserted =
+      Collections.newSetFromMap(new IdentityHashMap<>());
+
   WriteGuard(Metadata metadata, MappedTables tables) {
     IdentityHashMap<TableColumn, ColumnRoom> shared = new IdentityHashMap<>();
     for (PersistentClass entity : metadata.getEntityBindings()) {
+      for (Property each : Leaves.of(entity.getProperties()).toList()) {
+        EncryptedAttribute attribute = EncryptedAttributes.find(each.getValue());
+        if (attribute != null && !each.isInsertable() && !entity.getProperties().contains(each)) {
+          notInserted.add(attribute.declared());
+        }
+      }
       for (TableColumn column : tables.writtenBy(entity)) {
         rooms
             .computeIfAbsent(entity.getEntityName(), name -> new HashMap<>())
@@ -62,7 +77,7 @@ final class WriteGuard implements PreInsertEventListener, PreUpdateEventListener
           columns,
           event.getSession(),
           (room, value) -> {
-            if (isOmitted) {
+            if (isOmitted || notInserted.contains(room.column().declared())) {
               room.requireNoDefault(Sessions.connection(event.getSession()));
             } else {
               require(room, value, event.getSession());

@@ -28,6 +28,7 @@ public final class ColumnChecks {
 
   private final List<String> problems = new ArrayList<>();
   private final List<String> statements = new ArrayList<>();
+  private final List<BulkRisk> risks = new ArrayList<>();
   private boolean deletesLargeObjects;
 
   private ColumnChecks() {}
@@ -35,9 +36,10 @@ public final class ColumnChecks {
   /**
    * Checks the definitions of columns.
    *
+   * @return what only bulk statements must observe
    * @throws LatchkeyException with the statements for all columns that cannot be written
    */
-  public static void checkDefinitions(List<TableColumn> columns, DataSource database) {
+  public static List<BulkRisk> checkDefinitions(List<TableColumn> columns, DataSource database) {
     ColumnChecks checks = new ColumnChecks();
     each(columns.stream().filter(it -> it.mapping().isWritten()).toList(), database, checks::check);
     if (!checks.problems.isEmpty()) {
@@ -51,6 +53,7 @@ public final class ColumnChecks {
                       : "",
                   LiveColumn.indented(checks.statements.stream().distinct().toList())));
     }
+    return List.copyOf(checks.risks);
   }
 
   /**
@@ -110,6 +113,7 @@ public final class ColumnChecks {
       checkObstacles(column.name(), column, live.get());
       warnOfComputations(column, live.get().entry());
       checkValues(column, live.get());
+      noteRisks(column, live.get());
     }
     TableColumn.Index index = column.index();
     Optional<LiveColumn> indexes =
@@ -131,6 +135,14 @@ public final class ColumnChecks {
         statements.addAll(stored.statementsToStore(StoredForm.BYTES, StoredForm.INDEX_SIZE));
       }
     }
+  }
+
+  private void noteRisks(TableColumn column, LiveColumn live) throws SQLException {
+    risks.add(
+        new BulkRisk(
+            column,
+            live.shape().hasDefault() ? List.of(live.entry().statementToDropDefault()) : List.of(),
+            LiveColumn.obstacles(live.entry().triggers(), Effect.MAY_COMPUTE)));
   }
 
   private void checkObstacles(String name, TableColumn column, LiveColumn live)
@@ -165,7 +177,7 @@ public final class ColumnChecks {
         .triggers()
         .forEach(
             (trigger, effect) -> {
-              if (effect == Effect.ASSIGNS) {
+              if (effect == Effect.ASSIGNS || effect == Effect.MAY_COMPUTE) {
                 users.add("the trigger " + trigger.name());
               }
             });

@@ -179,7 +179,7 @@ public final class ColumnRoom {
       if (live.isEmpty()) {
         return Optional.empty();
       }
-      Known known = known(live.get());
+      Known known = known(live.get(), connection);
       byDatabase.put(database, known);
       return Optional.of(new Read(live.get(), known));
     } catch (SQLException ex) {
@@ -193,13 +193,25 @@ public final class ColumnRoom {
     }
   }
 
-  private Known known(LiveColumn live) throws SQLException {
+  private Known known(LiveColumn live, Connection connection) throws SQLException {
     Map<Trigger, Effect> triggers = live.entry().triggers();
     return new Known(
         live.shape(),
         live.stores(column.form()),
-        LiveColumn.obstacles(triggers),
-        !triggers.isEmpty(),
+        LiveColumn.obstacles(triggers, Effect.COMPUTES),
+        !triggers.isEmpty() || isRowAssigned(connection),
         System.nanoTime());
+  }
+
+  /** Whether a trigger assigns a column to which the ciphertexts are bound. */
+  private boolean isRowAssigned(Connection connection) throws SQLException {
+    for (TableColumn.Row row : column.rows().values()) {
+      Optional<LiveColumn> live = LiveColumn.find(connection, column.table(), row.name());
+      if (live.isPresent()
+          && live.get().entry().triggers().values().stream().anyMatch(it -> it != Effect.UNKNOWN)) {
+        return true;
+      }
+    }
+    return false;
   }
 }

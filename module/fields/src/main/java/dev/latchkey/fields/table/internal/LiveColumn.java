@@ -100,7 +100,7 @@ public final class LiveColumn {
 
   /** What computes with its values, and must go before they are encrypted. */
   public List<Obstacle> obstacles() throws SQLException {
-    List<Obstacle> obstacles = new ArrayList<>(obstacles(entry.triggers()));
+    List<Obstacle> obstacles = new ArrayList<>(obstacles(entry.triggers(), Effect.COMPUTES));
     for (ForeignKey key : entry.foreignKeys()) {
       if (!key.cascades()) {
         obstacles.add(new Obstacle("a foreign key that refers to it", key.drop()));
@@ -109,9 +109,9 @@ public final class LiveColumn {
     return obstacles;
   }
 
-  static List<Obstacle> obstacles(Map<Trigger, Effect> triggers) {
+  static List<Obstacle> obstacles(Map<Trigger, Effect> triggers, Effect effect) {
     return triggers.keySet().stream()
-        .filter(each -> triggers.get(each) == Effect.COMPUTES)
+        .filter(each -> triggers.get(each) == effect)
         .map(
             each ->
                 new Obstacle("a trigger %s that changes it".formatted(each.name()), each.drop()))

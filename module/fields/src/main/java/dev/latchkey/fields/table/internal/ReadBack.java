@@ -13,8 +13,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Reads rows that were just written, where a trigger may have changed their ciphertexts. A trigger
- * may clear a value or keep the previous one, as it does with plaintext.
+ * Reads rows that were just written, where the database may have changed their ciphertexts, or what
+ * those are bound to. A trigger may clear a value or keep the previous one, as it does with
+ * plaintext.
  *
  * @param key the columns that identify the rows
  * @param isUpdate whether the write may have left the column as it was
@@ -44,19 +45,38 @@ public record ReadBack(TableColumn column, List<String> key, boolean isUpdate) {
       try (ResultSet row = query.executeQuery()) {
         while (row.next()) {
           byte[] stored = column.stored(row);
-          if (stored != null && !isIntact(stored, column.cipher(row))) {
-            throw new LatchkeyException(
-                "%s cannot be saved: the database has changed its ciphertext in column %s"
-                    .formatted(column.declared().attribute(), column),
-                "SQL cannot compute with a ciphertext. Change the triggers of the table so that"
-                    + " they leave the column alone, and compute the value in the application.");
+          if (stored != null && !isIntact(stored, row)) {
+            throw refusal();
           }
         }
       }
     }
   }
 
-  private boolean isIntact(byte[] stored, ValueCipher<Object> cipher) {
+  private LatchkeyException refusal() {
+    String bound = String.join(" or ", column.rows().keySet());
+    return new LatchkeyException(
+        "%s cannot be saved: the database has changed its ciphertext in column %s%s"
+            .formatted(
+                column.declared().attribute(),
+                column,
+                bound.isEmpty()
+                    ? ""
+                    : ", or the row does not have the %s to which it is bound".formatted(bound)),
+        "SQL cannot compute with a ciphertext. Change the triggers of the table so that"
+            + " they leave the column alone, and compute the value in the application."
+            + (bound.isEmpty()
+                ? ""
+                : " Let no other mapping and no SQL change %s.".formatted(bound)));
+  }
+
+  private boolean isIntact(byte[] stored, ResultSet row) throws SQLException {
+    ValueCipher<Object> cipher;
+    try {
+      cipher = column.cipher(row);
+    } catch (IllegalArgumentException ex) {
+      return false; // it is bound to a column that is null
+    }
     if (cipher.opens(stored, column.form())) {
       return true;
     }

@@ -10,8 +10,10 @@ import org.hibernate.metamodel.MappingMetamodel;
 import org.hibernate.query.sqm.tree.domain.SqmBasicValuedSimplePath;
 import org.hibernate.query.sqm.tree.domain.SqmEmbeddedValuedSimplePath;
 import org.hibernate.query.sqm.tree.domain.SqmPath;
+import org.hibernate.query.sqm.tree.expression.SqmExpression;
 import org.hibernate.query.sqm.tree.expression.SqmLiteralNull;
 import org.hibernate.query.sqm.tree.expression.SqmParameter;
+import org.hibernate.query.sqm.tree.expression.ValueBindJpaCriteriaParameter;
 import org.hibernate.query.sqm.tree.from.SqmRoot;
 import org.hibernate.query.sqm.tree.update.SqmAssignment;
 
@@ -22,11 +24,11 @@ record Assignments(List<SqmAssignment<?>> all) {
   boolean clears(SqmAssignment<?> assignment, Encrypted annotation) {
     SqmPath<?> value = assignment.getTargetPath();
     String index = annotation.index().attribute();
-    return assignment.getValue() instanceof SqmLiteralNull
+    return isNull(assignment.getValue())
         && (value instanceof SqmEmbeddedValuedSimplePath // it contains its indexes
             || index.isEmpty()
             || all.stream()
-                .filter(each -> each.getValue() instanceof SqmLiteralNull)
+                .filter(each -> isNull(each.getValue()))
                 .map(SqmAssignment::getTargetPath)
                 .anyMatch(
                     path ->
@@ -34,6 +36,12 @@ record Assignments(List<SqmAssignment<?>> all) {
                             && Objects.equals(
                                 path.getNavigablePath().getParent(),
                                 value.getNavigablePath().getParent())));
+  }
+
+  /** The Criteria API makes a parameter of a value, also of null. */
+  static boolean isNull(SqmExpression<?> value) {
+    return value instanceof SqmLiteralNull
+        || (value instanceof ValueBindJpaCriteriaParameter<?> fixed && fixed.getValue() == null);
   }
 
   /** Whether a parameter is assigned to an attribute that has no index and is not bound. */
@@ -47,18 +55,21 @@ record Assignments(List<SqmAssignment<?>> all) {
   /** Fails if ciphertexts are bound to the attribute: they would no longer decrypt. */
   static void requireNoBinding(SqmPath<?> target) {
     if (!(target.getLhs() instanceof SqmRoot<?> root)) {
+      if (target.getLhs() != null) {
+        requireNoBinding(target.getLhs()); // such as the ID of an association
+      }
       return;
     }
     MappingMetamodel entities = root.nodeBuilder().getMappingMetamodel();
     entities.getEntityDescriptor(root.getEntityName()).getSubclassEntityNames().stream()
         .flatMap(
             name -> EncryptedAttributes.of(entities.getEntityDescriptor(name).getPropertyTypes()))
-        .filter(attribute -> attribute.declared().boundTo().contains(name(target)))
+        .filter(attribute -> attribute.rowWriters().contains(name(target)))
         .forEach(
             attribute -> {
               throw new LatchkeyException(
                   "%s is bound to %s, which a statement cannot change"
-                      .formatted(attribute, name(target)),
+                      .formatted(attribute, String.join(" and ", attribute.declared().boundTo())),
                   "Save a new entity with the new value, and remove the old one.");
             });
   }

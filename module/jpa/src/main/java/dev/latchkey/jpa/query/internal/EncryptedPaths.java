@@ -10,7 +10,9 @@ import jakarta.persistence.metamodel.MapAttribute;
 import jakarta.persistence.metamodel.SingularAttribute;
 import java.lang.reflect.AnnotatedElement;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.hibernate.metamodel.mapping.CollectionPart;
+import org.hibernate.metamodel.model.domain.ManagedDomainType;
 import org.hibernate.query.sqm.tree.SqmVisitableNode;
 import org.hibernate.query.sqm.tree.domain.SqmIndexAggregateFunction;
 import org.hibernate.query.sqm.tree.domain.SqmPath;
@@ -80,12 +82,16 @@ final class EncryptedPaths {
     }
     if (attribute.getPersistentAttributeType() == Attribute.PersistentAttributeType.EMBEDDED
         && attribute instanceof SingularAttribute<?, ?> embedded
-        && embedded.getType() instanceof ManagedType<?> type) {
-      return type.getAttributes().stream()
-          .map(EncryptedPaths::encrypted)
-          .flatMap(Optional::stream)
-          .findFirst();
+        && embedded.getType() instanceof ManagedDomainType<?> type) {
+      return attributes(type).map(EncryptedPaths::encrypted).flatMap(Optional::stream).findFirst();
     }
     return Optional.empty();
+  }
+
+  /** An embeddable also has the columns of its subclasses. */
+  private static Stream<Attribute<?, ?>> attributes(ManagedDomainType<?> type) {
+    return Stream.concat(
+        type.getAttributes().stream(),
+        type.getSubTypes().stream().flatMap(EncryptedPaths::attributes));
   }
 }

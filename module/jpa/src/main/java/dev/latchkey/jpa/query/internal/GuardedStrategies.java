@@ -57,7 +57,7 @@ public final class GuardedStrategies implements ServiceContributor {
         DomainParameterXref parameters,
         DomainQueryExecutionContext context) {
       List<String> assigned = new ArrayList<>();
-      statement.accept(new QueryGuard(assigned));
+      statement.accept(new QueryGuard(context.getSession().getFactory(), assigned));
       MultiTableHandlerBuildResult built = strategy.buildHandler(statement, parameters, context);
       return assigned.isEmpty()
           ? built
@@ -86,7 +86,7 @@ public final class GuardedStrategies implements ServiceContributor {
         SqmInsertStatement<?> statement,
         DomainParameterXref parameters,
         DomainQueryExecutionContext context) {
-      statement.accept(new QueryGuard());
+      statement.accept(new QueryGuard(context.getSession().getFactory()));
       return strategy.buildHandler(statement, parameters, context);
     }
 

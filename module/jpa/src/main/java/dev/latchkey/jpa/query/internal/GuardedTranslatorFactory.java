@@ -24,7 +24,7 @@ public final class GuardedTranslatorFactory extends StandardSqmTranslatorFactory
       LoadQueryInfluencers influencers,
       SqlAstCreationContext context,
       boolean deduplicateSelectionItems) {
-    query.accept(new QueryGuard());
+    query.accept(new QueryGuard(influencers.getSessionFactory()));
     return super.createSelectTranslator(
         query, options, parameters, bindings, influencers, context, deduplicateSelectionItems);
   }
@@ -37,7 +37,7 @@ public final class GuardedTranslatorFactory extends StandardSqmTranslatorFactory
       QueryParameterBindings bindings,
       LoadQueryInfluencers influencers,
       SqlAstCreationContext context) {
-    statement.accept(new QueryGuard());
+    statement.accept(new QueryGuard(influencers.getSessionFactory()));
     return super.createMutationTranslator(
         statement, options, parameters, bindings, influencers, context);
   }

@@ -3,16 +3,22 @@ package dev.latchkey.jpa.query.internal;
 import static dev.latchkey.jpa.query.internal.EncryptedPaths.annotation;
 import static dev.latchkey.jpa.query.internal.EncryptedPaths.encrypted;
 import static dev.latchkey.jpa.query.internal.EncryptedPaths.name;
+import static java.util.Objects.requireNonNull;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.annotation.Encrypted;
+import dev.latchkey.fields.value.internal.StoredForm;
 import dev.latchkey.jpa.internal.EncryptedAttribute;
+import dev.latchkey.jpa.internal.EncryptedAttributes;
 import jakarta.persistence.metamodel.Attribute;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.query.sqm.spi.BaseSemanticQueryWalker;
+import org.hibernate.query.sqm.tree.SqmVisitableNode;
 import org.hibernate.query.sqm.tree.cte.SqmCteStatement;
 import org.hibernate.query.sqm.tree.delete.SqmDeleteStatement;
 import org.hibernate.query.sqm.tree.domain.SqmBasicValuedSimplePath;
@@ -21,8 +27,18 @@ import org.hibernate.query.sqm.tree.domain.SqmIndexAggregateFunction;
 import org.hibernate.query.sqm.tree.domain.SqmPath;
 import org.hibernate.query.sqm.tree.expression.SqmAliasedNodeRef;
 import org.hibernate.query.sqm.tree.expression.SqmExpression;
+import org.hibernate.query.sqm.tree.expression.SqmFunction;
+import org.hibernate.query.sqm.tree.expression.SqmLiteral;
+import org.hibernate.query.sqm.tree.expression.SqmSelfRenderingExpression;
+import org.hibernate.query.sqm.tree.expression.SqmWindowFunction;
 import org.hibernate.query.sqm.tree.from.SqmAttributeJoin;
+import org.hibernate.query.sqm.tree.from.SqmFrom;
+import org.hibernate.query.sqm.tree.from.SqmJoin;
 import org.hibernate.query.sqm.tree.insert.SqmInsertSelectStatement;
+import org.hibernate.query.sqm.tree.insert.SqmInsertStatement;
+import org.hibernate.query.sqm.tree.insert.SqmInsertValuesStatement;
+import org.hibernate.query.sqm.tree.insert.SqmValues;
+import org.hibernate.query.sqm.tree.predicate.SqmLikePredicate;
 import org.hibernate.query.sqm.tree.predicate.SqmNullnessPredicate;
 import org.hibernate.query.sqm.tree.select.SqmDynamicInstantiation;
 import org.hibernate.query.sqm.tree.select.SqmJpaCompoundSelection;
@@ -51,8 +67,10 @@ final class QueryGuard extends BaseSemanticQueryWalker {
 
   private final @Nullable List<String> parameters;
 
-  QueryGuard() {
-    this(null);
+  private final EncryptedAttributes attributes;
+
+  QueryGuard(SessionFactoryImplementor factory) {
+    this(factory, null);
   }
 
   /**
@@ -60,7 +78,8 @@ final class QueryGuard extends BaseSemanticQueryWalker {
    *
    * @param parameters receives the names of those attributes, for {@link AssignedParameters}
    */
-  QueryGuard(@Nullable List<String> parameters) {
+  QueryGuard(SessionFactoryImplementor factory, @Nullable List<String> parameters) {
+    this.attributes = requireNonNull(EncryptedAttributes.of(factory));
     this.parameters = parameters;
   }
 
@@ -98,7 +117,9 @@ final class QueryGuard extends BaseSemanticQueryWalker {
 
   private void select(SqmSelectableNode<?> node) {
     Optional<Attribute<?, ?>> selected = encrypted(node);
-    if (!returnsSelection || selected.isEmpty()) {
+    // a strategy selects columns by expressions that only Hibernate's own translator can visit
+    boolean isColumn = node instanceof SqmSelfRenderingExpression || shown(node).isPresent();
+    if (selected.isEmpty() ? !isColumn : !returnsSelection) {
       node.accept(this);
     }
     selected
@@ -114,7 +135,36 @@ final class QueryGuard extends BaseSemanticQueryWalker {
 
   @Override
   public Object visitInsertSelectStatement(SqmInsertSelectStatement<?> statement) {
-    return visitUnreturned(() -> super.visitInsertSelectStatement(statement));
+    visitUnreturned(() -> super.visitInsertSelectStatement(statement));
+    requireNoDefault(statement, List.of());
+    return statement;
+  }
+
+  /** An insert may name an encrypted attribute only to set it to null. */
+  @Override
+  public Object visitInsertValuesStatement(SqmInsertValuesStatement<?> statement) {
+    visitCteContainer(statement);
+    List<SqmPath<?>> targets = statement.getInsertionTargetPaths();
+    List<String> cleared = new ArrayList<>();
+    for (SqmValues row : statement.getValuesList()) {
+      visitValues(row);
+      for (int i = 0; i < targets.size(); i++) {
+        if (Assignments.isNull(row.getExpressions().get(i))) {
+          encrypted(targets.get(i)).map(EncryptedPaths::name).ifPresent(cleared::add);
+        } else {
+          targets.get(i).accept(this);
+        }
+      }
+    }
+    if (statement.getConflictClause() != null) {
+      visitConflictClause(statement.getConflictClause());
+    }
+    requireNoDefault(statement, cleared);
+    return statement;
+  }
+
+  private void requireNoDefault(SqmInsertStatement<?> statement, List<String> named) {
+    attributes.bulk().requireNoDefault(statement.getTarget().getEntityName(), named);
   }
 
   @Override
@@ -134,6 +184,7 @@ final class QueryGuard extends BaseSemanticQueryWalker {
     Assignments assignments = new Assignments(clause == null ? List.of() : clause.getAssignments());
     for (SqmAssignment<?> each : assignments.all()) {
       Assignments.requireNoBinding(each.getTargetPath());
+      attributes.bulk().requireNoTrigger(each.getTargetPath().findRoot().getEntityName());
       Attribute<?, ?> target = encrypted(each.getTargetPath()).orElse(null);
       Encrypted annotation = target == null ? null : annotation(target).orElse(null);
       if (target == null || annotation == null) {
@@ -145,6 +196,25 @@ final class QueryGuard extends BaseSemanticQueryWalker {
       }
     }
     return assignments;
+  }
+
+  /** The condition of {@code join treat(…) on} belongs to the treat, and not to its join. */
+  @Override
+  protected void consumeAttributeJoin(SqmAttributeJoin<?, ?> join, boolean transitive) {
+    super.consumeAttributeJoin(join, transitive);
+    for (SqmFrom<?, ?> treat : join.getSqmTreats()) {
+      if (treat instanceof SqmJoin<?, ?> treated && treated.getJoinPredicate() != null) {
+        treated.getJoinPredicate().accept(this);
+      }
+    }
+  }
+
+  @Override
+  public Object visitFunction(SqmFunction<?> function) {
+    if (function instanceof SqmWindowFunction<?> window && window.getFilter() != null) {
+      window.getFilter().accept(this);
+    }
+    return super.visitFunction(function);
   }
 
   @Override
@@ -174,9 +244,28 @@ final class QueryGuard extends BaseSemanticQueryWalker {
 
   @Override
   public Object visitIsNullPredicate(SqmNullnessPredicate predicate) {
-    return encrypted(predicate.getExpression()).isPresent()
+    SqmExpression<?> tested = predicate.getExpression();
+    return encrypted(tested).isPresent() || shown(tested).isPresent()
         ? predicate
         : super.visitIsNullPredicate(predicate);
+  }
+
+  /** An application may look at ciphertexts on purpose, by their marker. */
+  @Override
+  public Object visitLikePredicate(SqmLikePredicate predicate) {
+    return shown(predicate.getMatchExpression()).isPresent()
+            && predicate.getPattern() instanceof SqmLiteral<?> pattern
+            && String.valueOf(pattern.getLiteralValue()).startsWith(StoredForm.MARKER)
+        ? predicate
+        : super.visitLikePredicate(predicate);
+  }
+
+  /** The encrypted attribute whose ciphertext a path leads to, by an attribute that only reads. */
+  private Optional<EncryptedAttribute> shown(SqmVisitableNode node) {
+    return node instanceof SqmBasicValuedSimplePath<?> path && path.getLhs() != null
+        ? attributes.shownBy(
+            path.getLhs().getJavaType(), path.getReferencedPathSource().getPathName())
+        : Optional.empty();
   }
 
   @Override
@@ -223,13 +312,15 @@ final class QueryGuard extends BaseSemanticQueryWalker {
     return refuse(join);
   }
 
-  private static Object refuse(SqmPath<?> path) {
+  private Object refuse(SqmPath<?> path) {
     encrypted(path)
+        .map(EncryptedPaths::name)
+        .or(() -> shown(path).map(EncryptedAttribute::toString))
         .ifPresent(
             attribute -> {
               throw new LatchkeyException(
                   "%s is encrypted: queries can only select it or test it for null"
-                      .formatted(name(attribute)),
+                      .formatted(attribute),
                   "To search for equal values, add a @BlindIndex and search by its attribute. To"
                       + " change values, load the entities.");
             });

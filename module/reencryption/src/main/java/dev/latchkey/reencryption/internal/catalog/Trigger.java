@@ -23,8 +23,10 @@ public record Trigger(String name, boolean precedesUpdates, @Nullable String bod
     NONE,
     /** Only reading a row back shows whether it has changed the value. */
     UNKNOWN,
-    /** It assigns the column in some cases, or a value that may be the same. */
+    /** It assigns a value that may be the same, or leaves ciphertexts alone. */
     ASSIGNS,
+    /** It replaces some values by those that it computes. */
+    MAY_COMPUTE,
     /** It replaces every value by one that it computes. */
     COMPUTES
   }
@@ -42,6 +44,10 @@ public record Trigger(String name, boolean precedesUpdates, @Nullable String bod
 
   private static final Pattern CONDITION =
       Pattern.compile("(?i)\\b(i?if|decode|case|when|while|loop|return)\\b");
+
+  /** Code that tells ciphertexts apart, or that several tables share. */
+  private static final Pattern SELECTIVE =
+      Pattern.compile("(?i)'lk:|\\btg_(table_name|relname)\\b");
 
   private static final Pattern STATEMENT_END = Pattern.compile(";");
   private static final Pattern COMMA = Pattern.compile(",");
@@ -71,7 +77,8 @@ public record Trigger(String name, boolean precedesUpdates, @Nullable String bod
         if (!isConditional && !keeps(value, name)) {
           return Effect.COMPUTES;
         }
-        effect = Effect.ASSIGNS;
+        boolean isHarmful = !keeps(value, name) && !SELECTIVE.matcher(body).find();
+        effect = isHarmful || effect == Effect.MAY_COMPUTE ? Effect.MAY_COMPUTE : Effect.ASSIGNS;
       }
     }
     return effect;

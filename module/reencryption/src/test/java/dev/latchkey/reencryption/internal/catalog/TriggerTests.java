@@ -22,6 +22,7 @@ class TriggerTests {
           COMPUTES ~ begin :new.mail := upper(:new.mail); end;
           COMPUTES ~ begin update shop.firm set mail = lower(mail) where id = new.id; return null; end
           ASSIGNS  ~ begin new.mail := coalesce(nullif(trim(new.mail), ''), old.mail); return new; end
+          MAY_COMPUTE ~ begin if new.closed then new.mail := 'gone'; else new.mail := old.mail; end if; return new; end
           ASSIGNS  ~ begin new.mail := null; return new; end
           ASSIGNS  ~ begin if new.mail not like 'lk:%' then new.mail = lower(new.mail); end if; return new; end
           ASSIGNS  ~ begin if tg_table_name = 'other' then return new; end if; new.mail = lower(new.mail); return new; end
