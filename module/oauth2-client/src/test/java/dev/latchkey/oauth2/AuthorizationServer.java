@@ -198,6 +198,11 @@ final class AuthorizationServer {
       };
     }
 
+    @Bean
+    Authorizations authorizations() {
+      return new Authorizations();
+    }
+
     /** The stored form of a secret is the ID of its client. */
     @Bean
     PasswordEncoder passwords(AuthorizationServer state) {
