@@ -64,7 +64,8 @@ final class DirectAccess<I> {
     BiConsumer<I, String> failed =
         (id, reason) ->
             failures.add(
-                "%s of the %s cannot be written: %s".formatted(rows.text(id), rows.what(), reason));
+                "ID %s of the %s cannot be written: %s"
+                    .formatted(rows.text(id), rows.what(), reason));
     Column<I> alone =
         new Column<>(
             column.sql().computedFrom(column.sql().column()), column.encoding(), column.route());

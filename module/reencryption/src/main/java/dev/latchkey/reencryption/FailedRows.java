@@ -35,7 +35,7 @@ final class FailedRows<I> {
     String reason = reason(error);
     log(
         ++notDecrypted - LOGGED_NOT_DECRYPTED,
-        "Cannot decrypt %s of the %s with keyset %s and its associated data%s"
+        "Cannot decrypt ID %s of the %s with keyset %s and its associated data%s"
             .formatted(rows.text(id), rows.what(), keyset, reason == null ? "" : ": " + reason));
   }
 
@@ -43,7 +43,7 @@ final class FailedRows<I> {
     String reason = reason(error);
     log(
         ++notDecrypted - LOGGED_NOT_DECRYPTED,
-        "Cannot read the associated data of %s of the %s: %s"
+        "Cannot read the associated data of ID %s of the %s: %s"
             .formatted(
                 rows.text(id), rows.what(), reason == null ? error.getClass().getName() : reason));
   }
@@ -51,7 +51,7 @@ final class FailedRows<I> {
   void notWritten(I id, String reason) {
     log(
         ++notWritten - LOGGED_NOT_WRITTEN,
-        "Cannot write %s of the %s: %s".formatted(rows.text(id), rows.what(), reason));
+        "Cannot write ID %s of the %s: %s".formatted(rows.text(id), rows.what(), reason));
   }
 
   private void log(long beyondLimit, String message) {

@@ -190,7 +190,7 @@ class ReencryptionTests {
     assertThat(log)
         .hasSize(11)
         .startsWith(
-            "Cannot decrypt 2 of the jars on the shelf with keyset orders and its associated data;"
+            "Cannot decrypt ID 2 of the jars on the shelf with keyset orders and its associated data;"
                 + " left unchanged")
         .endsWith(
             "Re-encryption of the jars on the shelf with keyset orders, done: 30 read, 15"

@@ -133,7 +133,7 @@ final class WritingIntegrationTests {
     assertThat(stored(database).get(1).strip()).isEqualTo(tooLong);
     assertThat(texts.decrypt(stored(database).get(3))).isEqualTo("d");
     assertThat(ownLines(log))
-        .contains("Cannot write 2 of the rows of person.name: value too long", "1 not written")
+        .contains("Cannot write ID 2 of the rows of person.name: value too long", "1 not written")
         .doesNotContain("canary");
     assertThat(names.run().current()).isEqualTo(3);
   }
@@ -163,8 +163,8 @@ final class WritingIntegrationTests {
         .containsExactly(3L, 0L, 2L);
     assertThat(indexes(database)).containsExactly("#a", "#b", null, null, "#e");
     assertThat(log)
-        .contains("Cannot write 3 of the rows of person.idx: a unique index")
-        .contains("Cannot write 4 of the rows of person.idx: a constraint");
+        .contains("Cannot write ID 3 of the rows of person.idx: a unique index")
+        .contains("Cannot write ID 4 of the rows of person.idx: a constraint");
   }
 
   @ParameterizedTest
@@ -294,7 +294,7 @@ final class WritingIntegrationTests {
     assertThat(names.run().failed()).isOne();
     assertThat(names.count(RotatingKeyset.ID, old)).isOne();
     assertThat(ownLines(log))
-        .contains("associated data of 1 of the rows of person.name")
+        .contains("associated data of ID 1 of the rows of person.name")
         .doesNotContain("canary");
   }
 
@@ -323,7 +323,7 @@ final class WritingIntegrationTests {
     Progress<List<Object>> end = Reencryption.of(texts, column).withBatch(5).run();
 
     assertThat(List.of(end.read(), end.reencrypted(), end.failed())).containsExactly(12L, 11L, 1L);
-    assertThat(log).contains("Cannot write [0xfe, 1, 5] of");
+    assertThat(log).contains("Cannot write ID [0xfe, 1, 5] of");
   }
 
   @Test
@@ -346,7 +346,7 @@ final class WritingIntegrationTests {
         names(database.dataSource()).withIdColumn("name", Object.class);
 
     assertThat(Reencryption.of(texts, column).run().reencrypted()).isEqualTo(2);
-    assertThat(ownLines(log)).contains("Cannot write [2, ***] of").doesNotContain("canary");
+    assertThat(ownLines(log)).contains("Cannot write ID [2, ***] of").doesNotContain("canary");
   }
 
   @ParameterizedTest
