@@ -9,7 +9,7 @@ from zipfile import ZIP_DEFLATED, ZipFile
 
 # Without payment, Maven Central takes about 1,000 files and 80 MB a month.
 MAX_FILES = 600
-MAX_MEGABYTES = 20
+MAX_MEGABYTES = 50
 # Each file is published with a signature and two checksums.
 COMPANIONS = 3
 
@@ -25,7 +25,6 @@ def main(version: str, repository: Path, assets: Path) -> None:
     archive = command / f"latchkey-command-{version}-bin.zip"
     archive.rename(assets / archive.name)
     remove(archive)
-    remove(command / f"latchkey-command-{version}-exec.jar")  # the archive contains it
     with ZipFile(assets / f"latchkey-{version}-sboms.zip", "w", ZIP_DEFLATED) as sboms:
         for sbom in sorted(repository.rglob("*-cyclonedx.json")):
             sboms.write(sbom, sbom.name)
