@@ -60,7 +60,7 @@ $("$bao" version) is listening at $VAULT_ADDR.
   operator token:     $state/root-token
 
 Start the application, in another terminal:
-  mvn -pl samples/quickstart -am "-Dmaven.test.skip=true" spring-boot:run "-Dspring-boot.run.profiles=vault"
+  mvn -T1 -pl samples/quickstart -am "-Dmaven.test.skip=true" spring-boot:run "-Dspring-boot.run.profiles=vault"
 
 Show the stored keyset:
   export VAULT_ADDR=$VAULT_ADDR VAULT_TOKEN=\$(cat "$state/root-token")

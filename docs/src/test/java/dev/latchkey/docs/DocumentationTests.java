@@ -237,7 +237,7 @@ class DocumentationTests {
         .satisfiesExactly(
             first ->
                 assertThat(first)
-                    .startsWith("    mvn -pl samples/quickstart")
+                    .startsWith("    mvn -T1 -pl samples/quickstart")
                     .endsWith("spring-boot:run"),
             second -> assertThat(second).isEqualTo("    mvn verify"));
     assertThat(readme).contains("`mvn verify -Pfull`");

@@ -61,7 +61,7 @@ class TenMinutesIntegrationTests {
 
   /** Starts what the build packaged. CI runs the command itself, see {@code .ci/quickstart}. */
   private QuickstartProcess start(String command, Path sample, VaultScript vault) {
-    String run = "mvn -pl samples/quickstart -am \"-Dmaven.test.skip=true\" spring-boot:run";
+    String run = "mvn -T1 -pl samples/quickstart -am \"-Dmaven.test.skip=true\" spring-boot:run";
     if (vault == null) {
       assertThat(command).isEqualTo(run);
       return QuickstartProcess.ofJar(sample, home, Map.of());
