@@ -27,6 +27,7 @@ import org.hibernate.annotations.GeneratedColumn;
 import org.hibernate.annotations.SQLDelete;
 import org.hibernate.annotations.SQLInsert;
 import org.hibernate.annotations.SQLRestriction;
+import org.hibernate.annotations.SQLSelect;
 import org.hibernate.annotations.SQLUpdate;
 import org.hibernate.annotations.SourceType;
 import org.hibernate.annotations.Subselect;
@@ -170,8 +171,29 @@ class SqlInMappingsTests {
         .hasMessageContaining("would read its ciphertext as the value");
   }
 
+  @Entity(name = "Lowering")
+  @SQLSelect(sql = "select id, lower(mail) as mail from lowering where id = ?")
+  static class WithLoader extends WithMail {}
+
+  @Entity(name = "Loading")
+  @SQLSelect(sql = "select id, mail from loading where id = ? and mail is not null")
+  static class Loading extends WithMail {}
+
+  @Test
+  void loadsWithAQueryThatSelectsTheColumn() {
+    run(
+        Entities.with(Loading.class),
+        application -> {
+          application.save(new Loading());
+          application.inTransaction(session -> session.find(Loading.class, 1L).mail = "b");
+
+          assertThat(application.find(Loading.class, 1L).mail).isEqualTo("b");
+        });
+  }
+
   static Stream<Arguments> computing() {
     return Stream.of(
+        arguments(WithLoader.class, "@SQLSelect would compute"),
         arguments(WithSubquery.class, "@Formula would compute"),
         arguments(WithGeneratedLength.class, "@Generated would compute"),
         arguments(WithEmbeddedOrder.class, "@OrderBy of"),

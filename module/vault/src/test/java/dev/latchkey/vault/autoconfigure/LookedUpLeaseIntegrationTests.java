@@ -108,6 +108,35 @@ final class LookedUpLeaseIntegrationTests {
   }
 
   @Test
+  void reportsATokenThatExpiresAndTakesALeaseWithIt() {
+    String path = engine.role(Duration.ofHours(1), Duration.ofHours(1));
+    String policy = server.policy("path \"%s\" { capabilities = [\"read\"] }".formatted(path));
+    String token =
+        server
+            .post(
+                "auth/token/create",
+                Map.of("policies", List.of(policy), "ttl", "8s", "renewable", false))
+            .at("/auth/client_token")
+            .asString();
+
+    try (ConfigurableApplicationContext context =
+        run(
+            "--management.endpoints.web.exposure.include=rotation",
+            "--latchkey.vault.token=" + token,
+            "--app.user=${vault@%s#username}".formatted(path))) {
+      RotationEndpoint endpoint = context.getBean(RotationEndpoint.class);
+
+      await()
+          .atMost(Duration.ofSeconds(30))
+          .untilAsserted(
+              () ->
+                  assertThat(endpoint.rotation().attention())
+                      .filteredOn(each -> each.contains("The Vault token expires at"))
+                      .hasSize(1));
+    }
+  }
+
+  @Test
   void readsTheUsernameOfAStaticRole(CapturedOutput output) throws Exception {
     String path = engine.staticRole(Duration.ofMinutes(5));
 
