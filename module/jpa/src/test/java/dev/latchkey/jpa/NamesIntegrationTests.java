@@ -156,7 +156,17 @@ class NamesIntegrationTests {
         version(schema, keys, Customer.class),
         application -> assertThat(application.reencrypt("customers").failed()).isEqualTo(6));
 
-    assertThat(output).contains("5 of 5 sampled rows of customer.iban cannot be read");
+    assertThat(output)
+        .contains("5 of 5 sampled rows of customer.iban cannot be read")
+        .doesNotContain("written with other keys");
+  }
+
+  @Test
+  void warnsOfATableThatWasWrittenWithOtherKeys(CapturedOutput output, @TempDir Path others) {
+    run(version(customers(2), others, Customer.class), application -> {});
+
+    assertThat(output)
+        .contains("customer.iban was written with other keys: none of 2 sampled rows decrypts");
   }
 
   @Test

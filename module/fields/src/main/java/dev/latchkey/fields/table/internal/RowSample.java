@@ -34,7 +34,7 @@ final class RowSample {
   private int unopened;
   private int unreadable;
   private int unindexed;
-
+  private int ofUnknownKeys;
   private @Nullable String problem;
 
   private RowSample(TableColumn column) {
@@ -60,6 +60,15 @@ final class RowSample {
     }
     if (sample.opened == 0 && sample.unopened > 0) {
       throw sample.refusal();
+    }
+    if (sample.opened == 0 && sample.ofUnknownKeys > 0) {
+      logger.warn(
+          "Column {} was written with other keys: none of {} sampled rows decrypts, and their"
+              + " writer cannot read what this application saves. If the keys are in another"
+              + " store, stop, and import them with import-from. If this is a test with keys in"
+              + " memory, give it a database of its own",
+          column,
+          sample.ofUnknownKeys);
     }
     if (first.problem != null) {
       logger.warn(
@@ -99,7 +108,6 @@ final class RowSample {
           if (index != null && row.getObject(1) == null) {
             sample.unindexed++;
           }
-
           sample.take(requireNonNull(column.stored(row)), column.cipher(row));
         }
       } finally {
@@ -117,6 +125,8 @@ final class RowSample {
       } else {
         unopened++;
       }
+    } else if (cipher.hasUnknownKey(stored, column.form())) {
+      ofUnknownKeys++;
     }
     try {
       Object unused = cipher.read(stored, column.form());

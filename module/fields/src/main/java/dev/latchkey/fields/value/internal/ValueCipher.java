@@ -155,6 +155,11 @@ public record ValueCipher<T>(
     return contexts.stream().anyMatch(each -> each.keys().isEnabled(prefix));
   }
 
+  /** Whether a stored value is a ciphertext that names a key which no keyset ever had. */
+  public boolean hasUnknownKey(byte[] stored, StoredForm form) {
+    return form.isCiphertext(stored) && !namesKey(form.prefix(stored));
+  }
+
   /** Whether a ciphertext decrypts, whatever its plaintext is. */
   public boolean opens(byte[] stored, StoredForm form) {
     try {
@@ -241,8 +246,9 @@ public record ValueCipher<T>(
                 "encrypted for another column or row, with another keyset, or changed"
                     + (namesKey(ciphertext)
                         ? ""
-                        : ". Its key is unknown, as after a change of spring.application.name, or a"
-                            + " restore of the store from an older backup"));
+                        : ". Its key is unknown, as after a change of spring.application.name or of"
+                            + " the store, a restore of the store from an older backup, or a test"
+                            + " that saved it with keys in memory"));
     throw new IllegalStateException("Cannot decrypt %s: %s".formatted(name, why), reason);
   }
 
