@@ -48,6 +48,11 @@
       <artifactId>byte-buddy</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.springframework.data</groupId>
+      <artifactId>spring-data-jpa</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>dev.latchkey</groupId>
       <artifactId>latchkey-test-support</artifactId>
       <scope>test</scope>

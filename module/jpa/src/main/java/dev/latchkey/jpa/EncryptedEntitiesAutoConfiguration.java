@@ -8,6 +8,7 @@ import dev.latchkey.fields.table.internal.KnownColumns;
 import dev.latchkey.fields.value.internal.ColumnCiphers;
 import dev.latchkey.jpa.internal.EncryptedAttributes;
 import dev.latchkey.jpa.internal.EncryptedFactories;
+import dev.latchkey.jpa.query.internal.DerivedQueries;
 import dev.latchkey.jpa.query.internal.GuardedTranslatorFactory;
 import dev.latchkey.key.rotation.RotationEvent;
 import dev.latchkey.reencryption.ReencryptionRegistry;
@@ -23,7 +24,9 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfiguration;
 import org.springframework.boot.hibernate.autoconfigure.HibernatePropertiesCustomizer;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
+import org.springframework.data.jpa.repository.support.JpaRepositoryFactoryBean;
 
 /**
  * Auto-configuration of {@code @Encrypted} attributes of JPA entities.
@@ -77,5 +80,15 @@ public final class EncryptedEntitiesAutoConfiguration {
   @EventListener
   void on(RotationEvent.KeyStateChanged event) {
     factories.evict(event.keyset().name());
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(JpaRepositoryFactoryBean.class)
+  static class Repositories {
+
+    @Bean
+    static DerivedQueries latchkeyDerivedQueries() {
+      return new DerivedQueries();
+    }
   }
 }

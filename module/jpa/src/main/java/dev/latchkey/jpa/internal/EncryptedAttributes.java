@@ -15,6 +15,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.hibernate.engine.OptimisticLockStyle;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
@@ -40,6 +42,7 @@ public final class EncryptedAttributes implements EncryptedTypes {
   private final Map<String, EncryptedAttribute> columns = new LinkedHashMap<>();
   private final BulkWrites bulk = new BulkWrites();
   private final Map<Member, EncryptedAttribute> shown = new HashMap<>();
+  private final Set<String> refusedInQueries = ConcurrentHashMap.newKeySet();
   private @Nullable LatchkeyException refusal;
   private @Nullable Writes writes;
 
@@ -122,6 +125,11 @@ public final class EncryptedAttributes implements EncryptedTypes {
   /** The encrypted attribute whose ciphertexts another attribute reads. */
   public Optional<EncryptedAttribute> shownBy(Class<?> entity, String name) {
     return Optional.ofNullable(shown.get(new Member(entity, name)));
+  }
+
+  /** Whether this is the first query that is refused because of an attribute. */
+  public boolean isFirstRefusal(String attribute) {
+    return refusedInQueries.add(attribute);
   }
 
   EncryptedFactories factories() {

@@ -16,6 +16,8 @@ interface Customers extends JpaRepository<Customer, Long> {
 
   List<Customer> findByNameAndIbanIsNotNull(String name);
 
+  List<Customer> findByNameOrderByIban(String name);
+
   List<Iban> findByName(String name);
 
   void deleteByIban(String iban);

@@ -52,12 +52,16 @@ import org.hibernate.query.sqm.tree.update.SqmAssignment;
 import org.hibernate.query.sqm.tree.update.SqmSetClause;
 import org.hibernate.query.sqm.tree.update.SqmUpdateStatement;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Refuses queries that use encrypted attributes for more than selecting them or testing them for
  * null. The database would compare or change ciphertexts, and the result would be wrong.
  */
 final class QueryGuard extends BaseSemanticQueryWalker {
+
+  private static final Logger logger = LoggerFactory.getLogger(QueryGuard.class);
 
   /** What the query selects, to which its order may refer by position. */
   private List<SqmSelectableNode<?>> selections = List.of();
@@ -318,11 +322,17 @@ final class QueryGuard extends BaseSemanticQueryWalker {
         .or(() -> shown(path).map(EncryptedAttribute::toString))
         .ifPresent(
             attribute -> {
-              throw new LatchkeyException(
-                  "%s is encrypted: queries can only select it or test it for null"
-                      .formatted(attribute),
-                  "To search for equal values, add a @BlindIndex and search by its attribute. To"
-                      + " change values, load the entities.");
+              LatchkeyException refusal =
+                  new LatchkeyException(
+                      "%s is encrypted: queries can only select it or test it for null"
+                          .formatted(attribute),
+                      "To search for equal values, add a @BlindIndex and search by its attribute. To"
+                          + " change values, load the entities.");
+              // callers hide it: Spring Security reports only a failed login
+              if (attributes.isFirstRefusal(attribute)) {
+                logger.warn("A query is refused. {}. {}", refusal.getMessage(), refusal.action());
+              }
+              throw refusal;
             });
     return path;
   }

@@ -1,0 +1,85 @@
+package dev.latchkey.jpa.query.internal;
+
+import dev.latchkey.fields.annotation.Encrypted;
+import java.lang.reflect.AnnotatedElement;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.BeanUtils;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.data.core.PropertyPath;
+import org.springframework.data.core.PropertyReferenceException;
+import org.springframework.data.jpa.repository.query.PartTreeJpaQuery;
+import org.springframework.data.jpa.repository.support.JpaRepositoryFactoryBean;
+import org.springframework.data.repository.core.support.QueryCreationListener;
+import org.springframework.data.repository.query.QueryMethod;
+import org.springframework.data.repository.query.parser.Part;
+import org.springframework.data.repository.query.parser.PartTree;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Warns at startup of repository methods whose names compare an encrypted attribute. {@link
+ * QueryGuard} refuses them only when they are called, and an application may never call them.
+ */
+public final class DerivedQueries
+    implements BeanPostProcessor, QueryCreationListener<PartTreeJpaQuery> {
+
+  private static final Logger logger = LoggerFactory.getLogger(DerivedQueries.class);
+
+  @Override
+  public Object postProcessBeforeInitialization(Object bean, String name) {
+    if (bean instanceof JpaRepositoryFactoryBean<?, ?, ?> repositories) {
+      repositories.addRepositoryFactoryCustomizer(each -> each.addQueryCreationListener(this));
+    }
+    return bean;
+  }
+
+  @Override
+  public void onCreation(PartTreeJpaQuery query) {
+    QueryMethod method = query.getQueryMethod();
+    Class<?> entity = method.getEntityInformation().getJavaType();
+    PartTree tree = new PartTree(method.getName(), entity);
+    Stream.concat(
+            tree.getParts().stream()
+                .filter(
+                    part ->
+                        part.getType() != Part.Type.IS_NULL
+                            && part.getType() != Part.Type.IS_NOT_NULL)
+                .map(Part::getProperty),
+            tree.getSort().stream().flatMap(order -> path(order.getProperty(), entity)))
+        .map(PropertyPath::getLeafProperty)
+        .filter(DerivedQueries::isEncrypted)
+        .findFirst()
+        .ifPresent(
+            attribute ->
+                logger.warn(
+                    "The repository method {} of {} will fail: {}.{} is encrypted, so queries"
+                        + " cannot compare or sort it. To search for equal values, add a"
+                        + " @BlindIndex and search by its attribute",
+                    method.getName(),
+                    entity.getSimpleName(),
+                    attribute.getOwningType().getType().getSimpleName(),
+                    attribute.getSegment()));
+  }
+
+  /** Spring Data cannot parse every path that it prints, such as one with an underscore. */
+  private static Stream<PropertyPath> path(String name, Class<?> entity) {
+    try {
+      return Stream.of(PropertyPath.from(name, entity));
+    } catch (PropertyReferenceException ex) {
+      return Stream.empty();
+    }
+  }
+
+  private static boolean isEncrypted(PropertyPath attribute) {
+    Class<?> owner = attribute.getOwningType().getType();
+    Optional<AnnotatedElement> getter =
+        Optional.ofNullable(BeanUtils.getPropertyDescriptor(owner, attribute.getSegment()))
+            .map(each -> each.getReadMethod());
+    return Stream.concat(
+            Stream.ofNullable(ReflectionUtils.findField(owner, attribute.getSegment())),
+            getter.stream())
+        .anyMatch(each -> each.isAnnotationPresent(Encrypted.class));
+  }
+}
