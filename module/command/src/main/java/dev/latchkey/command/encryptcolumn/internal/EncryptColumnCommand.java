@@ -244,11 +244,22 @@ public final class EncryptColumnCommand implements Callable<Integer> {
     }
     ColumnChecks.checkRows(List.of(column), database); // else its names are not the application's
     Reencryption<?> rows = column.reencryptions(database, List.of()).findFirst().orElseThrow();
+    StoredColumn.Counts byLook = stored.count();
     KeyCounts counts = rows.countByKey();
     long encrypted = counts.counts().values().stream().mapToLong(Long::longValue).sum();
-    boolean isReady = report(attribute, counts.unknown(), encrypted, preparations);
-    if (!isReady || !apply || counts.unknown() == 0) {
-      return isReady;
+    // a write between the two counts changes only one of these differences
+    long foreign =
+        Math.max(0, Math.min(byLook.encrypted() - encrypted, counts.unknown() - byLook.plain()));
+    long plain = counts.unknown() - foreign;
+    boolean isReady = report(attribute, plain, encrypted, preparations);
+    if (foreign > 0) {
+      console.line(
+          "  %s more look encrypted, but with no key of keyset %s. Check that this store is the"
+              + " application's.",
+          foreign, attribute.keyset());
+    }
+    if (!isReady || !apply || plain == 0) {
+      return isReady && foreign == 0;
     }
     Progress<?> done =
         rows.onProgress(

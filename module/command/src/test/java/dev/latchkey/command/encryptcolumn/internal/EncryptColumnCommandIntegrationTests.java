@@ -151,6 +151,28 @@ class EncryptColumnCommandIntegrationTests {
   }
 
   @Test
+  void countsCiphertextsOfAnotherStoreApart() throws IOException {
+    Map<String, Object> shop = configure(PostgresServer.shared().url(), "postgres");
+    fill("generate_series(1, 3) as rows(n)");
+    jdbc.sql("alter table shop_customer alter first_name type text, alter born type text").update();
+    assertThat(Run.in(project, "encrypt-column", "--apply").code()).isZero();
+    jdbc.sql("insert into shop_customer values (4, 'Bob', null)").update();
+    String other = home.resolve("other").toString();
+    shop.put("latchkey.store.file.directory", other);
+    FirstStartup.createKeysets(shop, "customers");
+
+    Run run =
+        new Terminal(Map.of("LATCHKEY_STORE_FILE_DIRECTORY", other))
+            .latchkey("encrypt-column", "--project", project);
+
+    assertThat(run.out())
+        .contains("first_name: 1 plain, 0 encrypted", "born: 0 plain, 0 encrypted")
+        .contains("3 more look encrypted, but with no key of keyset customers")
+        .doesNotContain("--apply");
+    assertThat(run.code()).isOne();
+  }
+
+  @Test
   void encryptsNothingThatAForeignKeyWouldLoseTrackOf() throws IOException {
     configure(PostgresServer.shared().url(), "postgres");
     fill("generate_series(1, 1) as rows(n)");
