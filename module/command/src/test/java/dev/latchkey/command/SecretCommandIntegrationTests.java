@@ -150,7 +150,31 @@ class SecretCommandIntegrationTests {
     Run run = run("secret", "list", "--store", "vault", mount);
 
     assertThat(run.code()).isEqualTo(1);
-    assertThat(run.err()).contains("latchkey.vault.uri");
+    assertThat(run.err()).contains("latchkey.vault.uri", "--profiles");
+  }
+
+  @Test
+  void copiesWithAnOperatorsLoginWhereTheApplicationOnlyReads() throws IOException {
+    typing(CANARY, "secret", "put", "--store", "file", path("db"), "password");
+    String policy = "path \"%s/data/db\" { capabilities = [\"read\"] }".formatted(mount);
+    Path reader = Files.writeString(home.resolve("token"), server.token(server.policy(policy)));
+    Path operator = Files.writeString(home.resolve(".vault-token"), server.rootToken());
+    Path properties = project.resolve("application.properties");
+    Files.writeString(
+        properties,
+        Files.readString(properties)
+            .replace("token=" + server.rootToken(), "token-file=" + reader));
+
+    assertThat(run(documentedMove()).out())
+        .contains("permission denied", "LATCHKEY_VAULT_TOKEN_FILE=$HOME/.vault-token");
+
+    Run copy =
+        new Terminal(
+                Map.of("HOME", home.toString(), "LATCHKEY_VAULT_TOKEN_FILE", operator.toString()))
+            .latchkey("secret", "copy", "--from", "file", "--to", "vault", "--project", project);
+
+    assertThat(copy.code()).as(copy.err()).isZero();
+    assertThat(stored("db", "password")).isEqualTo(CANARY);
   }
 
   @Test

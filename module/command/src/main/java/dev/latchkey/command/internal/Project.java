@@ -15,7 +15,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -139,7 +138,7 @@ public final class Project {
 
   /** Opens the store that the application is configured to use. Creates none. */
   public Backend open(ConfigurableEnvironment environment) {
-    return open(environment, Map.of(EMBEDDED, embedded(environment)), false);
+    return open(environment, Map.of(EMBEDDED, embeddedStore(environment).toString()), false);
   }
 
   /** The source of each prefix, as in the application. */
@@ -165,17 +164,35 @@ public final class Project {
    */
   public Backend open(@Nullable String type, boolean create) {
     ConfigurableEnvironment environment = environment();
-    Map<String, Object> properties = new HashMap<>();
-    if (isVault(type, environment)) {
-      properties.put("latchkey.store.type", "vault");
-      properties.put("latchkey.kms.type", "transit");
-    } else {
-      properties.put("latchkey.store.type", "file");
-      properties.put("latchkey.kms.type", "file");
-      properties.put("latchkey.vault.uri", "");
-      properties.put(EMBEDDED, embedded(environment));
+    if (!isVault(type, environment)) {
+      return open(environment, ofEmbeddedStore(embeddedStore(environment)), create);
     }
-    return open(environment, properties, create);
+    if (!isVault(null, environment)) {
+      throw new LatchkeyException(
+          "latchkey.vault.uri is not set",
+          "Name the profile that sets it with --profiles, or set the variable LATCHKEY_VAULT_URI.");
+    }
+    return open(
+        environment,
+        Map.of("latchkey.store.type", "vault", "latchkey.kms.type", "transit"),
+        create);
+  }
+
+  /** Opens the embedded store in a directory. Creates none. */
+  public Backend openEmbedded(Path store) {
+    return open(environment(), ofEmbeddedStore(store), false);
+  }
+
+  private static Map<String, Object> ofEmbeddedStore(Path store) {
+    return Map.of(
+        "latchkey.store.type",
+        "file",
+        "latchkey.kms.type",
+        "file",
+        "latchkey.vault.uri",
+        "",
+        EMBEDDED,
+        store.toString());
   }
 
   /** The user's token is in no other environment than that of this connection. */
@@ -193,7 +210,7 @@ public final class Project {
     return Printable.name(
         isVault(type, environment)
             ? new VaultVariables(variables()).describe(environment)
-            : "embedded store in " + embedded(environment));
+            : "embedded store in " + embeddedStore(environment));
   }
 
   /**
@@ -236,8 +253,8 @@ public final class Project {
   }
 
   /** The configured directory, relative to the project. */
-  private String embedded(ConfigurableEnvironment environment) {
-    return directory().resolve(environment.getProperty(EMBEDDED, ".latchkey")).toString();
+  public Path embeddedStore(ConfigurableEnvironment environment) {
+    return directory().resolve(environment.getProperty(EMBEDDED, ".latchkey"));
   }
 
   /** Accepts the spellings that Spring Boot accepts. */

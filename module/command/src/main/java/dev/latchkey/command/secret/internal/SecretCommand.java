@@ -145,8 +145,29 @@ public final class SecretCommand {
                                 .command("secret", "list", mount, "--store", backend.type()))));
   }
 
-  /** Adds fields to those that the path has. */
+  /** The advice of a denial is for an application, whose login should rarely write secrets. */
   private static String write(
+      SecretSource target,
+      String path,
+      Map<String, ? extends @Nullable Object> fields,
+      boolean replace) {
+    try {
+      return add(target, path, fields, replace);
+    } catch (LatchkeyException ex) {
+      if (!String.valueOf(ex.getMessage()).contains("permission denied")) {
+        throw ex;
+      }
+      throw new LatchkeyException(
+          String.valueOf(ex.getMessage()),
+          "The command prefers the application's login. To write as an operator, override it, as"
+              + " with LATCHKEY_VAULT_TOKEN_FILE=$HOME/.vault-token. Otherwise: "
+              + ex.action(),
+          ex);
+    }
+  }
+
+  /** Adds fields to those that the path has. */
+  private static String add(
       SecretSource target,
       String path,
       Map<String, ? extends @Nullable Object> fields,
