@@ -13,10 +13,12 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.util.FileSystemUtils;
 
 class CheckCommandTests {
 
   @TempDir private Path project;
+  @TempDir private Path keys;
 
   @Test
   void checksMountedSecretsWithoutAStore() throws IOException {
@@ -129,6 +131,59 @@ class CheckCommandTests {
 
     assertThat(Run.of("check", "--project", project).out())
         .contains("ok       keyset orders: created by the first startup");
+  }
+
+  @Test
+  void saysThatANewKeysetLacksTheKeysOfTheEmbeddedStore() throws IOException {
+    createStore(".latchkey");
+    configure(
+        """
+        spring.application.name: shop
+        latchkey.store: {type: memory, file.key: '%s'}
+        latchkey.keysets: {orders.template: AES256_GCM, tokens.template: AES256_GCM}
+        """
+            .formatted(keys.resolve("store.key")));
+
+    Run check = Run.in(project, "check");
+
+    assertThat(check.out())
+        .containsOnlyOnce("with other keys than the embedded store")
+        .contains("keysets.orders.import-from");
+    assertThat(check.code()).isZero();
+  }
+
+  @Test
+  void comparesAKeysetWithTheEmbeddedStoreThatItImports() throws IOException {
+    createStore("old");
+    createStore("new");
+    FileSystemUtils.copyRecursively(project.resolve("new"), project.resolve("same"));
+
+    Run other = checkImportOf("old");
+
+    assertThat(other.out()).contains("PROBLEM  keyset orders: it exists with other keys");
+    assertThat(other.code()).isOne();
+    assertThat(checkImportOf("same").out()).contains("has the keys of import-from", "No problems");
+    assertThat(checkImportOf("deleted").out()).contains("is not checked", "No problems");
+  }
+
+  private void createStore(String directory) {
+    FirstStartup.createKeysets(
+        Map.of(
+            "latchkey.store.type", "file",
+            "latchkey.store.file.directory", project.resolve(directory).toString(),
+            "latchkey.store.file.key", keys.resolve("store.key").toString()),
+        "orders");
+  }
+
+  private Run checkImportOf(String directory) throws IOException {
+    configure(
+        """
+        spring.application.name: shop
+        latchkey.store: {type: file, file: {directory: new, key: '%s'}}
+        latchkey.keysets.orders: {template: AES256_GCM, importFrom: 'file-store:%s'}
+        """
+            .formatted(keys.resolve("store.key"), directory));
+    return Run.in(project, "check");
   }
 
   @Test

@@ -10,6 +10,7 @@ import dev.latchkey.env.internal.ConfiguredReferences;
 import dev.latchkey.internal.Shell;
 import dev.latchkey.key.KeysetAccess;
 import dev.latchkey.key.document.internal.KeysetLoader;
+import dev.latchkey.key.document.internal.KeysetReading;
 import dev.latchkey.key.document.internal.KeysetRepository;
 import dev.latchkey.key.document.internal.PublicHalves;
 import dev.latchkey.property.internal.EffectiveProperty;
@@ -93,7 +94,9 @@ public final class CheckCommand implements Callable<Integer> {
       }
       for (Keyset each : ConfiguredPolicies.accessIn(environment, backend.shared()).keysets()) {
         Access access = new Access(List.of(each), List.of());
-        check("keyset " + each.id().name(), access, connections, () -> load(each, backend));
+        ImportedKeys imported = new ImportedKeys(each.id(), project, environment);
+        check(
+            "keyset " + each.id().name(), access, connections, () -> load(each, imported, backend));
       }
       check(references, connections, project.sources(environment, backend));
       for (ModuleChecks.Check each : ofModules) {
@@ -183,15 +186,18 @@ public final class CheckCommand implements Callable<Integer> {
     }
   }
 
-  private static String load(Keyset keyset, Backend backend) {
+  private static String load(Keyset keyset, ImportedKeys imported, Backend backend) {
     KeysetLoader keysets =
         keyset.access() == KeysetAccess.PUBLIC
             ? PublicHalves.nextTo(backend.keysets())
             : new KeysetRepository(backend.keysets(), backend.keyEncryptionKeys());
     return keysets
         .load(keyset.id(), null)
-        .map(reading -> "generation " + reading.snapshot().generation())
-        .or(() -> Optional.of("created by the first startup").filter(it -> keyset.createIfAbsent()))
+        .map(KeysetReading::snapshot)
+        .map(held -> "generation " + held.generation() + imported.requireIn(held.metadata()))
+        .or(
+            () ->
+                keyset.createIfAbsent() ? Optional.of(imported.origin(backend)) : Optional.empty())
         .orElseThrow(
             () ->
                 new LatchkeyException(
