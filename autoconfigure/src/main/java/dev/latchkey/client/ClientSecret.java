@@ -60,6 +60,15 @@ record ClientSecret(
     return value.get(field);
   }
 
+  /** Fails if a version has no password, or an empty one. */
+  void requirePassword(SecretValue value) {
+    if (require(passwordField, "password-field", value).isEmpty()) {
+      throw new LatchkeyException(
+          "%s: the password in the secret is empty".formatted(describe()),
+          "Write the password. To log in with an empty one, restart the application.");
+    }
+  }
+
   /**
    * An empty property, or {@code false}, means that no secret is used, for example in a development
    * profile.

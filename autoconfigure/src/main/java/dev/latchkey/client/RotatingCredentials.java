@@ -3,7 +3,9 @@ package dev.latchkey.client;
 import dev.latchkey.internal.failure.Causes;
 import dev.latchkey.secret.RotatingSecret;
 import dev.latchkey.secret.SecretValue;
+import dev.latchkey.secret.internal.SecretNeeds;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -36,6 +38,7 @@ public final class RotatingCredentials {
   private final String clientName;
   private final @Nullable String defaultUsername;
   private final AtomicReference<@Nullable UsernamePassword> rejected = new AtomicReference<>();
+  private volatile boolean isUsernameOptional;
 
   RotatingCredentials(
       RotatingSecret secret, ClientSecret client, @Nullable String defaultUsername) {
@@ -43,6 +46,7 @@ public final class RotatingCredentials {
     this.client = client;
     this.clientName = client.prefix() == null ? "the application" : client.prefix();
     this.defaultUsername = defaultUsername;
+    SecretNeeds.add(secret, client, client::requirePassword);
   }
 
   /** Credentials from the fields {@code username} and {@code password} of a secret. */
@@ -93,6 +97,17 @@ public final class RotatingCredentials {
             ? requiredUsername(value)
             : defaultUsername,
         client.require(client.passwordField(), "password-field", value));
+  }
+
+  /** A client that asks whether there is a username can log in without one. */
+  void usernameIsOptional() {
+    isUsernameOptional = true;
+  }
+
+  void usernameIsUsed() {
+    if (defaultUsername == null && !isUsernameOptional) {
+      SecretNeeds.add(secret, List.of(client, "username"), this::requiredUsername);
+    }
   }
 
   String requiredUsername(SecretValue value) {

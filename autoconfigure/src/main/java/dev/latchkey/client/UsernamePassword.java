@@ -29,6 +29,7 @@ public final class UsernamePassword {
 
   /** Whether there is a username, from the secret or as the client's default. */
   public boolean hasUsername() {
+    origin.usernameIsOptional();
     return username != null;
   }
 
@@ -38,6 +39,7 @@ public final class UsernamePassword {
    * @throws dev.latchkey.LatchkeyException if there is none
    */
   public String username() {
+    origin.usernameIsUsed();
     return username != null ? username : origin.requiredUsername(value);
   }
 

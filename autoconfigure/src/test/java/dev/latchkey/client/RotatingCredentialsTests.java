@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.follow.internal.Followers;
 import dev.latchkey.secret.RotatingSecret;
+import dev.latchkey.secret.RotatingValue;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.rotating.internal.RotatingSecretDefinition;
 import dev.latchkey.secret.rotating.internal.RotatingSecrets;
@@ -21,8 +22,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class RotatingCredentialsTests {
 
@@ -73,6 +78,54 @@ class RotatingCredentialsTests {
     assertThat(username + "/" + one.password()).isEqualTo("user1/password1");
     UsernamePassword next = credentials.current();
     assertThat(next.username() + "/" + next.password()).isEqualTo("user2/password2");
+  }
+
+  static Stream<Map<String, String>> unusable() {
+    return Stream.of(
+        Map.of("username", "user2", "passwd", "password2"),
+        Map.of("username", "user2", "password", ""),
+        Map.of("usrname", "user2", "password", "password2"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("unusable")
+  void keepsItsVersionAndReportsOneThatItCannotUse(Map<String, String> fields) {
+    UsernamePassword used = credentials.current();
+    assertThat(used.username()).isEqualTo("user1");
+    store.write(PATH, new TreeMap<>(fields), 1);
+
+    assertThat(credentials.afterRejection(used)).isEqualTo(used);
+    assertThat(problem()).isNotNull().doesNotContain("password2");
+
+    write(3);
+    assertThat(credentials.refresh(LONG).username()).isEqualTo("user3");
+    assertThat(problem()).isNull();
+  }
+
+  @Test
+  void followsAVersionWithoutAUsernameIfTheClientNeedsNone() {
+    RotatingCredentials withDefault = credentials.withDefaultUsername("shop");
+    assertThat(withDefault.current().username()).isEqualTo("user1");
+    assertThat(credentials.current().hasUsername()).isTrue();
+    assertThat(credentials.current().username()).isEqualTo("user1");
+    store.write(PATH, new TreeMap<>(Map.of("password", "password2")), 1);
+
+    assertThat(credentials.refresh(LONG).hasUsername()).isFalse();
+    assertThat(withDefault.current().username()).isEqualTo("shop");
+  }
+
+  @Test
+  void keepsTheVersionThatHasTheFieldOfARotatingValue() {
+    RotatingValue user = secrets.field("broker", "username");
+    store.write(PATH, new TreeMap<>(Map.of("password", "password2")), 1);
+
+    assertThat(secret.refresh(LONG)).isFalse();
+    assertThat(user.get()).isEqualTo("user1");
+    assertThat(problem()).contains("username");
+  }
+
+  private @Nullable String problem() {
+    return secrets.status("broker").orElseThrow().problem();
   }
 
   @Test

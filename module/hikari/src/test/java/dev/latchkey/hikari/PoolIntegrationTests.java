@@ -11,6 +11,7 @@ import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import dev.latchkey.autoconfigure.secret.RotatingSecretAutoConfiguration;
 import dev.latchkey.client.SecretClientAutoConfiguration;
 import dev.latchkey.secret.RotatingSecret;
+import dev.latchkey.secret.rotating.internal.RotatingSecrets;
 import dev.latchkey.test.BaoServer;
 import dev.latchkey.test.internal.database.DatabaseSecrets;
 import dev.latchkey.test.internal.database.PostgresServer;
@@ -97,6 +98,28 @@ class PoolIntegrationTests {
                 TableReaders.read(context.getBean(DataSource.class));
               });
     }
+  }
+
+  @Test
+  void keepsLoggingInWhenTheNextVersionHasNoPassword() {
+    database.execute("CREATE USER mistyped PASSWORD 'first' IN ROLE " + PostgresServer.READERS);
+    String mount = server.mountKv(2);
+    server.post(
+        mount + "/data/db", Map.of("data", Map.of("username", "mistyped", "password", "first")));
+    runner
+        .withPropertyValues(secret("orders-db", mount + "/db"))
+        .run(
+            context -> {
+              server.post(
+                  mount + "/data/db",
+                  Map.of("data", Map.of("username", "mistyped", "passwd", "second")));
+              secret(context, "ordersDb").refresh(HOUR);
+
+              TableReaders.read(context.getBean(DataSource.class));
+
+              assertThat(context.getBean(RotatingSecrets.class).status().get("orders-db").problem())
+                  .contains("has no field 'password' (found passwd, username)");
+            });
   }
 
   @Test

@@ -5,6 +5,7 @@ import dev.latchkey.internal.Printable;
 import dev.latchkey.secret.RotatingSecret;
 import dev.latchkey.secret.RotatingValue;
 import dev.latchkey.secret.SecretValue;
+import dev.latchkey.secret.internal.SecretNeeds;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -13,9 +14,18 @@ import org.jspecify.annotations.Nullable;
  */
 record FieldOfSecret(RotatingSecret secret, @Nullable String field) implements RotatingValue {
 
+  FieldOfSecret(RotatingSecret secret, @Nullable String field) {
+    this.secret = secret;
+    this.field = field;
+    SecretNeeds.add(secret, this, this::in);
+  }
+
   @Override
   public String get() {
-    SecretValue current = secret.current();
+    return in(secret.current());
+  }
+
+  private String in(SecretValue current) {
     return current.get(field != null ? field : onlyField(current));
   }
 

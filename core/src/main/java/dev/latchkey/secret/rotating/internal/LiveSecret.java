@@ -4,6 +4,7 @@ import dev.latchkey.internal.DurationText;
 import dev.latchkey.secret.RotatingSecret;
 import dev.latchkey.secret.SecretValue;
 import dev.latchkey.secret.StaleSecretException;
+import dev.latchkey.secret.internal.SecretNeeds;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,13 +19,14 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The secret that consumers hold: the newest value, swapped by its follower. */
-final class LiveSecret implements RotatingSecret {
+final class LiveSecret implements RotatingSecret, SecretNeeds.Holder {
 
   private final RotatingSecretDefinition definition;
   private final Clock clock;
   private final SecretEvents events;
   private final Leases leases;
   private final RejectedLogins logins;
+  private final SecretNeeds needs = new SecretNeeds();
   private final List<Consumer<SecretValue>> listeners = new CopyOnWriteArrayList<>();
   private final AtomicReference<@Nullable SecretValue> rejected = new AtomicReference<>();
   private volatile @Nullable State state;
@@ -119,6 +121,11 @@ final class LiveSecret implements RotatingSecret {
     if (isInUse(value) && logins.accepted(value, client)) {
       events.loginsRejected(loginProblem());
     }
+  }
+
+  @Override
+  public SecretNeeds needs() {
+    return needs;
   }
 
   RejectedLogins logins() {

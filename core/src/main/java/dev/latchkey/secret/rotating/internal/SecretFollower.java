@@ -283,6 +283,9 @@ final class SecretFollower implements Followed {
     if (before != null && next.kind() == Kind.KV && !live.isRejected()) {
       new ValueChange(before, next).requireIntact();
     }
+    if (before != null && next.kind() == Kind.KV) {
+      live.needs().requireMet(before, next);
+    }
     SecretValue inUse = live.held();
     use(next, at);
     if (live.held() != inUse && next.lease().isEmpty()) {
