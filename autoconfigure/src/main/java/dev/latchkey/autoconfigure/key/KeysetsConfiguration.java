@@ -1,6 +1,7 @@
 package dev.latchkey.autoconfigure.key;
 
 import dev.latchkey.autoconfigure.internal.EventRelay;
+import dev.latchkey.autoconfigure.internal.ImportProblems;
 import dev.latchkey.autoconfigure.internal.RefreshProperties;
 import dev.latchkey.autoconfigure.key.internal.EveryBean;
 import dev.latchkey.autoconfigure.key.internal.ServedJwkSets;
@@ -53,6 +54,7 @@ final class KeysetsConfiguration {
       ConfigurableEnvironment environment,
       ListableBeanFactory beans,
       ApplicationTime time,
+      ImportProblems problems,
       EventRelay events) {
     String applicationName = environment.getProperty("spring.application.name");
     // refuse what no store accepts before one is opened, and perhaps created
@@ -73,7 +75,7 @@ final class KeysetsConfiguration {
             beans,
             new StoreContext(environment, time.clock(), null))) {
       RotationService rotation = opener.open(definitions.all().stream().map(imports::add).toList());
-      imports.report(name -> rotation.find(name).orElseThrow().status().metadata());
+      imports.report(name -> rotation.find(name).orElseThrow().status().metadata(), problems);
       imports.moveReferences(rotation);
       return logged(rotation);
     }
@@ -89,6 +91,11 @@ final class KeysetsConfiguration {
           registry.snapshot(name).generation());
     }
     return opened;
+  }
+
+  @Bean
+  ImportProblems latchkeyImportProblems() {
+    return new ImportProblems();
   }
 
   @Bean

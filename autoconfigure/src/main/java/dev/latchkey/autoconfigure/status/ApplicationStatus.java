@@ -2,6 +2,7 @@ package dev.latchkey.autoconfigure.status;
 
 import dev.latchkey.actuate.RotatingCertificates;
 import dev.latchkey.autoconfigure.internal.BackendHolder;
+import dev.latchkey.autoconfigure.internal.ImportProblems;
 import dev.latchkey.env.internal.FollowedLookups;
 import dev.latchkey.env.internal.PropertyLookups;
 import dev.latchkey.key.rotation.RotationStatus;
@@ -42,14 +43,17 @@ final class ApplicationStatus {
     return bean.getIfAvailable(() -> RotatingCertificates.NONE);
   }
 
-  /** What an operator has to do about properties that were looked up. */
-  static Supplier<List<String>> lookupProblems(
-      ObjectProvider<PropertyLookups> lookups, ObjectProvider<BackendHolder> holder) {
+  /** What an operator has to do about what startup has looked up or imported. */
+  static Supplier<List<String>> startupProblems(
+      ObjectProvider<PropertyLookups> lookups,
+      ObjectProvider<BackendHolder> holder,
+      ObjectProvider<ImportProblems> imports) {
     Optional<FollowedLookups> followed = followed(lookups);
     Supplier<List<LookupStatus>> lookedUp = lookups(lookups);
+    ImportProblems ofImports = imports.getIfAvailable(ImportProblems::new);
     BackendHolder sources = holder.getIfAvailable();
     return () -> {
-      List<String> problems = new ArrayList<>();
+      List<String> problems = new ArrayList<>(ofImports.all());
       if (sources != null) {
         sources.pinned().forEach(each -> problems.addAll(PinnedProblems.of(each, lookedUp)));
       }

@@ -7,6 +7,7 @@ import dev.latchkey.actuate.RotationEndpointWebExtension;
 import dev.latchkey.actuate.internal.RotationAudit;
 import dev.latchkey.autoconfigure.internal.BackendHolder;
 import dev.latchkey.autoconfigure.internal.ConfiguredPolicies;
+import dev.latchkey.autoconfigure.internal.ImportProblems;
 import dev.latchkey.autoconfigure.internal.StartupSummary;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import dev.latchkey.autoconfigure.secret.RotatingSecretAutoConfiguration;
@@ -54,6 +55,7 @@ public final class RotationEndpointAutoConfiguration {
       ObjectProvider<PropertyLookups> lookups,
       ObjectProvider<Backend> backend,
       ObjectProvider<BackendHolder> holder,
+      ObjectProvider<ImportProblems> imports,
       ApplicationEventPublisher events) {
     RotatingCertificates certificates = ApplicationStatus.certificates(bundles);
     return new RotationEndpoint(
@@ -61,7 +63,7 @@ public final class RotationEndpointAutoConfiguration {
         secrets,
         certificates,
         ApplicationStatus.lookups(lookups),
-        ApplicationStatus.lookupProblems(lookups, holder),
+        ApplicationStatus.startupProblems(lookups, holder, imports),
         () -> ApplicationStatus.problem(rotation, secrets, certificates, backend),
         events);
   }

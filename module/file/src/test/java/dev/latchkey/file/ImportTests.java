@@ -16,7 +16,10 @@ import com.google.crypto.tink.proto.KeyStatusType;
 import com.google.crypto.tink.proto.Keyset;
 import com.google.protobuf.ExtensionRegistryLite;
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.actuate.RotationEndpoint;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
+import dev.latchkey.autoconfigure.secret.RotatingSecretAutoConfiguration;
+import dev.latchkey.autoconfigure.status.RotationEndpointAutoConfiguration;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.live.internal.KeysetRegistry;
@@ -38,6 +41,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.actuate.autoconfigure.endpoint.EndpointAutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -203,12 +207,23 @@ class ImportTests {
 
     existing
         .withPropertyValues(PROPERTY + "=file-store:" + directory.resolve("old"))
-        .run(context -> assertThat(context).hasNotFailed());
+        .withConfiguration(
+            AutoConfigurations.of(
+                EndpointAutoConfiguration.class,
+                RotatingSecretAutoConfiguration.class,
+                RotationEndpointAutoConfiguration.class))
+        .withPropertyValues("management.endpoints.web.exposure.include=rotation")
+        .run(
+            context ->
+                assertThat(context.getBean(RotationEndpoint.class).rotation().attention())
+                    .singleElement()
+                    .asString()
+                    .contains("nothing was imported"));
 
     assertThat(output)
         .containsPattern(
             "Keyset orders exists and does NOT hold key\\(s\\) \\d+, \\d+ of file-store:")
-        .contains("needs that store and its KMS");
+        .contains("import them into a new path or table");
   }
 
   @Test

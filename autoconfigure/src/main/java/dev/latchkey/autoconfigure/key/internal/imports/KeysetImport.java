@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.crypto.tink.Aead;
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.autoconfigure.internal.ImportProblems;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetMetadata;
@@ -90,7 +91,7 @@ final class KeysetImport {
    * Reports the outcome once the keyset is open. Only its keys show whether it started with the
    * imported ones: another instance may have created it first.
    */
-  void report(KeysetMetadata held) {
+  void report(KeysetMetadata held, ImportProblems problems) {
     Set<Long> started = keyIds;
     Set<Long> missing;
     try {
@@ -110,7 +111,9 @@ final class KeysetImport {
     }
     missing.removeIf(id -> held.state(id).isPresent()); // destroyed keys included
     if (!missing.isEmpty()) {
-      reportMissing(held.name(), missing);
+      String problem = problem(held.name(), missing);
+      logger.warn("{}", problem);
+      problems.add(problem);
       return;
     }
     if (started != null) {
@@ -137,18 +140,17 @@ final class KeysetImport {
     }
   }
 
-  private void reportMissing(String keyset, Set<Long> missing) {
-    logger.warn(
-        "Keyset {} exists and does NOT hold key(s) {} of {}: nothing was imported. Keep {}. {}",
-        keyset,
-        missing.stream().map(String::valueOf).collect(Collectors.joining(", ")),
-        from,
-        from,
-        from.isStore()
-            ? "Data encrypted with these keys needs that store and its KMS: re-encrypt it with an"
-                + " application that uses them, then remove %s.import-from"
-                    .formatted(from.property())
-            : "Data encrypted with these keys needs them: import them into a keyset with another"
-                + " name, and remove %s.import-from".formatted(from.property()));
+  private String problem(String keyset, Set<Long> missing) {
+    return "Keyset %s exists and does NOT hold key(s) %s of %s: nothing was imported. Keep %s. %s"
+        .formatted(
+            keyset,
+            missing.stream().map(String::valueOf).collect(Collectors.joining(", ")),
+            from,
+            from,
+            from.isStore()
+                ? "Data encrypted with these keys needs them: import them into a new path or table."
+                    + " If no such data is needed, remove %s.import-from".formatted(from.property())
+                : "Data encrypted with these keys needs them: import them into a keyset with another"
+                    + " name, and remove %s.import-from".formatted(from.property()));
   }
 }

@@ -2,6 +2,7 @@ package dev.latchkey.autoconfigure.key.internal.imports;
 
 import com.google.crypto.tink.Aead;
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.autoconfigure.internal.ImportProblems;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.KeysetTemplate;
@@ -66,8 +67,8 @@ public final class KeysetImports implements AutoCloseable {
   }
 
   /** Reports the outcome of each import once the keysets are open. */
-  public void report(Function<String, KeysetMetadata> held) {
-    origins.forEach((name, origin) -> origin.report(held.apply(name)));
+  public void report(Function<String, KeysetMetadata> held, ImportProblems problems) {
+    origins.forEach((name, origin) -> origin.report(held.apply(name), problems));
   }
 
   /** Takes along the names of the data of each keyset that has just moved out of another store. */
@@ -138,12 +139,12 @@ public final class KeysetImports implements AutoCloseable {
       return new KeysetImport(from, store, key);
     }
 
-    void report(KeysetMetadata held) {
+    void report(KeysetMetadata held, ImportProblems problems) {
       KeysetImport done = started;
       if (done != null) {
-        done.report(held);
+        done.report(held, problems);
       } else if (from.exists()) {
-        open().report(held);
+        open().report(held, problems);
       } else {
         logger.info(
             "Keyset {} already exists: ignoring {}.import-from; remove it",
