@@ -127,7 +127,7 @@ public final class SpringCloudRefresh implements BeanPostProcessor {
       task.run();
     } catch (RuntimeException | ReflectiveOperationException ex) {
       String problem =
-          "%s after a secret changed: %s. Correct the secret, or restart the application."
+          "%s after a secret changed: %s. Correct the secret: until then, beans may lack values."
               .formatted(
                   bean.equals(OTHERS)
                       ? "Spring Cloud failed to refresh the beans"
