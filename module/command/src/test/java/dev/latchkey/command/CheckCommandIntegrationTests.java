@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
 
 class CheckCommandIntegrationTests {
 
@@ -114,6 +115,26 @@ class CheckCommandIntegrationTests {
     assertThat(check.out()).contains("renews it in time", "No problems").doesNotContain("PROBLEM");
     assertThat(check.out()).doesNotContain("secret-value");
     assertThat(check.code()).isZero();
+  }
+
+  @Test
+  void separatesThePoliciesOfVaultAndAws() throws IOException {
+    configure(
+        """
+        latchkey.keysets.orders.template: AES256_GCM
+        latchkey.aws: {region: eu-west-1}
+        app: ${ssm@shop/key#}
+        """);
+
+    Run both = Run.in(project, "policy");
+    String ofVault = Run.in(project, "policy", "--only", "vault").out();
+    String ofAws = Run.in(project, "policy", "--only", "aws").out();
+
+    assertThat(both.err()).contains("[vault, aws]", "--only");
+    assertThat(both.out()).isEqualToIgnoringNewLines(ofVault + ofAws);
+    assertThat(SERVER.policy(ofVault)).as("accepted by the server").isNotEmpty();
+    assertThat(JsonMapper.shared().readTree(ofAws).has("Statement")).isTrue();
+    assertThat(Run.in(project, "policy", "--only", "sql").err()).contains("[vault, aws]");
   }
 
   @Test

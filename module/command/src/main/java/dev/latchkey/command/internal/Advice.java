@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.springframework.boot.cloud.CloudPlatform;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -21,6 +22,8 @@ public final class Advice {
 
   /** The options that select the configuration, which every subcommand has. */
   private static final List<String> SHARED = List.of(PROFILES, PLATFORM, "--config-name", PROJECT);
+
+  private static final String ONLY = "--only";
 
   private static final String POLICY_FILE = "target/latchkey-policy.hcl";
 
@@ -73,6 +76,11 @@ public final class Advice {
     return new Advice(launcher, subcommand, changed);
   }
 
+  /** The same advice for an application whose policies may also be for other systems. */
+  public Advice forVaultAmong(String policies) {
+    return PolicyKind.in(policies).size() > 1 ? with(ONLY, PolicyKind.vault.name()) : this;
+  }
+
   /** Another subcommand, with its arguments. */
   public String command(String... arguments) {
     return line(List.of(arguments), SHARED);
@@ -96,9 +104,12 @@ public final class Advice {
       write.addAll(List.of("-namespace", namespace));
     }
     write.addAll(List.of(name, launcher.canPipe() ? "-" : POLICY_FILE));
+    List<String> repeated = Stream.concat(Stream.of(ONLY), SHARED.stream()).toList();
     return launcher.canPipe()
-        ? command("policy") + " | " + Launcher.line(write)
-        : command("policy", "--output", POLICY_FILE) + " && " + Launcher.line(write);
+        ? line(List.of("policy"), repeated) + " | " + Launcher.line(write)
+        : line(List.of("policy", "--output", POLICY_FILE), repeated)
+            + " && "
+            + Launcher.line(write);
   }
 
   /** That a directory below the project is a project of its own, and what to run for it. */

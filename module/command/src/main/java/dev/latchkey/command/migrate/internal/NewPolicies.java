@@ -74,8 +74,10 @@ public final class NewPolicies {
     if (!selected.equals(List.of(namespace, policy))) {
       Advice advice = isSelected ? project.advice() : project.advice().with(selection);
       commands.add(
-          advice.writePolicy(
-              StoreName.of(name + "-" + String.join("-", selection.names())), namespace));
+          advice
+              .forVaultAmong(policy)
+              .writePolicy(
+                  StoreName.of(name + "-" + String.join("-", selection.names())), namespace));
     }
     selected = isSelected ? List.of(namespace, policy) : selected;
     policies.computeIfAbsent(policy, text -> new ArrayList<>()).add(selection);

@@ -3,10 +3,12 @@ package dev.latchkey.command.policy.internal;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.autoconfigure.internal.ConfiguredPolicies;
 import dev.latchkey.command.internal.Console;
+import dev.latchkey.command.internal.PolicyKind;
 import dev.latchkey.command.internal.Project;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -37,6 +39,12 @@ public final class PolicyCommand implements Callable<Integer> {
       description = "File for the policy. Default: standard output.")
   private @Nullable Path output;
 
+  @Option(
+      names = "--only",
+      paramLabel = "SYSTEM",
+      description = "vault, aws or sql. Default: the policies of every system in use.")
+  private @Nullable PolicyKind only;
+
   @Override
   public Integer call() throws IOException {
     project.requireApplication();
@@ -48,7 +56,7 @@ public final class PolicyCommand implements Callable<Integer> {
           "If they are in a profile, name it with --profiles. If the files have another name than"
               + " application, name it with --config-name.");
     }
-    String policy = ConfiguredPolicies.of(role, environment);
+    String policy = selected(ConfiguredPolicies.of(role, environment));
     if (output == null) {
       console.print(policy);
     } else {
@@ -59,5 +67,21 @@ public final class PolicyCommand implements Callable<Integer> {
       Files.writeString(output, policy);
     }
     return 0;
+  }
+
+  private String selected(String policies) {
+    List<PolicyKind> kinds = PolicyKind.in(policies);
+    if (only == null) {
+      if (kinds.size() > 1) {
+        console.note("These are the policies for %s. Select one with --only.".formatted(kinds));
+      }
+      return policies;
+    }
+    if (!kinds.contains(only)) {
+      throw new LatchkeyException(
+          "There is no policy '%s' for %s".formatted(role, only),
+          "Use --only with one of %s.".formatted(kinds));
+    }
+    return only.partOf(policies);
   }
 }
