@@ -57,9 +57,12 @@ public record ConfiguredReferences(
         }
       }
     }
-    new RawProperties(environment)
-        .imports()
-        .forEach(each -> lookups.add(each.getSource().imported().path()));
+    for (ImportedPropertySource each : new RawProperties(environment).imports()) {
+      lookups.add(each.getSource().imported().path());
+      if (!each.getSource().mayBeMissing()) {
+        required.add(each.getSource().imported().path());
+      }
+    }
     Set<SecretReference> optional = new HashSet<>(lookups);
     optional.removeAll(required);
     Set<SecretReference> followed = new LinkedHashSet<>();

@@ -52,6 +52,37 @@ class CheckCommandTests {
   }
 
   @Test
+  void reportsAMissingImportUnlessItIsOptional() throws IOException {
+    configure(
+        """
+        latchkey.directory.root: %s
+        spring.config.import: ["latchkey:dir@typo", "optional:latchkey:dir@extras"]
+        """
+            .formatted(keys));
+
+    assertThat(Run.in(project, "check").out())
+        .contains("PROBLEM  dir@typo: typo does not exist", "ok       dir@extras", "Problems: 1");
+  }
+
+  @Test
+  void reportsASecretWithoutThePasswordOfItsClient() throws IOException {
+    Files.writeString(Files.createDirectory(keys.resolve("db")).resolve("passwd"), "pw");
+    Files.writeString(Files.createDirectory(keys.resolve("cache")).resolve("passwd"), "pw");
+    configure(
+        """
+        latchkey.directory.root: %s
+        latchkey.secrets: {ordersDb.reference: dir@db, cache.reference: dir@cache}
+        latchkey.datasources.dataSource.secret: ordersDb
+        latchkey.redis: {secret: cache, password-field: passwd}
+        """
+            .formatted(keys));
+
+    assertThat(Run.in(project, "check").out())
+        .contains("PROBLEM  dir@db: db has no field 'password'", "ok       dir@cache: exists")
+        .contains("Problems: 1");
+  }
+
+  @Test
   void reportsAMissingRootForEachSecret() throws IOException {
     configure(
         """

@@ -18,7 +18,7 @@ import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /** Reads and overrides the properties of a project. */
-final class Environments {
+public final class Environments {
 
   private static final List<String> OF_USER =
       List.of(
@@ -41,18 +41,19 @@ final class Environments {
   }
 
   /** The value of a property, in which unknown placeholders remain; empty if it is not set. */
-  static String text(String property, ConfigurableEnvironment environment) {
+  public static String text(String property, ConfigurableEnvironment environment) {
     return EffectiveProperty.find(property, environment)
         .map(each -> text(each, environment))
         .orElse("");
   }
 
-  static String text(ConfigurationProperty property, ConfigurableEnvironment environment) {
+  public static String text(ConfigurationProperty property, ConfigurableEnvironment environment) {
     return environment.resolvePlaceholders(property.getValue().toString()).strip();
   }
 
   /** The properties below a name that take effect. */
-  static List<ConfigurationProperty> below(String group, ConfigurableEnvironment environment) {
+  public static List<ConfigurationProperty> below(
+      String group, ConfigurableEnvironment environment) {
     ConfigurationPropertyName parent = ConfigurationPropertyName.of(group);
     return StreamSupport.stream(ConfigurationPropertySources.get(environment).spliterator(), false)
         .filter(IterableConfigurationPropertySource.class::isInstance)
