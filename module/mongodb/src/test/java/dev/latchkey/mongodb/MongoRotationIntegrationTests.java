@@ -365,7 +365,7 @@ final class MongoRotationIntegrationTests {
   void keepsItsClientWhenAVersionHasNoPassword() {
     try (Shop shop = new Shop()) {
       shop.store(Map.of("username", "incomplete"));
-      shop.refresh();
+      assertThat(shop.secret().refresh(TIMEOUT)).as("rotated").isFalse();
 
       shop.increment();
 
