@@ -12,7 +12,7 @@ REPOSITORY = os.environ.get("REPOSITORY_URL")
 # Lists and code that need a blank line or a deeper indentation here, unlike in the repository.
 NOT_RENDERED = re.compile(r"^\s*(- |\d+\. |```).*", re.MULTILINE)
 
-LINK = re.compile(r"\[([^]]*)]\(([^)#:]+)\)")
+LINK = re.compile(r"\[([^]]*)]\(([^)#:]+)(#[^)]*)?\)")
 
 
 def on_config(config):
@@ -28,7 +28,7 @@ def on_config(config):
             pages = []
             section.append({line[:-1]: pages})
         elif line.startswith("| ["):
-            title, path = LINK.search(line).groups()
+            title, path, _ = LINK.search(line).groups()
             pages.append({title: path})
     return config
 
@@ -37,11 +37,11 @@ def on_page_markdown(markdown, page, config, files):
     """Links files outside of the documentation to the repository, if its address is known."""
 
     def replace(link):
-        text, target = link.groups()
+        text, target, anchor = link.groups("")
         path = posixpath.normpath(posixpath.join("docs", posixpath.dirname(page.file.src_uri), target))
         if path.startswith("docs/"):
             return link.group()
-        return f"[{text}]({REPOSITORY}/blob/main/{path})" if REPOSITORY else f"{text} (`{path}`)"
+        return f"[{text}]({REPOSITORY}/blob/main/{path}{anchor})" if REPOSITORY else f"{text} (`{path}`)"
 
     return LINK.sub(replace, markdown)
 
