@@ -75,6 +75,11 @@ record DatabaseErrors(
     };
   }
 
+  /** H2 answers a query with its general error while another session adds the table's key. */
+  boolean mayBeConcurrentCreation(SQLException ex) {
+    return database == Dialect.H2 && ex.getErrorCode() == 50000;
+  }
+
   private boolean isTransient(SQLException ex) {
     return ex instanceof SQLTimeoutException
         || TRANSIENT.stream().anyMatch(state(ex)::startsWith)

@@ -23,7 +23,7 @@ record KeysetTable(Statements statements) {
 
   private enum State {
     MISSING,
-    WITHOUT_HEADER,
+    UNFINISHED,
     COMPLETE
   }
 
@@ -50,7 +50,8 @@ record KeysetTable(Statements statements) {
 
   /**
    * H2 and Oracle show a table that another instance is creating before they show its header row.
-   * If the row does not appear, the table was truncated, which the first read reports.
+   * If the row does not appear, the table was truncated or is unreadable, which the first read
+   * reports.
    */
   private void awaitHeader() {
     for (int left = HEADER_CHECKS; left > 0 && state() != State.COMPLETE; left--) {
@@ -84,10 +85,13 @@ record KeysetTable(Statements statements) {
         connection -> {
           try (PreparedStatement select =
               statements.prepare(connection, "SELECT 1 FROM {table} WHERE name = 'latchkey'")) {
-            return select.executeQuery().next() ? State.COMPLETE : State.WITHOUT_HEADER;
+            return select.executeQuery().next() ? State.COMPLETE : State.UNFINISHED;
           } catch (SQLException ex) {
             if (DatabaseErrors.isMissing(ex)) {
               return State.MISSING;
+            }
+            if (statements.errors().mayBeConcurrentCreation(ex)) {
+              return State.UNFINISHED;
             }
             throw ex;
           }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.mockito.AdditionalAnswers.delegatesTo;
 import static org.mockito.ArgumentMatchers.anyBoolean;
+import static org.mockito.ArgumentMatchers.anyString;
+import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.verify;
@@ -24,10 +26,14 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.ConcurrentModificationException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
+import org.h2.message.DbException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -69,6 +75,36 @@ class H2KeysetStoreTests extends JdbcContracts {
         };
 
     KeysetStore store = new JdbcKeysetStore(Databases.database(finishedLate, "unfinished"));
+
+    assertThat(store.load(new KeysetId("shop", "orders"))).isEmpty();
+  }
+
+  /** H2 fails so if another session adds the primary key while a query begins. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3})
+  void waitsWhenATableThatAnotherInstanceIsCreatingCannotBeReadYet(int failures) {
+    Databases.database(Databases.h2(), "unreadable");
+    AtomicInteger left = new AtomicInteger(failures);
+    DataSource unreadableAtFirst =
+        new DelegatingDataSource(Databases.h2()) {
+          @Override
+          public Connection getConnection() throws SQLException {
+            Connection real = super.getConnection();
+            Connection connection = mock(Connection.class, delegatesTo(real));
+            doAnswer(
+                    call -> {
+                      if (left.getAndDecrement() > 0) {
+                        throw DbException.toSQLException(new ConcurrentModificationException());
+                      }
+                      return real.prepareStatement(call.getArgument(0));
+                    })
+                .when(connection)
+                .prepareStatement(anyString());
+            return connection;
+          }
+        };
+
+    KeysetStore store = new JdbcKeysetStore(Databases.database(unreadableAtFirst, "unreadable"));
 
     assertThat(store.load(new KeysetId("shop", "orders"))).isEmpty();
   }
