@@ -119,6 +119,7 @@ final class RabbitSecretIntegrationTests {
                 "logging.level.dev.latchkey=trace"),
             Application.class,
             Shop.class)) {
+      QuietConsole.exceptFor(PASSWORD);
       Orders orders = application.getBean(Orders.class);
       Publisher publisher = new Publisher(application.getBean(RabbitTemplate.class), orders);
       publisher.start();
