@@ -124,6 +124,29 @@ class AuthoritiesIntegrationTests {
     }
   }
 
+  @Test
+  void warnsOfARootThatOnlyATrustedMountKnows() {
+    String roots = root("Old", "10h");
+    permitLongerLeaves(roots);
+    Pki own = new Pki(server, roots, Pki.mount(server));
+    String withRoot = sign(roots, newKey(own.mount(), "Services"), "Services", "100h");
+    importAll(own.mount(), withRoot.substring(0, withRoot.lastIndexOf("-----BEGIN")));
+    own.role("shop", Map.of("key_type", "ec"));
+    server.post(
+        roots + "/root/generate/internal",
+        Map.of("common_name", "Next", "key_type", "ec", "ttl", "500h"));
+    Map<String, Object> properties = own.properties("web");
+    properties.put("latchkey.certificates.web.trust-mounts", roots);
+
+    try (Application application = Application.start(properties)) {
+      assertThat(application.status("web").problems())
+          .singleElement()
+          .asString()
+          .containsPattern("CA CN=Old .* expires at");
+      assertThat(minutes(application, "web", "remaining")).isBetween(540.0, 600.0);
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void explainsARoleWhoseIssuerIsGoneAndRecoversByItsAdvice(boolean isRevoked) throws Exception {

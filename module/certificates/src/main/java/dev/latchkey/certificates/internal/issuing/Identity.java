@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A private key with its certificate. Not a record, whose text would show the key. */
@@ -63,6 +64,12 @@ public final class Identity {
   /** Its issuer, followed by those above it, as far as the authority knows them. */
   public List<X509Certificate> cas() {
     return chain.subList(1, chain.size());
+  }
+
+  /** Its {@link #cas() CAs}, followed by those that complete a chain which ends below its root. */
+  public List<X509Certificate> cas(List<X509Certificate> known) {
+    List<X509Certificate> above = CertificatePath.of(chain.get(chain.size() - 1), known);
+    return Stream.concat(cas().stream(), above.stream().skip(1)).toList();
   }
 
   /** Why the certificate may not last as long as it says, with the fix; or null. */

@@ -160,7 +160,7 @@ final class ManagedBundle {
   List<CaEnd> caEnds() {
     Map<X509Certificate, CaEnd> ends = new LinkedHashMap<>();
     Stream.concat(
-            Stream.ofNullable(renewal).flatMap(each -> each.caEnds().stream()),
+            Stream.ofNullable(renewal).flatMap(each -> each.caEnds(trusted).stream()),
             mounts.stream().flatMap(each -> each.end().stream()))
         .forEach(each -> ends.putIfAbsent(each.ca(), each));
     return List.copyOf(ends.values());

@@ -15,6 +15,7 @@ import dev.latchkey.follow.internal.Pacing;
 import dev.latchkey.follow.internal.Step;
 import dev.latchkey.internal.DurationText;
 import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -263,10 +264,14 @@ final class Renewal implements Followed {
     return state;
   }
 
-  /** The ends of the CAs in the chain of the current certificate. */
-  List<CaEnd> caEnds() {
+  /**
+   * The ends of the CAs in the chain of the current certificate.
+   *
+   * @param trusted may contain a root that the signing mount does not know
+   */
+  List<CaEnd> caEnds(List<X509Certificate> trusted) {
     Identity current = state.identity();
-    return current.cas().stream()
+    return current.cas(trusted).stream()
         .map(ca -> CaEnd.inChain(ca, current.lifetime(), request.mount()))
         .toList();
   }
