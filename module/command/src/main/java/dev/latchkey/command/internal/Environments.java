@@ -28,7 +28,7 @@ public final class Environments {
   private Environments() {}
 
   /** A copy in which properties or variables have other values. */
-  static ConfigurableEnvironment overridden(
+  public static ConfigurableEnvironment overridden(
       ConfigurableEnvironment environment, Map<String, Object> values) {
     ConfigurableEnvironment copy = new AbstractEnvironment() {};
     MutablePropertySources sources = copy.getPropertySources();

@@ -119,9 +119,21 @@ public record ImportFrom(
           "Remove it. If the KMS of the store is not the default, describe it under %s.import.kms."
               .formatted(property));
     }
-    if (kind == Kind.FILE || kind == Kind.FILE_STORE) {
+    if (hasPath()) {
       Path ignored = path();
     }
+  }
+
+  boolean hasPath() {
+    return kind == Kind.FILE || kind == Kind.FILE_STORE;
+  }
+
+  /** The source of an application with another working directory than this process. */
+  ImportFrom startedIn(Path directory) {
+    return hasPath()
+        ? new ImportFrom(
+            property, kind, directory.resolve(path()).toString(), key, associatedData, settings)
+        : this;
   }
 
   Path path() {

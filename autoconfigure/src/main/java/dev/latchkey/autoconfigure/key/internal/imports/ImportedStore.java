@@ -68,6 +68,16 @@ final class ImportedStore implements AutoCloseable {
     }
   }
 
+  /** Whether it can be read, whatever it contains. */
+  boolean opens(KeysetId keyset) {
+    try {
+      Optional<KeysetSnapshot> ignored = find(keyset);
+      return true;
+    } catch (LatchkeyException ex) {
+      return false;
+    }
+  }
+
   /**
    * The names of the data that was registered for a keyset.
    *

@@ -87,17 +87,24 @@ final class KeysetImport {
     return moved.metadata().keys().stream().map(KeyMetadata::id).collect(Collectors.toSet());
   }
 
+  /** The IDs of the imported keys that a keyset does not hold, not even as destroyed ones. */
+  Set<Long> missingIn(KeysetMetadata held) {
+    Set<Long> started = keyIds;
+    Set<Long> missing =
+        new TreeSet<>(
+            started != null ? started : readKeyIds(new KeysetId(held.owner(), held.name())));
+    missing.removeIf(id -> held.state(id).isPresent());
+    return missing;
+  }
+
   /**
    * Reports the outcome once the keyset is open. Only its keys show whether it started with the
    * imported ones: another instance may have created it first.
    */
   void report(KeysetMetadata held, ImportProblems problems) {
-    Set<Long> started = keyIds;
     Set<Long> missing;
     try {
-      missing =
-          new TreeSet<>(
-              started != null ? started : readKeyIds(new KeysetId(held.owner(), held.name())));
+      missing = missingIn(held);
     } catch (RuntimeException ex) {
       logger.warn(
           "Keyset {} already exists; could not check whether it holds the keys of {}: {}. Keep {}"
@@ -109,14 +116,13 @@ final class KeysetImport {
           from.property());
       return;
     }
-    missing.removeIf(id -> held.state(id).isPresent()); // destroyed keys included
     if (!missing.isEmpty()) {
       String problem = problem(held.name(), missing);
       logger.warn("{}", problem);
       problems.add(problem);
       return;
     }
-    if (started != null) {
+    if (keyIds != null) {
       logger.info(
           "Keyset {} starts with the keys of {}. Remove {}.import-from",
           held.name(),

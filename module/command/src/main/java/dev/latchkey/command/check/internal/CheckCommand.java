@@ -95,7 +95,7 @@ public final class CheckCommand implements Callable<Integer> {
       }
       for (Keyset each : ConfiguredPolicies.accessIn(environment, backend.shared()).keysets()) {
         Access access = new Access(List.of(each), List.of());
-        ImportedKeys imported = new ImportedKeys(each.id(), project, environment);
+        ImportedKeys imported = new ImportedKeys(each, project, environment);
         check(
             "keyset " + each.id().name(), access, connections, () -> load(each, imported, backend));
       }

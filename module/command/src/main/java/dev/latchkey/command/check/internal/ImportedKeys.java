@@ -1,35 +1,46 @@
 package dev.latchkey.command.check.internal;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.annotation.internal.ConfiguredKeysets;
+import dev.latchkey.autoconfigure.internal.ConfiguredPolicies;
 import dev.latchkey.autoconfigure.internal.UnnamedApplication;
+import dev.latchkey.autoconfigure.key.internal.imports.ImportFrom;
+import dev.latchkey.autoconfigure.key.internal.imports.ImportRehearsal;
+import dev.latchkey.command.internal.Environments;
 import dev.latchkey.command.internal.Project;
-import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetMetadata;
+import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.document.internal.KeysetRepository;
-import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.store.Backend;
-import java.nio.file.Path;
-import java.util.List;
+import dev.latchkey.store.StoreContext;
+import dev.latchkey.store.StorePolicies.Keyset;
+import java.time.Clock;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.ConfigurableEnvironment;
 
-/**
- * Determines where the keys of a keyset come from. Of the sources of an import, it opens only an
- * embedded store: the others need beans or logins of the application.
- */
-record ImportedKeys(KeysetId keyset, Project project, ConfigurableEnvironment environment) {
+/** Determines where the keys of a keyset come from. */
+record ImportedKeys(Keyset keyset, Project project, ConfigurableEnvironment environment) {
 
-  private static final String EMBEDDED = "file-store:";
-
-  /** What the first startup does in the application's store. */
+  /**
+   * What the first startup does in the application's store.
+   *
+   * @throws LatchkeyException if it would fail to import the keyset
+   */
   String origin(Backend store) {
-    if (source().isPresent()) {
-      return "imported by the first startup";
+    if (text("import-from").isPresent()) {
+      return rehearsal().filter(it -> it.start(keyset.id(), template())).isPresent()
+          ? "imported by the first startup"
+          : "imported by the first startup; whether that will succeed is not checked";
     }
-    return !store.type().equals("file") && keysIn(project.embeddedStore(environment)).isPresent()
-        ? "created by the first startup, with other keys than the embedded store has. To keep those, set %s"
-            .formatted(property())
+    return !store.type().equals("file") && isInEmbeddedStore()
+        ? "created by the first startup, with other keys than the embedded store has. To keep those, set %s.import-from"
+            .formatted(prefix())
         : "created by the first startup";
   }
 
@@ -39,48 +50,67 @@ record ImportedKeys(KeysetId keyset, Project project, ConfigurableEnvironment en
    * @throws LatchkeyException if the keyset lacks keys of its source
    */
   String requireIn(KeysetMetadata held) {
-    if (source().isEmpty()) {
+    if (text("import-from").isEmpty()) {
       return "";
     }
-    Optional<List<KeyMetadata>> keys =
-        source()
-            .filter(each -> each.startsWith(EMBEDDED))
-            .map(
-                each ->
-                    project.directory().resolve(each.replaceFirst("^" + EMBEDDED + "(//)?", "")))
-            .flatMap(this::keysIn);
-    if (keys.isEmpty()) {
+    Optional<Set<Long>> missing = rehearsal().flatMap(it -> it.missingIn(held));
+    if (missing.isEmpty()) {
       return "; whether it has the keys of import-from is not checked";
     }
-    if (keys.get().stream().anyMatch(key -> held.state(key.id()).isEmpty())) {
+    if (!missing.get().isEmpty()) {
       throw new LatchkeyException(
-          "it exists with other keys than those of %s, so nothing is imported"
-              .formatted(property()),
-          "Data of the embedded store's keys does not decrypt. Keep that store, and import into a"
-              + " new path or table. If no such data is needed, remove the property.");
+          "it exists with other keys than those of %s.import-from, so nothing is imported"
+              .formatted(prefix()),
+          "Data of those keys does not decrypt. Keep them, and import them into a new keyset, path"
+              + " or table. If no such data is needed, remove the property.");
     }
     return "; it has the keys of import-from";
   }
 
-  /** Empty if they cannot be read here, which does not keep the application from starting. */
-  private Optional<List<KeyMetadata>> keysIn(Path directory) {
-    try (Backend store = project.openEmbedded(directory)) {
+  private boolean isInEmbeddedStore() {
+    try (Backend store = project.openEmbedded(project.embeddedStore(environment))) {
       KeysetRepository keysets = new KeysetRepository(store.keysets(), store.keyEncryptionKeys());
-      return keysets
-          .load(keyset, null)
-          .or(() -> keysets.load(new KeysetId(UnnamedApplication.OWNER, keyset.name()), null))
-          .map(reading -> reading.snapshot().metadata().keys());
+      KeysetId unnamed = new KeysetId(UnnamedApplication.OWNER, keyset.id().name());
+      return keysets.load(keyset.id(), null).or(() -> keysets.load(unnamed, null)).isPresent();
     } catch (LatchkeyException ex) {
-      return Optional.empty();
+      return false; // there is none, or it is in use
     }
   }
 
-  private Optional<String> source() {
-    return EffectiveProperty.find(property(), environment)
-        .map(each -> environment.resolvePlaceholders(each.getValue().toString()));
+  /** Empty if the source has a placeholder that only the application can resolve. */
+  private Optional<ImportRehearsal> rehearsal() {
+    ConfigurableEnvironment withoutServer =
+        Environments.overridden(environment, Map.of("latchkey.vault.uri", ""));
+    StoreContext context = new StoreContext(withoutServer, Clock.systemUTC(), null);
+    return text("import-from")
+        .filter(source -> !source.contains("${"))
+        .flatMap(
+            source ->
+                ImportFrom.of(
+                    prefix(),
+                    source,
+                    text("import-key").orElse(null),
+                    text("import-associated-data").orElse(null),
+                    bind("import", Bindable.mapOf(String.class, String.class)).orElse(Map.of()),
+                    keyset.access().owns()))
+        .map(from -> new ImportRehearsal(from, project.directory(), context));
   }
 
-  private String property() {
-    return "latchkey.keysets.%s.import-from".formatted(keyset.name());
+  private Optional<String> text(String name) {
+    return bind(name, Bindable.of(String.class));
+  }
+
+  private <T> Optional<T> bind(String name, Bindable<T> type) {
+    Binder binder = Binder.get(ConfiguredPolicies.withoutLookups(environment));
+    return Optional.ofNullable(binder.bind(prefix() + "." + name, type).orElse(null));
+  }
+
+  private KeysetTemplate template() {
+    ConfiguredKeysets all = ConfiguredKeysets.from(ConfiguredPolicies.withoutLookups(environment));
+    return Objects.requireNonNull(all.keysets().get(keyset.id().name())).template();
+  }
+
+  private String prefix() {
+    return "latchkey.keysets." + keyset.id().name();
   }
 }

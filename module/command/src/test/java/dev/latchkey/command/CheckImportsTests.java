@@ -1,0 +1,123 @@
+package dev.latchkey.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.crypto.tink.InsecureSecretKeyAccess;
+import com.google.crypto.tink.KeysetHandle;
+import com.google.crypto.tink.RegistryConfiguration;
+import com.google.crypto.tink.TinkJsonProtoKeysetFormat;
+import com.google.crypto.tink.aead.AeadConfig;
+import com.google.crypto.tink.aead.PredefinedAeadParameters;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.GeneralSecurityException;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What {@code check} says of a keyset that the first startup imports. */
+class CheckImportsTests {
+
+  @TempDir private Path project;
+  @TempDir private Path keys;
+
+  @BeforeEach
+  void createSources() throws GeneralSecurityException, IOException {
+    createStore("old", "orders");
+    createStore("other", "tokens");
+    AeadConfig.register();
+    String keyset =
+        TinkJsonProtoKeysetFormat.serializeKeyset(
+            KeysetHandle.generateNew(
+                PredefinedAeadParameters.AES256_GCM, RegistryConfiguration.get()),
+            RegistryConfiguration.get(),
+            InsecureSecretKeyAccess.get());
+    write("orders.json", keyset, "rw-------");
+    write("open.json", keyset, "rw-r--r--");
+    write("notes.txt", "canary", "rw-------");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"file:orders.json", "file-store:old"})
+  void acceptsASourceWithTheKeyset(String source) throws IOException {
+    assertThat(check("AES256_GCM", source).out().lines())
+        .contains("ok       keyset orders: imported by the first startup", "No problems");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "AES256_GCM, file:typo.json, typo.json does not exist",
+    "AES256_GCM, file-store:typo, typo does not exist",
+    "AES256_GCM, file:open.json, accessible to other users",
+    "AES256_GCM, file:notes.txt, not a Tink keyset",
+    "AES256_GCM, file-store:other, does not contain keyset shop/orders",
+    "AES256_GCM, canary, Invalid latchkey.keysets.orders.import-from",
+    "HMAC_SHA256_256BITTAG, file-store:old, has other primitives",
+    "HMAC_SHA256_256BITTAG, file:orders.json, HMAC_SHA256_256BITTAG"
+  })
+  void reportsASourceThatStartupRefuses(String template, String source, String problem)
+      throws IOException {
+    Run check = check(template, source);
+
+    assertThat(check.out()).contains("PROBLEM  keyset orders: ", problem).doesNotContain("canary");
+    assertThat(check.code()).isOne();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"classpath:orders.json", "jdbc:", "file:${OLD_KEYS}", "${OLD_KEYS}"})
+  void saysThatItDoesNotCheckWhatOnlyTheApplicationCanOpen(String source) throws IOException {
+    assertThat(check("AES256_GCM", source).out()).contains("is not checked", "No problems");
+  }
+
+  @Test
+  void saysThatItDoesNotCheckAStoreWhoseKeyIsElsewhere() throws IOException {
+    Files.delete(keys.resolve("store.key"));
+
+    assertThat(check("AES256_GCM", "file-store:old").out())
+        .contains("is not checked", "No problems");
+    assertThat(keys).isEmptyDirectory();
+  }
+
+  @Test
+  void reportsAFileThatIsIgnoredBecauseTheKeysetExists() throws IOException {
+    Run check = check("file", "AES256_GCM", "file:orders.json");
+
+    assertThat(check.out()).contains("PROBLEM  keyset orders: it exists with other keys");
+  }
+
+  private Run check(String template, String source) throws IOException {
+    return check("memory", template, source);
+  }
+
+  private Run check(String store, String template, String source) throws IOException {
+    Files.writeString(
+        project.resolve("application.yml"),
+        """
+        spring.application.name: shop
+        latchkey.store: {type: %s, file: {directory: old, key: '%s'}}
+        latchkey.keysets.orders: {template: %s, import-from: '%s'}
+        """
+            .formatted(store, keys.resolve("store.key"), template, source));
+    return Run.in(project, "check");
+  }
+
+  private void write(String name, String text, String mode) throws IOException {
+    Files.setPosixFilePermissions(
+        Files.writeString(project.resolve(name), text), PosixFilePermissions.fromString(mode));
+  }
+
+  private void createStore(String directory, String keyset) {
+    FirstStartup.createKeysets(
+        Map.of(
+            "latchkey.store.type", "file",
+            "latchkey.store.file.directory", project.resolve(directory).toString(),
+            "latchkey.store.file.key", keys.resolve("store.key").toString()),
+        keyset);
+  }
+}
