@@ -33,7 +33,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
+import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
+import org.assertj.core.util.Throwables;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -78,6 +81,30 @@ class ImportTests {
 
     inMemory(PROPERTY + "=file:" + file)
         .run(context -> assertThat(decrypt(context, ciphertext)).isEqualTo(PLAINTEXT));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"file:", "classpath:", "file-store:"})
+  void showsNoKeysetThatStandsWhereItsPathBelongs(String kind) {
+    String keyset = new String(json(old), UTF_8);
+    List<String> pasted = new ArrayList<>(List.of(keyset, keyset.replace("/", "\\/")));
+    for (String shift : List.of("", " ", "  ")) {
+      pasted.add(Base64.getEncoder().encodeToString((shift + keyset).getBytes(UTF_8)));
+      pasted.add(Base64.getMimeEncoder().encodeToString((shift + keyset).getBytes(UTF_8)));
+    }
+
+    for (String each : pasted) {
+      inMemory(PROPERTY + "=" + kind + each)
+          .run(
+              context ->
+                  assertThat(context)
+                      .getFailure()
+                      .hasStackTraceContaining("Invalid " + PROPERTY)
+                      .satisfies(
+                          failure ->
+                              assertThat(Throwables.getStackTrace(failure))
+                                  .doesNotContain(each.substring(0, 20))));
+    }
   }
 
   @Test

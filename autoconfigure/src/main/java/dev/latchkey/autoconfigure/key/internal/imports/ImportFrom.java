@@ -68,6 +68,9 @@ public record ImportFrom(
       refuseAlone(property + ".import-associated-data", associatedData, property);
       return Optional.empty();
     }
+    if (PastedKeyset.isIn(value)) {
+      throw invalid(property);
+    }
     Kind kind =
         Arrays.stream(Kind.values())
             .filter(
@@ -172,7 +175,8 @@ public record ImportFrom(
 
   /** A text with the names under which this application sets the properties of the store. */
   String named(String text) {
-    return text.replaceAll("latchkey\\.(kms|vault)\\.", property + ".import.$1.");
+    return text.replaceAll(
+        "latchkey\\.(kms\\.|vault\\.|store\\.file\\.key)", property + ".import.$1");
   }
 
   /** Whether reading the source is enough to have the keys. */

@@ -23,6 +23,11 @@ record ImportedResource(ImportFrom from) {
 
   /** All bytes; the caller wipes them after use. */
   byte[] read() {
+    if (from.kind() == ImportFrom.Kind.FILE && Files.isDirectory(from.path())) {
+      throw new LatchkeyException(
+          "%s is a directory".formatted(from),
+          "Name the file of a Tink keyset. For an embedded store, write 'file-store:'.");
+    }
     try {
       if (from.kind() == ImportFrom.Kind.FILE && from.inTheClear()) {
         refuseWhenOpenToOthers(from.path());
@@ -33,6 +38,9 @@ record ImportedResource(ImportFrom from) {
           throw new LatchkeyException(
               "%s is larger than any Tink keyset (1 MiB)".formatted(from),
               "Name the file of a Tink keyset.");
+        }
+        if (bytes.length == 0) {
+          throw new LatchkeyException("%s is empty".formatted(from), "Put the keyset there.");
         }
         return bytes;
       }
