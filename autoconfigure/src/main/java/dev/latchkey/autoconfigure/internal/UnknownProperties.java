@@ -14,9 +14,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
@@ -54,6 +56,11 @@ public final class UnknownProperties implements BeanDefinitionRegistryPostProces
   /** As in {@code LATCHKEY_KEYSETS_ORDERS_ROTATION_PERIOD}, which can be nothing else. */
   private static final int ELEMENTS_OF_GROUP = 5;
 
+  /** No module adds properties to these groups, except those of a store to import from. */
+  private static final Pattern IN_OWN_GROUP =
+      Pattern.compile(
+          "latchkey\\.(keysets|secrets|lookups|refresh|rotation)\\.(?!.*\\.import\\.).+");
+
   private final Environment environment;
 
   private final SingletonSupplier<KnownProperties> known;
@@ -88,6 +95,30 @@ public final class UnknownProperties implements BeanDefinitionRegistryPostProces
             refused.add(name);
           }
         });
+    refuse(refused);
+  }
+
+  /**
+   * Refuses what startup would refuse with any modules, for a command that has other ones. It
+   * ignores environment variables.
+   */
+  public void refuseInOwnGroups() {
+    if (known.obtain().all().isEmpty()) {
+      return;
+    }
+    refuse(
+        StreamSupport.stream(ConfigurationPropertySources.get(environment).spliterator(), false)
+            .filter(
+                each -> !(each.getUnderlyingSource() instanceof SystemEnvironmentPropertySource))
+            .filter(IterableConfigurationPropertySource.class::isInstance)
+            .flatMap(each -> ((IterableConfigurationPropertySource) each).stream())
+            .filter(name -> IN_OWN_GROUP.matcher(name.toString()).matches())
+            .filter(name -> !known.obtain().contains(withoutIndex(name)))
+            .distinct()
+            .toList());
+  }
+
+  private void refuse(List<ConfigurationPropertyName> refused) {
     if (!refused.isEmpty()) {
       PropertyHints hints = new PropertyHints(known.obtain());
       throw new UnknownPropertyException(

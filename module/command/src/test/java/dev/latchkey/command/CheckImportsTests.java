@@ -40,11 +40,12 @@ class CheckImportsTests {
             InsecureSecretKeyAccess.get());
     write("orders.json", keyset, "rw-------");
     write("open.json", keyset, "rw-r--r--");
+    write("empty.json", "", "rw-------");
     write("notes.txt", "canary", "rw-------");
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"file:orders.json", "file-store:old"})
+  @ValueSource(strings = {"file:orders.json", "file-store:old", "file:${user.dir}/orders.json"})
   void acceptsASourceWithTheKeyset(String source) throws IOException {
     assertThat(check("AES256_GCM", source).out().lines())
         .contains("ok       keyset orders: imported by the first startup", "No problems");
@@ -52,8 +53,10 @@ class CheckImportsTests {
 
   @ParameterizedTest
   @CsvSource({
-    "AES256_GCM, file:typo.json, typo.json does not exist",
-    "AES256_GCM, file-store:typo, typo does not exist",
+    "AES256_GCM, file:typo.json, typo.json' does not exist",
+    "AES256_GCM, file-store:typo, typo' does not exist",
+    "AES256_GCM, file:empty.json, is empty",
+    "AES256_GCM, file:old, is a directory",
     "AES256_GCM, file:open.json, accessible to other users",
     "AES256_GCM, file:notes.txt, not a Tink keyset",
     "AES256_GCM, file-store:other, does not contain keyset shop/orders",
@@ -80,7 +83,7 @@ class CheckImportsTests {
     Files.delete(keys.resolve("store.key"));
 
     assertThat(check("AES256_GCM", "file-store:old").out())
-        .contains("is not checked", "No problems");
+        .contains("is not checked: ", "store.key", "No problems");
     assertThat(keys).isEmptyDirectory();
   }
 
@@ -89,6 +92,39 @@ class CheckImportsTests {
     Run check = check("file", "AES256_GCM", "file:orders.json");
 
     assertThat(check.out()).contains("PROBLEM  keyset orders: it exists with other keys");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "orders.import-form, Did you mean 'latchkey.keysets.orders.import-from'?",
+    "orders.rotation.perod, Did you mean 'latchkey.keysets.orders.rotation.period'?",
+    "orders.import-key, 'import-key is set, but'"
+  })
+  void reportsAPropertyThatStartupRefuses(String property, String problem) throws IOException {
+    Run check = checkWith("latchkey.keysets.%s=canary".formatted(property));
+
+    assertThat(check.out()).contains("PROBLEM", problem).doesNotContain("canary");
+    assertThat(check.code()).isOne();
+  }
+
+  @Test
+  void acceptsPropertiesOfModulesThatTheCommandLacks() throws IOException {
+    Run check =
+        checkWith(
+            """
+            latchkey.keysets.orders.import-from=jdbc:
+            latchkey.keysets.orders.import.store.jdbc.table=old_keysets
+            latchkey.security.jwt.keyset=tokens
+            """);
+
+    assertThat(check.out()).contains("No problems");
+  }
+
+  private Run checkWith(String properties) throws IOException {
+    Files.writeString(
+        project.resolve("application.properties"),
+        "latchkey.store.type=memory\nlatchkey.keysets.orders.template=AES256_GCM\n" + properties);
+    return Run.in(project, "check");
   }
 
   private Run check(String template, String source) throws IOException {

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
 
 /**
@@ -33,39 +33,47 @@ public final class ImportRehearsal {
   /**
    * Starts a keyset with the imported keys.
    *
-   * @return false if the source cannot be opened here
+   * @return why that is not possible here, though startup may succeed; empty if it is
    * @throws LatchkeyException if startup would fail on this machine
    */
-  public boolean start(KeysetId keyset, KeysetTemplate template) {
+  public Optional<String> start(KeysetId keyset, KeysetTemplate template) {
     if (from.hasPath() && !from.exists()) {
       throw new LatchkeyException(
-          "%s.import-from: %s does not exist".formatted(from.property(), from),
+          "%s.import-from: '%s' does not exist".formatted(from.property(), from),
           "Correct the property, or run the command where the application runs.");
     }
-    Optional<KeysetEditor> started = with(keyset, it -> it.start(keyset, template, Duration.ZERO));
-    return started.isPresent();
+    if (!isOpenable()) {
+      return Optional.of("only the application can open " + from);
+    }
+    try (ImportedStore store = store()) {
+      Optional<String> obstacle = store == null ? Optional.empty() : store.whyUnreadable(keyset);
+      if (obstacle.isEmpty()) {
+        KeysetEditor ignored =
+            new KeysetImport(from, store, null).start(keyset, template, Duration.ZERO);
+      }
+      return obstacle;
+    }
   }
 
   /** The IDs of the source's keys that a keyset lacks; empty if they cannot be read here. */
   public Optional<Set<Long>> missingIn(KeysetMetadata held) {
-    try {
-      return with(new KeysetId(held.owner(), held.name()), it -> it.missingIn(held));
+    if (!isOpenable()) {
+      return Optional.empty();
+    }
+    try (ImportedStore store = store()) {
+      return Optional.of(new KeysetImport(from, store, null).missingIn(held));
     } catch (LatchkeyException ex) {
       return Optional.empty(); // startup only warns, since the keyset exists
     }
   }
 
-  private <T> Optional<T> with(KeysetId keyset, Function<KeysetImport, T> use) {
-    if (!from.hasPath() || from.key() != null) {
-      return Optional.empty();
-    }
-    if (!from.isStore()) {
-      return Optional.of(use.apply(new KeysetImport(from, null, null)));
-    }
-    try (ImportedStore store = new ImportedStore(from, context, new StaticListableBeanFactory())) {
-      return store.opens(keyset)
-          ? Optional.of(use.apply(new KeysetImport(from, store, null)))
-          : Optional.empty();
-    }
+  private boolean isOpenable() {
+    return from.hasPath() && from.key() == null;
+  }
+
+  private @Nullable ImportedStore store() {
+    return from.isStore()
+        ? new ImportedStore(from, context, new StaticListableBeanFactory())
+        : null;
   }
 }

@@ -68,13 +68,13 @@ final class ImportedStore implements AutoCloseable {
     }
   }
 
-  /** Whether it can be read, whatever it contains. */
-  boolean opens(KeysetId keyset) {
+  /** Why it cannot be read; empty if it can, whatever it contains. */
+  Optional<String> whyUnreadable(KeysetId keyset) {
     try {
       Optional<KeysetSnapshot> ignored = find(keyset);
-      return true;
+      return Optional.empty();
     } catch (LatchkeyException ex) {
-      return false;
+      return Optional.of(from.named(String.valueOf(ex.getMessage())));
     }
   }
 

@@ -3,6 +3,7 @@ package dev.latchkey.command.check.internal;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.autoconfigure.internal.ConfiguredPolicies;
+import dev.latchkey.autoconfigure.internal.UnknownProperties;
 import dev.latchkey.autoconfigure.internal.check.ModuleChecks;
 import dev.latchkey.command.internal.Advice;
 import dev.latchkey.command.internal.Console;
@@ -60,6 +61,13 @@ public final class CheckCommand implements Callable<Integer> {
     ConfigurableEnvironment environment = project.environment();
     namespace = Project.namespace(environment);
     ConfiguredReferences references = ConfiguredReferences.in(environment);
+    check(
+        "properties",
+        () -> {
+          new UnknownProperties(references.environment(), getClass().getClassLoader())
+              .refuseInOwnGroups();
+          return "";
+        });
     List<ModuleChecks.Check> ofModules = ModuleChecks.in(references.environment());
     if (usesStore(environment, references) || !ofModules.isEmpty()) {
       checkStore(environment, references, ofModules);

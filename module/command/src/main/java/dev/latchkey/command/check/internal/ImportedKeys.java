@@ -33,10 +33,14 @@ record ImportedKeys(Keyset keyset, Project project, ConfigurableEnvironment envi
    * @throws LatchkeyException if it would fail to import the keyset
    */
   String origin(Backend store) {
+    Optional<ImportRehearsal> rehearsal = rehearsal();
     if (text("import-from").isPresent()) {
-      return rehearsal().filter(it -> it.start(keyset.id(), template())).isPresent()
-          ? "imported by the first startup"
-          : "imported by the first startup; whether that will succeed is not checked";
+      return "imported by the first startup"
+          + rehearsal
+              .map(it -> it.start(keyset.id(), template()))
+              .orElse(Optional.of("import-from has a placeholder without a value"))
+              .map("; whether that will succeed is not checked: "::concat)
+              .orElse("");
     }
     return !store.type().equals("file") && isInEmbeddedStore()
         ? "created by the first startup, with other keys than the embedded store has. To keep those, set %s.import-from"
@@ -50,10 +54,11 @@ record ImportedKeys(Keyset keyset, Project project, ConfigurableEnvironment envi
    * @throws LatchkeyException if the keyset lacks keys of its source
    */
   String requireIn(KeysetMetadata held) {
+    Optional<ImportRehearsal> rehearsal = rehearsal();
     if (text("import-from").isEmpty()) {
       return "";
     }
-    Optional<Set<Long>> missing = rehearsal().flatMap(it -> it.missingIn(held));
+    Optional<Set<Long>> missing = rehearsal.flatMap(it -> it.missingIn(held));
     if (missing.isEmpty()) {
       return "; whether it has the keys of import-from is not checked";
     }
@@ -77,22 +82,26 @@ record ImportedKeys(Keyset keyset, Project project, ConfigurableEnvironment envi
     }
   }
 
-  /** Empty if the source has a placeholder that only the application can resolve. */
+  /**
+   * Empty without a source, or if it has a placeholder that only the application can resolve.
+   *
+   * @throws LatchkeyException if startup would refuse the properties of the import
+   */
   private Optional<ImportRehearsal> rehearsal() {
+    Optional<String> source = text("import-from");
+    if (source.filter(it -> it.contains("${")).isPresent()) {
+      return Optional.empty();
+    }
     ConfigurableEnvironment withoutServer =
         Environments.overridden(environment, Map.of("latchkey.vault.uri", ""));
     StoreContext context = new StoreContext(withoutServer, Clock.systemUTC(), null);
-    return text("import-from")
-        .filter(source -> !source.contains("${"))
-        .flatMap(
-            source ->
-                ImportFrom.of(
-                    prefix(),
-                    source,
-                    text("import-key").orElse(null),
-                    text("import-associated-data").orElse(null),
-                    bind("import", Bindable.mapOf(String.class, String.class)).orElse(Map.of()),
-                    keyset.access().owns()))
+    return ImportFrom.of(
+            prefix(),
+            source.orElse(null),
+            text("import-key").orElse(null),
+            text("import-associated-data").orElse(null),
+            bind("import", Bindable.mapOf(String.class, String.class)).orElse(Map.of()),
+            keyset.access().owns())
         .map(from -> new ImportRehearsal(from, project.directory(), context));
   }
 
@@ -101,7 +110,9 @@ record ImportedKeys(Keyset keyset, Project project, ConfigurableEnvironment envi
   }
 
   private <T> Optional<T> bind(String name, Bindable<T> type) {
-    Binder binder = Binder.get(ConfiguredPolicies.withoutLookups(environment));
+    ConfigurableEnvironment inProject =
+        Environments.overridden(environment, Map.of("user.dir", project.directory().toString()));
+    Binder binder = Binder.get(ConfiguredPolicies.withoutLookups(inProject));
     return Optional.ofNullable(binder.bind(prefix() + "." + name, type).orElse(null));
   }
 
