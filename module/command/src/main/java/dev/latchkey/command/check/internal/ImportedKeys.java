@@ -23,9 +23,27 @@ import java.util.Set;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.Environment;
 
 /** Determines where the keys of a keyset come from. */
-record ImportedKeys(Keyset keyset, Project project, ConfigurableEnvironment environment) {
+final class ImportedKeys {
+
+  private final Keyset keyset;
+  private final Project project;
+  private final ConfigurableEnvironment environment;
+
+  /** As the application sees them in its directory, with references to secrets as written. */
+  private final Environment properties;
+
+  ImportedKeys(Keyset keyset, Project project, ConfigurableEnvironment environment) {
+    this.keyset = keyset;
+    this.project = project;
+    this.environment = environment;
+    this.properties =
+        ConfiguredPolicies.withoutLookups(
+            Environments.overridden(
+                environment, Map.of("user.dir", project.directory().toString())));
+  }
 
   /**
    * What the first startup does in the application's store.
@@ -110,14 +128,12 @@ record ImportedKeys(Keyset keyset, Project project, ConfigurableEnvironment envi
   }
 
   private <T> Optional<T> bind(String name, Bindable<T> type) {
-    ConfigurableEnvironment inProject =
-        Environments.overridden(environment, Map.of("user.dir", project.directory().toString()));
-    Binder binder = Binder.get(ConfiguredPolicies.withoutLookups(inProject));
-    return Optional.ofNullable(binder.bind(prefix() + "." + name, type).orElse(null));
+    return Optional.ofNullable(
+        Binder.get(properties).bind(prefix() + "." + name, type).orElse(null));
   }
 
   private KeysetTemplate template() {
-    ConfiguredKeysets all = ConfiguredKeysets.from(ConfiguredPolicies.withoutLookups(environment));
+    ConfiguredKeysets all = ConfiguredKeysets.from(properties);
     return Objects.requireNonNull(all.keysets().get(keyset.id().name())).template();
   }
 
