@@ -47,7 +47,7 @@ public final class Tenants {
    *
    * @param names all tenants that have rows, including inactive ones; called for each count and run
    * @param runAs runs a task as a tenant before it returns, for example with a {@code ThreadLocal}
-   *     set
+   *     set; may be called on several threads at the same time
    */
   public static Tenants of(
       Supplier<? extends Collection<String>> names, BiConsumer<String, Runnable> runAs) {

@@ -48,7 +48,7 @@ final class TenantsTests {
   private final Texts texts = new Texts();
   private final long old = texts.primaryKeyId();
   private final Map<String, DataSource> databases = Map.of("a", database(), "b", database());
-  private final AtomicReference<String> current = new AtomicReference<>("");
+  private final ThreadLocal<String> current = ThreadLocal.withInitial(() -> "");
   private final List<String> names = new ArrayList<>(List.of("b", "a"));
   private final Tenants tenants = Tenants.of(() -> names, this::runAs);
   private final AbstractRoutingDataSource routing = routing();
@@ -58,7 +58,7 @@ final class TenantsTests {
     try {
       task.run();
     } finally {
-      current.set("");
+      current.remove();
     }
   }
 
