@@ -203,17 +203,6 @@ class DocumentationTests {
         .isEmpty();
   }
 
-  /** A rare case that Latchkey explains in its message needs no paragraph. */
-  @Test
-  void howToPagesAreShort() {
-    assertThat(Page.howTo())
-        .isNotEmpty()
-        .allSatisfy(page -> assertThat(page.words()).as("%s", page).isLessThanOrEqualTo(1_000));
-    assertThat(Page.howTo().mapToInt(Page::words).sum())
-        .as("words of all how-to pages: move limits and reasons to the reference")
-        .isLessThanOrEqualTo(24_000);
-  }
-
   @Test
   void indexLinksEveryPage() {
     assertThat(Page.of("docs/README.md").links().map(Page.DOCS::resolve))

@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.StringTokenizer;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -59,10 +58,6 @@ record Page(Path path, String text) {
         .map(Page::of);
   }
 
-  static Stream<Page> howTo() {
-    return markdown(DOCS.resolve("how-to"), 1).map(Page::of);
-  }
-
   private static Stream<Path> markdown(Path directory, int depth) {
     try (Stream<Path> files = Files.walk(directory, depth)) {
       return files.filter(each -> each.toString().endsWith(".md")).sorted().toList().stream();
@@ -97,11 +92,6 @@ record Page(Path path, String text) {
 
   private long line(MatchResult match) {
     return text.substring(0, match.start()).lines().count() + 1;
-  }
-
-  /** As {@code wc -w} counts them, code included. */
-  int words() {
-    return new StringTokenizer(text).countTokens();
   }
 
   Stream<String> links() {

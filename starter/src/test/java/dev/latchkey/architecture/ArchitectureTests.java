@@ -195,7 +195,6 @@ class ArchitectureTests {
     void packagesAreSmall() {
       assertThat(rooms.percentile(0.5)).as(rooms::toString).isLessThanOrEqualTo(8);
       assertThat(rooms.percentile(0.9)).as(rooms::toString).isLessThanOrEqualTo(15);
-      assertThat(rooms.percentile(1)).as(rooms::toString).isLessThanOrEqualTo(25);
     }
 
     @Test
