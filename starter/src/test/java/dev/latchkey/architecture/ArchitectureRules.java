@@ -1,5 +1,7 @@
 package dev.latchkey.architecture;
 
+import dev.latchkey.key.internal.AccessesKeyMaterial;
+import com.tngtech.archunit.base.DescribedPredicate;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -53,6 +55,7 @@ record ArchitectureRules(String root) {
     house = room(house, "secret", "internal", "follow");
     house = room(house, "memory", "key", "secret");
     house = room(house, "store", "key", "secret", "memory", "internal", "property");
+    house = room(house, "imports", "key", "store", "internal");
     house = room(house, "env", "secret", "internal", "property");
     house = room(house, "annotation", "key", "secret", "internal", "property");
     house = room(house, "client", "annotation", "secret", "internal", "property");
@@ -67,10 +70,7 @@ record ArchitectureRules(String root) {
             "key",
             "secret",
             "memory",
-            "store",
-            "env",
-            "annotation",
-            "client",
+            "store", "imports", "env", "annotation", "client",
             "actuate");
     house = room(house, "file", "key", "secret", "store", "autoconfigure", "internal", "property");
     house = room(house, "directory", "secret", "store", "internal");
@@ -124,10 +124,7 @@ record ArchitectureRules(String root) {
             "property",
             "key",
             "secret",
-            "store",
-            "env",
-            "annotation",
-            "autoconfigure",
+            "store", "imports", "env", "annotation", "autoconfigure",
             "file",
             "vault",
             "fields",
@@ -237,6 +234,20 @@ record ArchitectureRules(String root) {
         .should()
         .dependOnClassesThat()
         .resideInAPackage("org.springframework.vault..");
+  }
+
+  /** Support for tests is left out: it is not on the class path of an application. */
+  ArchRule onlyMarkedClassesReachKeyMaterial() {
+    return noClasses()
+        .that(resideOutsideOfPackages(root + ".test.."))
+        .and(DescribedPredicate.describe("are not marked", type -> !isMarked(type)))
+        .should(new ReachKeyMaterial())
+        .because("a reviewer reads only the classes with @AccessesKeyMaterial");
+  }
+
+  private static boolean isMarked(JavaClass type) {
+    return type.isAnnotatedWith(AccessesKeyMaterial.class)
+        || type.getEnclosingClass().filter(ArchitectureRules::isMarked).isPresent();
   }
 
   ArchRule staticFieldsAreFinal() {

@@ -1,5 +1,6 @@
 package dev.latchkey.architecture;
 
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -84,7 +85,8 @@ class ArchitectureTests {
           rules.coreNamesNoProperty(),
           rules.coreReferencesAndEndpointWireNothing(),
           rules.springVaultStaysInItsModule(),
-          rules.staticFieldsAreFinal(),
+rules.onlyMarkedClassesReachKeyMaterial(),
+rules.staticFieldsAreFinal(),
           rules.staticFieldsAreImmutable());
     }
 
@@ -109,7 +111,12 @@ class ArchitectureTests {
           Arguments.of(rules.coreNamesNoProperty(), "secret.SecretWithProperty"),
           Arguments.of(rules.coreReferencesAndEndpointWireNothing(), "actuate.StrayProperties"),
           Arguments.of(rules.springVaultStaysInItsModule(), "file.FileWithSpringVault"),
-          Arguments.of(rules.staticFieldsAreFinal(), "state.State.last"),
+          Arguments.of(rules.onlyMarkedClassesReachKeyMaterial(), "fence.Unmarked$TakesTheHandle"),
+Arguments.of(rules.onlyMarkedClassesReachKeyMaterial(), "fence.Unmarked$TakesItByReference"),
+Arguments.of(rules.onlyMarkedClassesReachKeyMaterial(), "fence.Unmarked$KeepsKeys"),
+Arguments.of(rules.onlyMarkedClassesReachKeyMaterial(), "fence.Unmarked$Unwraps"),
+Arguments.of(rules.onlyMarkedClassesReachKeyMaterial(), "fence.Unmarked$OpensDocuments"),
+Arguments.of(rules.staticFieldsAreFinal(), "state.State.last"),
           Arguments.of(rules.staticFieldsAreImmutable(), "state.State.ALL"));
     }
 
@@ -130,6 +137,38 @@ class ArchitectureTests {
                   .getFailureReport()
                   .getDetails())
           .noneMatch(detail -> detail.contains("smallcircle"));
+    }
+  }
+
+  @Nested
+  class KeyMaterialTests {
+
+    private static final Pattern LINKED_CLASS =
+        Pattern.compile("src/main/java/(dev/latchkey/[\\w/]+)\\.java");
+
+    @Test
+    void securityModelListsExactlyTheMarkedClasses() throws IOException {
+      String page = Files.readString(Path.of("../docs/explanation/security-model.md"));
+
+      assertThat(LINKED_CLASS.matcher(page).results().map(link -> link.group(1).replace('/', '.')))
+          .as("the links in docs/explanation/security-model.md")
+          .containsExactlyInAnyOrderElementsOf(
+              PRODUCTION.stream()
+                  .filter(type -> type.isAnnotatedWith(AccessesKeyMaterial.class))
+                  .map(JavaClass::getName)
+                  .toList());
+    }
+
+    @Test
+    void anyClassMayReadMetadataAndParameters() {
+      assertThat(
+              new ArchitectureRules(VIOLATIONS)
+                  .onlyMarkedClassesReachKeyMaterial()
+                  .evaluate(VIOLATING)
+                  .getFailureReport()
+                  .getDetails())
+          .isNotEmpty()
+          .noneMatch(detail -> detail.contains("Describes"));
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.latchkey.autoconfigure.internal;
 
+import dev.latchkey.store.internal.UnnamedApplication;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.annotation.internal.ConfiguredKeysets;
 import dev.latchkey.env.internal.ConfiguredReferences;

@@ -1,10 +1,10 @@
 package dev.latchkey.autoconfigure.key;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.autoconfigure.internal.UnnamedApplication;
+import dev.latchkey.store.internal.UnnamedApplication;
 import dev.latchkey.autoconfigure.key.KeysetProperties.WhenCompromised;
 import dev.latchkey.autoconfigure.key.internal.ServedJwkSets;
-import dev.latchkey.autoconfigure.key.internal.imports.ImportFrom;
+import dev.latchkey.imports.internal.ImportFrom;
 import dev.latchkey.internal.DurationText;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetTemplate;

@@ -1,12 +1,12 @@
 package dev.latchkey.autoconfigure.key;
 
 import dev.latchkey.autoconfigure.internal.EventRelay;
-import dev.latchkey.autoconfigure.internal.ImportProblems;
+import dev.latchkey.imports.internal.ImportProblems;
 import dev.latchkey.autoconfigure.internal.RefreshProperties;
 import dev.latchkey.autoconfigure.key.internal.EveryBean;
 import dev.latchkey.autoconfigure.key.internal.ServedJwkSets;
-import dev.latchkey.autoconfigure.key.internal.imports.ImportFrom;
-import dev.latchkey.autoconfigure.key.internal.imports.KeysetImports;
+import dev.latchkey.imports.internal.ImportFrom;
+import dev.latchkey.imports.internal.KeysetImports;
 import dev.latchkey.follow.internal.Followers;
 import dev.latchkey.internal.ApplicationTime;
 import dev.latchkey.key.live.internal.KeysetRegistry;

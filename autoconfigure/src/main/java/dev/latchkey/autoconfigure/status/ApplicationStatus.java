@@ -2,7 +2,7 @@ package dev.latchkey.autoconfigure.status;
 
 import dev.latchkey.actuate.RotatingCertificates;
 import dev.latchkey.autoconfigure.internal.BackendHolder;
-import dev.latchkey.autoconfigure.internal.ImportProblems;
+import dev.latchkey.imports.internal.ImportProblems;
 import dev.latchkey.env.internal.FollowedLookups;
 import dev.latchkey.env.internal.PropertyLookups;
 import dev.latchkey.key.rotation.RotationStatus;

@@ -7,7 +7,7 @@ import dev.latchkey.actuate.RotationEndpointWebExtension;
 import dev.latchkey.actuate.internal.RotationAudit;
 import dev.latchkey.autoconfigure.internal.BackendHolder;
 import dev.latchkey.autoconfigure.internal.ConfiguredPolicies;
-import dev.latchkey.autoconfigure.internal.ImportProblems;
+import dev.latchkey.imports.internal.ImportProblems;
 import dev.latchkey.autoconfigure.internal.StartupSummary;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import dev.latchkey.autoconfigure.secret.RotatingSecretAutoConfiguration;

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.security.GeneralSecurityException;
 
 /** Converts public keys for JWT signatures to JWK sets (RFC 7517). */
+@AccessesKeyMaterial
 public final class JwkSets {
 
   private JwkSets() {}

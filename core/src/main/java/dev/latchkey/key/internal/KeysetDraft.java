@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param metadata the metadata of all keys; a state entered here has no time yet
  * @param handle the Tink keyset of all keys that are not destroyed
  */
+@AccessesKeyMaterial
 public record KeysetDraft(KeysetMetadata metadata, KeysetHandle handle) {
 
   /** Documents keep times in milliseconds. Sums of such times and durations do not overflow. */

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * Creates the next generation of a keyset. The state of a key alone determines its status in Tink.
  * The id of a key, even of a destroyed one, is never used again.
  */
+@AccessesKeyMaterial
 public final class KeysetEditor {
 
   private static final SecureRandom RANDOM = new SecureRandom();

@@ -1,5 +1,6 @@
 package dev.latchkey.key.internal;
 
+import com.google.crypto.tink.Parameters;
 import com.google.crypto.tink.Key;
 import com.google.crypto.tink.KeyStatus;
 import com.google.crypto.tink.KeysetHandle;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
  * @param generation the store's version of the document; the first is 1
  * @param createdAt when the store accepted this generation, by the store's clock
  */
+@AccessesKeyMaterial
 public record KeysetSnapshot(
     KeysetMetadata metadata, KeysetHandle handle, long generation, Instant createdAt) {
 
@@ -62,6 +64,11 @@ public record KeysetSnapshot(
     }
     return with(all -> all.with(key -> ids.contains(key.id()) ? KeyLife.destroyedAgain(key) : key))
         .withStatus((key, status) -> ids.contains(key.id()) ? KeyStatus.DISABLED : status);
+  }
+
+  /** The algorithm and sizes of the active key, which reveal nothing about its bytes. */
+  public Parameters activeParameters() {
+    return handle.getPrimary().getKey().getParameters();
   }
 
   /** Whether a key decrypts or verifies. */

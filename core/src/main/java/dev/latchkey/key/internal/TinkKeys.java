@@ -1,5 +1,6 @@
 package dev.latchkey.key.internal;
 
+import com.google.crypto.tink.Aead;
 import com.google.crypto.tink.KeyTemplates;
 import com.google.crypto.tink.KeysetHandle;
 import com.google.crypto.tink.Parameters;
@@ -28,6 +29,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** What Latchkey asks of Tink: registration, key parameters and primitives. */
+@AccessesKeyMaterial
 public final class TinkKeys {
 
   private static final Pattern AES_GCM = Pattern.compile("AES\\d+_GCM(_RAW)?");
@@ -113,6 +115,13 @@ public final class TinkKeys {
     } catch (GeneralSecurityException ex) {
       return false; // unknown in this Java runtime, so no key of it was parsed
     }
+  }
+
+  /** How many bytes an {@code Aead} adds to a plaintext, measured with a throwaway key. */
+  public static int overhead(Parameters aead) throws GeneralSecurityException {
+    return primitive(KeysetHandle.generateNew(aead, RegistryConfiguration.get()), Aead.class)
+        .encrypt(new byte[0], new byte[0])
+        .length;
   }
 
   public static <P> P primitive(KeysetHandle keys, Class<P> type) throws GeneralSecurityException {

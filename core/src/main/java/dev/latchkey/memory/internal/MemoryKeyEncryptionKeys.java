@@ -1,5 +1,6 @@
 package dev.latchkey.memory.internal;
 
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import com.google.crypto.tink.Aead;
 import com.google.crypto.tink.subtle.AesGcmJce;
 import com.google.crypto.tink.subtle.Random;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Holds a random key-encryption key per keyset in memory. */
+@AccessesKeyMaterial
 public final class MemoryKeyEncryptionKeys implements KeyEncryptionKeys {
 
   private static final int AES_256_BYTES = 32;

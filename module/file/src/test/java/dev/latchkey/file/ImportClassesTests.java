@@ -25,7 +25,7 @@ class ImportClassesTests {
 
   private static final Predicate<String> IMPORTS =
       name ->
-          name.startsWith("dev.latchkey.autoconfigure.key.internal.imports.")
+          name.startsWith("dev.latchkey.imports.internal.")
               || name.startsWith("dev.latchkey.key.internal.tink.");
 
   @TempDir Path directory;

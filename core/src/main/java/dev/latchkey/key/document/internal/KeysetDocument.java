@@ -1,5 +1,6 @@
 package dev.latchkey.key.document.internal;
 
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import com.google.crypto.tink.Aead;
 import com.google.crypto.tink.InsecureSecretKeyAccess;
 import com.google.crypto.tink.KeysetHandle;
@@ -43,6 +44,7 @@ import tools.jackson.core.JacksonException;
  * <p>Format 1 is read, but no longer written. It repeats length and metadata in front of the Tink
  * keyset instead of binding them, and its metadata has long names.
  */
+@AccessesKeyMaterial
 final class KeysetDocument {
 
   private static final byte[] MAGIC = "LATCHKEY".getBytes(StandardCharsets.US_ASCII);

@@ -1,5 +1,6 @@
 package dev.latchkey.key.document.internal;
 
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.WriteConflictException;
 import dev.latchkey.internal.NewerFormatException;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Loads and saves keysets as documents in a store, wrapped by key-encryption keys. */
+@AccessesKeyMaterial
 public final class KeysetRepository implements KeysetLoader {
 
   private final KeysetStore store;

@@ -1,5 +1,6 @@
 package dev.latchkey.key.document.internal;
 
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import com.google.crypto.tink.KeysetHandle;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  *     of a key was published
  * @param source the generation of the keyset that it was created from
  */
+@AccessesKeyMaterial
 public record PublicKeyset(KeysetSnapshot snapshot, long source) {
 
   /**

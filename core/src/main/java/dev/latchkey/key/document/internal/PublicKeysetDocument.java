@@ -1,5 +1,6 @@
 package dev.latchkey.key.document.internal;
 
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import com.google.crypto.tink.KeysetHandle;
 import com.google.crypto.tink.RegistryConfiguration;
 import com.google.crypto.tink.TinkProtoKeysetFormat;
@@ -21,6 +22,7 @@ import tools.jackson.core.JacksonException;
  * and generation, so that a document that was copied, renamed or put back by mistake is rejected.
  * It is not signed: write access to it decides whom its readers trust.
  */
+@AccessesKeyMaterial
 final class PublicKeysetDocument {
 
   private static final int FORMAT = 1;

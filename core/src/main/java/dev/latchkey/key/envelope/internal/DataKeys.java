@@ -1,5 +1,6 @@
 package dev.latchkey.key.envelope.internal;
 
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import java.security.GeneralSecurityException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -10,9 +11,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @since 0.1
  */
+@AccessesKeyMaterial
 public interface DataKeys {
 
   /** Makes and wraps a random 256-bit key, which is never used again. */
+  @AccessesKeyMaterial
   DataKey generate(byte[] associatedData) throws GeneralSecurityException;
 
   /**
@@ -21,6 +24,7 @@ public interface DataKeys {
    * @throws GeneralSecurityException only if it was not wrapped for this keyset, or with other
    *     associated data
    */
+  @AccessesKeyMaterial
   byte[] unwrap(WrappedKey wrapped, byte[] associatedData) throws GeneralSecurityException;
 
   /**
@@ -28,6 +32,7 @@ public interface DataKeys {
    *
    * @return empty if it is not one
    */
+  @AccessesKeyMaterial
   default Optional<Direct> decryptDirect(byte[] ciphertext, byte[] associatedData) {
     return Optional.empty();
   }

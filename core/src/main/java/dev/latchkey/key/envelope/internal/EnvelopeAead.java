@@ -1,5 +1,6 @@
 package dev.latchkey.key.envelope.internal;
 
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import com.google.crypto.tink.Aead;
 import com.google.crypto.tink.subtle.AesGcmJce;
 import com.google.crypto.tink.subtle.Bytes;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @since 0.1
  */
+@AccessesKeyMaterial
 public final class EnvelopeAead implements Aead {
 
   private final String kms;

@@ -1,5 +1,6 @@
 package dev.latchkey.key.envelope.internal;
 
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.crypto.tink.subtle.Bytes;
@@ -17,6 +18,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Wraps the data keys of one keyset with the first of its configured keys. */
+@AccessesKeyMaterial
 final class KmsClientDataKeys implements DataKeys {
 
   private static final int KEY_BYTES = 32;

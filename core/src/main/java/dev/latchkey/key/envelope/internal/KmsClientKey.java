@@ -1,5 +1,6 @@
 package dev.latchkey.key.envelope.internal;
 
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.crypto.tink.Aead;
@@ -20,6 +21,7 @@ import java.util.regex.Pattern;
  * GeneralSecurityException}, which to Latchkey means a damaged document. Here, a failure is an
  * outage unless it is known to be a rejected ciphertext.
  */
+@AccessesKeyMaterial
 record KmsClientKey(KmsClient client, String uri) {
 
   private static final String PROBE = "latchkey probe";

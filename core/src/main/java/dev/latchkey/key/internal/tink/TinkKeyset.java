@@ -1,5 +1,6 @@
 package dev.latchkey.key.internal.tink;
 
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import com.google.crypto.tink.Aead;
 import com.google.crypto.tink.BinaryKeysetReader;
 import com.google.crypto.tink.JsonKeysetReader;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * An existing Tink keyset in JSON or binary format, plaintext or encrypted, that a keyset can start
  * from, so that what its keys protected still decrypts and verifies.
  */
+@AccessesKeyMaterial
 public final class TinkKeyset {
 
   private final String source;

@@ -1,5 +1,6 @@
 package dev.latchkey.key.internal.tink;
 
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import com.google.crypto.tink.InsecureSecretKeyAccess;
 import com.google.crypto.tink.KeysetHandle;
 import com.google.crypto.tink.PrivateKey;
@@ -29,6 +30,7 @@ import java.util.Set;
  * key, other enabled keys only decrypt and verify, disabled keys stay disabled. Their ages count
  * from the import.
  */
+@AccessesKeyMaterial
 final class TinkKeysetImport {
 
   private final String source;

@@ -1,11 +1,13 @@
 package dev.latchkey.key.live.internal;
 
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import com.google.crypto.tink.KeysetHandle;
 import dev.latchkey.key.internal.KeyIds;
 import java.security.GeneralSecurityException;
 import org.jspecify.annotations.Nullable;
 
 /** The primitives of one generation of a keyset, and the counters of its keys; immutable. */
+@AccessesKeyMaterial
 final class Generation {
 
   private final Object[] primitives;

@@ -1,5 +1,6 @@
 package dev.latchkey.key.live.internal;
 
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import com.google.crypto.tink.Aead;
 import com.google.crypto.tink.KeyStatus;
 import com.google.crypto.tink.KeysetHandle;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * The keys of a generation whose output carries their id, by that id; immutable. A {@code Map}
  * would allocate a {@code Long} for every decryption, so this is a table with linear probing.
  */
+@AccessesKeyMaterial
 final class KeyIndex {
 
   /** Its length is a power of two, and more than half of it is empty. */

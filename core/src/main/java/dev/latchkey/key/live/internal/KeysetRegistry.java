@@ -209,7 +209,7 @@ public final class KeysetRegistry {
     }
 
     private synchronized void publish(KeysetSnapshot next) {
-      live.swap(next.handle(), next.metadata().spare().map(KeyMetadata::id).orElse(KeyIds.NONE));
+      live.swap(next);
       this.snapshot = next;
       listeners.forEach(listener -> listener.accept(next));
     }

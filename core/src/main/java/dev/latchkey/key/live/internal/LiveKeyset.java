@@ -1,5 +1,8 @@
 package dev.latchkey.key.live.internal;
 
+import dev.latchkey.key.internal.KeysetSnapshot;
+import dev.latchkey.key.KeyMetadata;
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import com.google.crypto.tink.KeysetHandle;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.PrimitiveFamily;
@@ -20,6 +23,7 @@ import java.util.function.LongConsumer;
  * <p>All primitives of a keyset change at the same instant, so that each understands what another
  * one encrypts, signs or authenticates.
  */
+@AccessesKeyMaterial
 final class LiveKeyset {
 
   private final PrimitiveFamily family;
@@ -70,6 +74,11 @@ final class LiveKeyset {
   <P> P primitiveToReencrypt(Class<P> type) {
     P ignored = primitive(type); // fails if there is none
     return type.cast(LivePrimitives.of(type, new Slot<>(current, interfaces.indexOf(type), false)));
+  }
+
+  /** Replaces the keyset behind every primitive with the keys of a snapshot. */
+  void swap(KeysetSnapshot next) {
+    swap(next.handle(), next.metadata().spare().map(KeyMetadata::id).orElse(KeyIds.NONE));
   }
 
   /**

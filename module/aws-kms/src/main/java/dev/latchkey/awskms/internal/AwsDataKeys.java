@@ -1,5 +1,6 @@
 package dev.latchkey.awskms.internal;
 
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import com.google.crypto.tink.subtle.Hex;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.KeysetId;
@@ -23,6 +24,7 @@ import software.amazon.awssdk.services.kms.model.KeyState;
 import software.amazon.awssdk.services.kms.model.NotFoundException;
 
 /** Data keys that a KMS key makes and wraps, with one request each. */
+@AccessesKeyMaterial
 record AwsDataKeys(Supplier<KmsClient> client, KeysetId keyset, KmsKeyName key)
     implements DataKeys {
 

@@ -1,5 +1,6 @@
 package dev.latchkey.file.internal;
 
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import com.google.crypto.tink.Aead;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.KeysetId;
@@ -9,6 +10,7 @@ import java.security.GeneralSecurityException;
 import java.util.Optional;
 
 /** The key-encryption keys that are derived from a key, which was read from a file. */
+@AccessesKeyMaterial
 record DerivedKeys(StoreKey key, KeyFile file) implements KeyEncryptionKeys {
 
   /** Wraps nothing while the key file is gone: no other process could unwrap it. */

@@ -1,5 +1,6 @@
 package dev.latchkey.file.internal;
 
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import com.google.crypto.tink.Aead;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.KeysetId;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @since 0.1
  */
+@AccessesKeyMaterial
 public final class FileKeyEncryptionKeys implements KeyEncryptionKeys {
 
   private final KeyFiles files;

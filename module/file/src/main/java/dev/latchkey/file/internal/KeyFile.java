@@ -1,5 +1,6 @@
 package dev.latchkey.file.internal;
 
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import static java.nio.file.attribute.PosixFilePermission.OTHERS_READ;
 import static java.nio.file.attribute.PosixFilePermission.OTHERS_WRITE;
 
@@ -23,6 +24,7 @@ import java.util.Set;
  * @param forbidden permissions that its mode must not grant
  * @param inHome whether its directory may be created
  */
+@AccessesKeyMaterial
 record KeyFile(Path path, Set<PosixFilePermission> forbidden, boolean inHome) {
 
   static KeyFile inHome(Path path) {

@@ -1,5 +1,6 @@
 package dev.latchkey.file.internal;
 
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -15,6 +16,7 @@ import java.util.HexFormat;
 import java.util.Optional;
 
 /** The store's key: 256 random bits, from which one key is derived for each purpose. */
+@AccessesKeyMaterial
 final class StoreKey {
 
   private static final int BYTES = 32;
@@ -42,6 +44,7 @@ final class StoreKey {
     }
   }
 
+  @AccessesKeyMaterial
   byte[] encoded() {
     String line =
         Base64.getEncoder().encodeToString(bytes.toByteArray(InsecureSecretKeyAccess.get()));

@@ -1,5 +1,6 @@
 package dev.latchkey.pkcs11.internal;
 
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import java.security.AuthProvider;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -14,6 +15,7 @@ import org.slf4j.LoggerFactory;
  * Warns of keys that a token protects less than those that Latchkey generates. Java does not reveal
  * {@code CKA_PRIVATE}, but a key without it is still found after a logout.
  */
+@AccessesKeyMaterial
 final class KeyProtection {
 
   private static final Logger logger = LoggerFactory.getLogger(KeyProtection.class);

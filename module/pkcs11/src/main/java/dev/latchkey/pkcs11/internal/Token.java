@@ -1,5 +1,6 @@
 package dev.latchkey.pkcs11.internal;
 
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * A PKCS#11 token. Java's provider does not recover from a lost session, login or device: after a
  * failure, an operation is repeated with a new provider.
  */
+@AccessesKeyMaterial
 final class Token {
 
   private final TokenSettings settings;

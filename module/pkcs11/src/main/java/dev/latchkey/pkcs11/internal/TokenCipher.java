@@ -1,5 +1,6 @@
 package dev.latchkey.pkcs11.internal;
 
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import com.google.crypto.tink.subtle.Bytes;
 import com.google.crypto.tink.subtle.Random;
 import java.security.GeneralSecurityException;
@@ -16,6 +17,7 @@ import javax.crypto.spec.GCMParameterSpec;
  * AES-GCM inside a token. A ciphertext begins with its IV, which is random: a token accepts the
  * same one twice.
  */
+@AccessesKeyMaterial
 record TokenCipher(Provider provider, Key key) {
 
   private static final int IV_BYTES = 12;

@@ -1,5 +1,6 @@
 package dev.latchkey.pkcs11.internal;
 
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import com.google.crypto.tink.subtle.Random;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
@@ -11,6 +12,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Data keys that a token wraps with the key of one keyset. */
+@AccessesKeyMaterial
 final class TokenDataKeys implements DataKeys {
 
   private static final int KEY_BYTES = 32;

@@ -1,5 +1,6 @@
 package dev.latchkey.pkcs11.internal;
 
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import static java.util.Comparator.comparingInt;
 import static java.util.Comparator.naturalOrder;
 
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param prefix what their labels begin with
  */
+@AccessesKeyMaterial
 record TokenKeys(Token token, TokenSettings settings, KeysetId keyset, String prefix) {
 
   private static final int KEY_BITS = 256;

@@ -1,5 +1,6 @@
 package dev.latchkey.certificates.internal.bundle;
 
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import dev.latchkey.certificates.internal.issuing.DevelopmentCa;
 import dev.latchkey.certificates.internal.issuing.Identity;
 import java.security.cert.X509Certificate;
@@ -19,6 +20,7 @@ import org.springframework.boot.ssl.pem.PemSslStoreBundle;
  * One key and one set of trusted issuers, as an ordinary PEM bundle. It has an {@link SSLContext}
  * of its own, so that no session of an earlier generation is resumed.
  */
+@AccessesKeyMaterial
 record Generation(
     long number,
     SslStoreBundle stores,

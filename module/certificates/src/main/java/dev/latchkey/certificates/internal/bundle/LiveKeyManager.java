@@ -1,5 +1,6 @@
 package dev.latchkey.certificates.internal.bundle;
 
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import java.net.Socket;
 import java.security.Principal;
 import java.security.PrivateKey;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Chooses the key of the current generation. A handshake asks for the key and for its chain in two
  * calls, so the alias names the generation: both then match, even across a renewal.
  */
+@AccessesKeyMaterial
 final class LiveKeyManager extends X509ExtendedKeyManager {
 
   private final Supplier<List<Generation>> generations;

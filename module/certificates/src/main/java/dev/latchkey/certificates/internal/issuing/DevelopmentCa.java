@@ -1,5 +1,6 @@
 package dev.latchkey.certificates.internal.issuing;
 
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.latchkey.LatchkeyException;
@@ -48,6 +49,7 @@ import tools.jackson.databind.json.JsonMapper;
  * A CA in this process, for development. It signs any name, for every mount and role. It uses the
  * machine's clock, as TLS does, even if a test has moved that of the application.
  */
+@AccessesKeyMaterial
 public final class DevelopmentCa implements CertificateAuthority {
 
   private static final KeysetId DOCUMENT = new KeysetId("latchkey", "development.ca");

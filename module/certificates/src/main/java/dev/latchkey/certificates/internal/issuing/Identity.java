@@ -1,5 +1,6 @@
 package dev.latchkey.certificates.internal.issuing;
 
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import dev.latchkey.certificates.internal.issuing.CertificateAuthority.Signed;
 import dev.latchkey.internal.Durations;
 import java.security.PrivateKey;
@@ -12,6 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A private key with its certificate. Not a record, whose text would show the key. */
+@AccessesKeyMaterial
 public final class Identity {
 
   /** Up to this difference, this instance's clock is more precise than the authority's time. */

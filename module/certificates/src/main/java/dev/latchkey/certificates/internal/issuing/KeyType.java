@@ -1,5 +1,6 @@
 package dev.latchkey.certificates.internal.issuing;
 
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import dev.latchkey.LatchkeyException;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
@@ -10,6 +11,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** The types of key that both the PKI engine and Java's TLS support. */
+@AccessesKeyMaterial
 public enum KeyType {
   EC_256("ec", 256, "SHA256withECDSA"),
   EC_384("ec", 384, "SHA384withECDSA"),

@@ -1,5 +1,6 @@
 package dev.latchkey.certificates.internal.issuing;
 
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.certificates.internal.issuing.CertificateAuthority.Signed;
 import java.io.IOException;
@@ -26,6 +27,7 @@ import org.bouncycastle.pkcs.PKCS10CertificationRequestBuilder;
 import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequestBuilder;
 
 /** A new key, and the certificate signing request (RFC 2986) for it. */
+@AccessesKeyMaterial
 public final class SigningRequest {
 
   private final CertificateRequest request;

@@ -1,5 +1,6 @@
 package dev.latchkey.fields.value.internal;
 
+import dev.latchkey.key.internal.TinkKeys;
 import com.google.crypto.tink.Aead;
 import com.google.crypto.tink.KeysetHandle;
 import com.google.crypto.tink.RegistryConfiguration;
@@ -81,12 +82,7 @@ public final class ColumnKeys {
   /** With a throwaway key of the same kind, so that it does not count as a use. */
   private int measureOverhead() {
     try {
-      KeysetHandle keys = keysets.snapshot(keyset()).handle();
-      return KeysetHandle.generateNew(
-              keys.getPrimary().getKey().getParameters(), RegistryConfiguration.get())
-          .getPrimitive(RegistryConfiguration.get(), Aead.class)
-          .encrypt(new byte[0], new byte[0])
-          .length;
+      return TinkKeys.overhead(keysets.snapshot(keyset()).activeParameters());
     } catch (GeneralSecurityException ex) {
       return StoredForm.MOST_OVERHEAD;
     }

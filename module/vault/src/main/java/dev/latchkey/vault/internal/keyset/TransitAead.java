@@ -1,5 +1,6 @@
 package dev.latchkey.vault.internal.keyset;
 
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import com.google.crypto.tink.Aead;
@@ -27,6 +28,7 @@ import tools.jackson.databind.JsonNode;
  * <p>A ciphertext is Transit's text in its only canonical form: Base64 that just a lenient decoder
  * accepts is rejected.
  */
+@AccessesKeyMaterial
 final class TransitAead implements Aead {
 
   private static final Pattern CIPHERTEXT = Pattern.compile("vault:v[1-9][0-9]{0,8}:(.+)");

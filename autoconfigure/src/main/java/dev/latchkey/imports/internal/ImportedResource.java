@@ -1,5 +1,6 @@
-package dev.latchkey.autoconfigure.key.internal.imports;
+package dev.latchkey.imports.internal;
 
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.Shell;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.util.Set;
 import org.springframework.core.io.ClassPathResource;
 
 /** The file or class path resource that contains an imported Tink keyset. */
+@AccessesKeyMaterial
 record ImportedResource(ImportFrom from) {
 
   private static final int MAX_BYTES = 1 << 20;
@@ -22,6 +24,7 @@ record ImportedResource(ImportFrom from) {
       Set.copyOf(PosixFilePermissions.fromString("----w-rwx"));
 
   /** All bytes; the caller wipes them after use. */
+  @AccessesKeyMaterial
   byte[] read() {
     if (from.kind() == ImportFrom.Kind.FILE && Files.isDirectory(from.path())) {
       throw new LatchkeyException(

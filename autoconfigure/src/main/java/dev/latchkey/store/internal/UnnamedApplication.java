@@ -1,4 +1,4 @@
-package dev.latchkey.autoconfigure.internal;
+package dev.latchkey.store.internal;
 
 import dev.latchkey.LatchkeyException;
 

@@ -1,4 +1,4 @@
-package dev.latchkey.autoconfigure.key.internal.imports;
+package dev.latchkey.imports.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.KeysetId;

@@ -1,10 +1,10 @@
-package dev.latchkey.autoconfigure.key.internal.imports;
+package dev.latchkey.imports.internal;
 
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.crypto.tink.Aead;
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.autoconfigure.internal.ImportProblems;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetMetadata;
@@ -24,6 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Starts a keyset with imported keys, and reports whether the keyset holds them. */
+@AccessesKeyMaterial
 final class KeysetImport {
 
   private static final Logger logger = LoggerFactory.getLogger(KeysetImport.class);

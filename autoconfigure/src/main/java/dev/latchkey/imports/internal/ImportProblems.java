@@ -1,4 +1,4 @@
-package dev.latchkey.autoconfigure.internal;
+package dev.latchkey.imports.internal;
 
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

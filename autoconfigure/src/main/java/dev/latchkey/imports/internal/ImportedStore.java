@@ -1,7 +1,7 @@
-package dev.latchkey.autoconfigure.key.internal.imports;
+package dev.latchkey.imports.internal;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.autoconfigure.internal.UnnamedApplication;
+import dev.latchkey.store.internal.UnnamedApplication;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetTemplate;

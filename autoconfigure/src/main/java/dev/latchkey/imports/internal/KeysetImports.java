@@ -1,8 +1,7 @@
-package dev.latchkey.autoconfigure.key.internal.imports;
+package dev.latchkey.imports.internal;
 
 import com.google.crypto.tink.Aead;
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.autoconfigure.internal.ImportProblems;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.KeysetTemplate;
