@@ -1,13 +1,12 @@
 package dev.latchkey.architecture;
 
-import dev.latchkey.key.internal.AccessesKeyMaterial;
-import com.tngtech.archunit.base.DescribedPredicate;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.Architectures;
@@ -15,6 +14,7 @@ import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -70,7 +70,11 @@ record ArchitectureRules(String root) {
             "key",
             "secret",
             "memory",
-            "store", "imports", "env", "annotation", "client",
+            "store",
+            "imports",
+            "env",
+            "annotation",
+            "client",
             "actuate");
     house = room(house, "file", "key", "secret", "store", "autoconfigure", "internal", "property");
     house = room(house, "directory", "secret", "store", "internal");
@@ -124,7 +128,11 @@ record ArchitectureRules(String root) {
             "property",
             "key",
             "secret",
-            "store", "imports", "env", "annotation", "autoconfigure",
+            "store",
+            "imports",
+            "env",
+            "annotation",
+            "autoconfigure",
             "file",
             "vault",
             "fields",

@@ -1,6 +1,5 @@
 package dev.latchkey.architecture;
 
-import dev.latchkey.key.internal.AccessesKeyMaterial;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -9,6 +8,7 @@ import com.tngtech.archunit.core.domain.JavaPackage;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,8 +85,8 @@ class ArchitectureTests {
           rules.coreNamesNoProperty(),
           rules.coreReferencesAndEndpointWireNothing(),
           rules.springVaultStaysInItsModule(),
-rules.onlyMarkedClassesReachKeyMaterial(),
-rules.staticFieldsAreFinal(),
+          rules.onlyMarkedClassesReachKeyMaterial(),
+          rules.staticFieldsAreFinal(),
           rules.staticFieldsAreImmutable());
     }
 
@@ -112,11 +112,12 @@ rules.staticFieldsAreFinal(),
           Arguments.of(rules.coreReferencesAndEndpointWireNothing(), "actuate.StrayProperties"),
           Arguments.of(rules.springVaultStaysInItsModule(), "file.FileWithSpringVault"),
           Arguments.of(rules.onlyMarkedClassesReachKeyMaterial(), "fence.Unmarked$TakesTheHandle"),
-Arguments.of(rules.onlyMarkedClassesReachKeyMaterial(), "fence.Unmarked$TakesItByReference"),
-Arguments.of(rules.onlyMarkedClassesReachKeyMaterial(), "fence.Unmarked$KeepsKeys"),
-Arguments.of(rules.onlyMarkedClassesReachKeyMaterial(), "fence.Unmarked$Unwraps"),
-Arguments.of(rules.onlyMarkedClassesReachKeyMaterial(), "fence.Unmarked$OpensDocuments"),
-Arguments.of(rules.staticFieldsAreFinal(), "state.State.last"),
+          Arguments.of(
+              rules.onlyMarkedClassesReachKeyMaterial(), "fence.Unmarked$TakesItByReference"),
+          Arguments.of(rules.onlyMarkedClassesReachKeyMaterial(), "fence.Unmarked$KeepsKeys"),
+          Arguments.of(rules.onlyMarkedClassesReachKeyMaterial(), "fence.Unmarked$Unwraps"),
+          Arguments.of(rules.onlyMarkedClassesReachKeyMaterial(), "fence.Unmarked$OpensDocuments"),
+          Arguments.of(rules.staticFieldsAreFinal(), "state.State.last"),
           Arguments.of(rules.staticFieldsAreImmutable(), "state.State.ALL"));
     }
 

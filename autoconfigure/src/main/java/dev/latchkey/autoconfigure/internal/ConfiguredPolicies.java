@@ -1,6 +1,5 @@
 package dev.latchkey.autoconfigure.internal;
 
-import dev.latchkey.store.internal.UnnamedApplication;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.annotation.internal.ConfiguredKeysets;
 import dev.latchkey.env.internal.ConfiguredReferences;
@@ -13,6 +12,7 @@ import dev.latchkey.store.StoreContext;
 import dev.latchkey.store.StorePolicies.Access;
 import dev.latchkey.store.StorePolicies.Keyset;
 import dev.latchkey.store.StorePolicies.Secret;
+import dev.latchkey.store.internal.UnnamedApplication;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

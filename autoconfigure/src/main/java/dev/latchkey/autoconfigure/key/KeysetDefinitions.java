@@ -1,7 +1,6 @@
 package dev.latchkey.autoconfigure.key;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.store.internal.UnnamedApplication;
 import dev.latchkey.autoconfigure.key.KeysetProperties.WhenCompromised;
 import dev.latchkey.autoconfigure.key.internal.ServedJwkSets;
 import dev.latchkey.imports.internal.ImportFrom;
@@ -13,6 +12,7 @@ import dev.latchkey.key.rotation.RotationPolicy;
 import dev.latchkey.key.rotation.internal.KeysetDefinition;
 import dev.latchkey.key.rotation.internal.PropagationRule;
 import dev.latchkey.key.rotation.internal.plan.PromotionRule;
+import dev.latchkey.store.internal.UnnamedApplication;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

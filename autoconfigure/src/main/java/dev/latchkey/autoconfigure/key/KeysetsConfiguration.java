@@ -1,13 +1,13 @@
 package dev.latchkey.autoconfigure.key;
 
 import dev.latchkey.autoconfigure.internal.EventRelay;
-import dev.latchkey.imports.internal.ImportProblems;
 import dev.latchkey.autoconfigure.internal.RefreshProperties;
 import dev.latchkey.autoconfigure.key.internal.EveryBean;
 import dev.latchkey.autoconfigure.key.internal.ServedJwkSets;
-import dev.latchkey.imports.internal.ImportFrom;
-import dev.latchkey.imports.internal.KeysetImports;
 import dev.latchkey.follow.internal.Followers;
+import dev.latchkey.imports.internal.ImportFrom;
+import dev.latchkey.imports.internal.ImportProblems;
+import dev.latchkey.imports.internal.KeysetImports;
 import dev.latchkey.internal.ApplicationTime;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.KeyReferences;

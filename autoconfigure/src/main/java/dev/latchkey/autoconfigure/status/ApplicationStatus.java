@@ -2,9 +2,9 @@ package dev.latchkey.autoconfigure.status;
 
 import dev.latchkey.actuate.RotatingCertificates;
 import dev.latchkey.autoconfigure.internal.BackendHolder;
-import dev.latchkey.imports.internal.ImportProblems;
 import dev.latchkey.env.internal.FollowedLookups;
 import dev.latchkey.env.internal.PropertyLookups;
+import dev.latchkey.imports.internal.ImportProblems;
 import dev.latchkey.key.rotation.RotationStatus;
 import dev.latchkey.secret.LookupStatus;
 import dev.latchkey.secret.rotating.internal.RotatingSecrets;

@@ -1,8 +1,8 @@
 package dev.latchkey.imports.internal;
 
-import dev.latchkey.key.internal.AccessesKeyMaterial;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.Shell;
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

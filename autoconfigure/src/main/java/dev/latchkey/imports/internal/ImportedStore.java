@@ -1,7 +1,6 @@
 package dev.latchkey.imports.internal;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.store.internal.UnnamedApplication;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetTemplate;
@@ -12,6 +11,7 @@ import dev.latchkey.key.document.internal.ReferenceNames.Names;
 import dev.latchkey.key.internal.KeysetSnapshot;
 import dev.latchkey.store.Backend;
 import dev.latchkey.store.StoreContext;
+import dev.latchkey.store.internal.UnnamedApplication;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.springframework.beans.factory.ListableBeanFactory;

@@ -144,4 +144,14 @@ public interface KeyEncryptionKeys {
   default Optional<Aead> named(String name) {
     return Optional.empty();
   }
+
+  /**
+   * The signing keys of the same KMS, for keysets whose private keys stay there. Called only for
+   * such keysets, and sends no request.
+   *
+   * @return empty if the KMS only wraps documents
+   */
+  default Optional<SigningKeys> signingKeys() {
+    return Optional.empty();
+  }
 }

@@ -1,9 +1,9 @@
 package dev.latchkey.key.internal;
 
-import com.google.crypto.tink.Parameters;
 import com.google.crypto.tink.Key;
 import com.google.crypto.tink.KeyStatus;
 import com.google.crypto.tink.KeysetHandle;
+import com.google.crypto.tink.Parameters;
 import dev.latchkey.key.DestroyedKeys;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;

@@ -1,14 +1,19 @@
 package dev.latchkey.memory.internal;
 
-import dev.latchkey.key.internal.AccessesKeyMaterial;
 import com.google.crypto.tink.Aead;
 import com.google.crypto.tink.subtle.AesGcmJce;
 import com.google.crypto.tink.subtle.Random;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.KeyEncryptionKeys;
+import dev.latchkey.key.document.SigningKeys;
+import dev.latchkey.key.document.internal.StandInSigningKeys;
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import java.security.GeneralSecurityException;
+import java.time.Clock;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /** Holds a random key-encryption key per keyset in memory. */
 @AccessesKeyMaterial
@@ -17,6 +22,7 @@ public final class MemoryKeyEncryptionKeys implements KeyEncryptionKeys {
   private static final int AES_256_BYTES = 32;
 
   private final Map<KeysetId, Aead> keys = new ConcurrentHashMap<>();
+  private @Nullable SigningKeys signingKeys;
 
   @Override
   public Aead forKeyset(KeysetId keyset) {
@@ -26,6 +32,14 @@ public final class MemoryKeyEncryptionKeys implements KeyEncryptionKeys {
   @Override
   public void createIfAbsent(KeysetId keyset) {
     forKeyset(keyset);
+  }
+
+  @Override
+  public synchronized Optional<SigningKeys> signingKeys() {
+    if (signingKeys == null) {
+      signingKeys = StandInSigningKeys.in(new MemoryKeysetStore(Clock.systemUTC()), this);
+    }
+    return Optional.of(signingKeys);
   }
 
   private static Aead randomKey() {

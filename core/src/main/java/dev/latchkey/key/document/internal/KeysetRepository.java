@@ -1,6 +1,5 @@
 package dev.latchkey.key.document.internal;
 
-import dev.latchkey.key.internal.AccessesKeyMaterial;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.WriteConflictException;
 import dev.latchkey.internal.NewerFormatException;
@@ -10,6 +9,7 @@ import dev.latchkey.key.document.KekVersion;
 import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.StoredDocument;
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import dev.latchkey.key.internal.KeysetDraft;
 import dev.latchkey.key.internal.KeysetSnapshot;
 import java.time.Instant;

@@ -1,11 +1,11 @@
 package dev.latchkey.key.document.internal;
 
-import dev.latchkey.key.internal.AccessesKeyMaterial;
 import com.google.crypto.tink.KeysetHandle;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.document.StoredDocument;
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import dev.latchkey.key.internal.KeyLife;
 import dev.latchkey.key.internal.KeysetDraft;
 import dev.latchkey.key.internal.KeysetSnapshot;

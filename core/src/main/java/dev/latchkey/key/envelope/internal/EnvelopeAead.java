@@ -1,12 +1,12 @@
 package dev.latchkey.key.envelope.internal;
 
-import dev.latchkey.key.internal.AccessesKeyMaterial;
 import com.google.crypto.tink.Aead;
 import com.google.crypto.tink.subtle.AesGcmJce;
 import com.google.crypto.tink.subtle.Bytes;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.envelope.internal.DataKeys.DataKey;
 import dev.latchkey.key.envelope.internal.DataKeys.Direct;
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.Collections;

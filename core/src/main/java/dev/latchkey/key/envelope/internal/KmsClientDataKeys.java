@@ -1,6 +1,5 @@
 package dev.latchkey.key.envelope.internal;
 
-import dev.latchkey.key.internal.AccessesKeyMaterial;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.crypto.tink.subtle.Bytes;
@@ -10,6 +9,7 @@ import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.internal.Printable;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.KekVersion;
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.List;

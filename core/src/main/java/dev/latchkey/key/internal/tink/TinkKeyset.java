@@ -1,6 +1,5 @@
 package dev.latchkey.key.internal.tink;
 
-import dev.latchkey.key.internal.AccessesKeyMaterial;
 import com.google.crypto.tink.Aead;
 import com.google.crypto.tink.BinaryKeysetReader;
 import com.google.crypto.tink.JsonKeysetReader;
@@ -11,6 +10,7 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.TextFiles;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetTemplate;
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import dev.latchkey.key.internal.KeysetEditor;
 import java.io.IOException;
 import java.security.GeneralSecurityException;

@@ -1,6 +1,5 @@
 package dev.latchkey.key.internal.tink;
 
-import dev.latchkey.key.internal.AccessesKeyMaterial;
 import com.google.crypto.tink.InsecureSecretKeyAccess;
 import com.google.crypto.tink.KeysetHandle;
 import com.google.crypto.tink.PrivateKey;
@@ -14,6 +13,7 @@ import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.PrimitiveFamily;
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import dev.latchkey.key.internal.KeysetEditor;
 import dev.latchkey.key.internal.TinkKeys;
 import java.security.GeneralSecurityException;

@@ -1,7 +1,7 @@
 package dev.latchkey.key.live.internal;
 
-import dev.latchkey.key.internal.AccessesKeyMaterial;
 import com.google.crypto.tink.KeysetHandle;
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import dev.latchkey.key.internal.KeyIds;
 import java.security.GeneralSecurityException;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,6 @@
 package dev.latchkey.key.live.internal;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeysetAccess;
 import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.internal.KeyIds;

@@ -1,11 +1,11 @@
 package dev.latchkey.awskms.internal;
 
-import dev.latchkey.key.internal.AccessesKeyMaterial;
 import com.google.crypto.tink.subtle.Hex;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.envelope.internal.DataKeys;
 import dev.latchkey.key.envelope.internal.WrappedKey;
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.List;

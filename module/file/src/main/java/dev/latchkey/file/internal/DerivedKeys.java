@@ -1,17 +1,39 @@
 package dev.latchkey.file.internal;
 
-import dev.latchkey.key.internal.AccessesKeyMaterial;
 import com.google.crypto.tink.Aead;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.KekVersion;
 import dev.latchkey.key.document.KeyEncryptionKeys;
+import dev.latchkey.key.document.KeysetStore;
+import dev.latchkey.key.document.SigningKeys;
+import dev.latchkey.key.document.internal.StandInSigningKeys;
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import java.security.GeneralSecurityException;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/** The key-encryption keys that are derived from a key, which was read from a file. */
+/**
+ * The key-encryption keys that are derived from a key, which was read from a file.
+ *
+ * @param embedded the embedded store that the key belongs to; null if the keysets are elsewhere
+ */
 @AccessesKeyMaterial
-record DerivedKeys(StoreKey key, KeyFile file) implements KeyEncryptionKeys {
+record DerivedKeys(StoreKey key, KeyFile file, @Nullable KeysetStore embedded)
+    implements KeyEncryptionKeys {
+
+  DerivedKeys(StoreKey key, KeyFile file) {
+    this(key, file, null);
+  }
+
+  DerivedKeys of(KeysetStore store) {
+    return new DerivedKeys(key, file, store);
+  }
+
+  @Override
+  public Optional<SigningKeys> signingKeys() {
+    return Optional.ofNullable(embedded).map(store -> StandInSigningKeys.in(store, this));
+  }
 
   /** Wraps nothing while the key file is gone: no other process could unwrap it. */
   @Override

@@ -1,11 +1,11 @@
 package dev.latchkey.file.internal;
 
-import dev.latchkey.key.internal.AccessesKeyMaterial;
 import com.google.crypto.tink.Aead;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.KekVersion;
 import dev.latchkey.key.document.KeyEncryptionKeys;
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;

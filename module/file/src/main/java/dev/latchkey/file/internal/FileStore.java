@@ -124,7 +124,7 @@ public final class FileStore implements Connection {
   }
 
   public KeyEncryptionKeys keyEncryptionKeys() {
-    return file.keys();
+    return file.keys().of(keysets);
   }
 
   public SecretSource secrets() {

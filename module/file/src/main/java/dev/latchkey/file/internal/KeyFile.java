@@ -1,12 +1,12 @@
 package dev.latchkey.file.internal;
 
-import dev.latchkey.key.internal.AccessesKeyMaterial;
 import static java.nio.file.attribute.PosixFilePermission.OTHERS_READ;
 import static java.nio.file.attribute.PosixFilePermission.OTHERS_WRITE;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.Shell;
 import dev.latchkey.internal.TextFiles;
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.FileAlreadyExistsException;

@@ -1,8 +1,8 @@
 package dev.latchkey.pkcs11.internal;
 
-import dev.latchkey.key.internal.AccessesKeyMaterial;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.security.AuthProvider;

@@ -1,8 +1,8 @@
 package dev.latchkey.pkcs11.internal;
 
-import dev.latchkey.key.internal.AccessesKeyMaterial;
 import com.google.crypto.tink.subtle.Bytes;
 import com.google.crypto.tink.subtle.Random;
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import java.security.GeneralSecurityException;
 import java.security.Key;
 import java.security.MessageDigest;

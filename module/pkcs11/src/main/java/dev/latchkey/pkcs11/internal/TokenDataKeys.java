@@ -1,11 +1,11 @@
 package dev.latchkey.pkcs11.internal;
 
-import dev.latchkey.key.internal.AccessesKeyMaterial;
 import com.google.crypto.tink.subtle.Random;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.key.envelope.internal.DataKeys;
 import dev.latchkey.key.envelope.internal.WrappedKey;
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.function.Function;

@@ -1,6 +1,5 @@
 package dev.latchkey.pkcs11.internal;
 
-import dev.latchkey.key.internal.AccessesKeyMaterial;
 import static java.util.Comparator.comparingInt;
 import static java.util.Comparator.naturalOrder;
 
@@ -9,6 +8,7 @@ import com.google.crypto.tink.subtle.Random;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.OperatorNeededException;
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;

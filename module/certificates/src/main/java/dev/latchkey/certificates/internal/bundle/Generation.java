@@ -1,8 +1,8 @@
 package dev.latchkey.certificates.internal.bundle;
 
-import dev.latchkey.key.internal.AccessesKeyMaterial;
 import dev.latchkey.certificates.internal.issuing.DevelopmentCa;
 import dev.latchkey.certificates.internal.issuing.Identity;
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import javax.net.ssl.SSLContext;

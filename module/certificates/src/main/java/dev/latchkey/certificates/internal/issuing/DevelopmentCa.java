@@ -1,12 +1,12 @@
 package dev.latchkey.certificates.internal.issuing;
 
-import dev.latchkey.key.internal.AccessesKeyMaterial;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.StoredDocument;
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;

@@ -1,8 +1,8 @@
 package dev.latchkey.certificates.internal.issuing;
 
-import dev.latchkey.key.internal.AccessesKeyMaterial;
 import dev.latchkey.certificates.internal.issuing.CertificateAuthority.Signed;
 import dev.latchkey.internal.Durations;
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.time.Duration;

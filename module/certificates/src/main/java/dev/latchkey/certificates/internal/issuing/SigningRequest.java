@@ -1,8 +1,8 @@
 package dev.latchkey.certificates.internal.issuing;
 
-import dev.latchkey.key.internal.AccessesKeyMaterial;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.certificates.internal.issuing.CertificateAuthority.Signed;
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import java.io.IOException;
 import java.security.KeyPair;
 import java.security.cert.CertificateException;

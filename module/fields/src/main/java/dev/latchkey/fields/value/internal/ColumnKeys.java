@@ -1,10 +1,8 @@
 package dev.latchkey.fields.value.internal;
 
-import dev.latchkey.key.internal.TinkKeys;
 import com.google.crypto.tink.Aead;
-import com.google.crypto.tink.KeysetHandle;
-import com.google.crypto.tink.RegistryConfiguration;
 import dev.latchkey.key.KeyState;
+import dev.latchkey.key.internal.TinkKeys;
 import dev.latchkey.key.live.Reencryptor;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import java.security.GeneralSecurityException;

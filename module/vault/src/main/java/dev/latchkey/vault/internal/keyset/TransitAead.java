@@ -1,6 +1,5 @@
 package dev.latchkey.vault.internal.keyset;
 
-import dev.latchkey.key.internal.AccessesKeyMaterial;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import com.google.crypto.tink.Aead;
@@ -8,6 +7,7 @@ import com.google.crypto.tink.util.Bytes;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.internal.DaemonThreads;
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import dev.latchkey.vault.internal.client.VaultAnswer;
 import java.security.GeneralSecurityException;
 import java.time.Instant;
