@@ -40,12 +40,12 @@ public final class EncryptedColumn<T> {
 
   /**
    * The same column while it still contains values that are not encrypted: with {@link
-   * Plaintext#ACCEPT}, what does not have the shape of a ciphertext is read as it is.
+   * Plaintext#ACCEPT}, what does not have the shape of a ciphertext is read as it is. With {@link
+   * Plaintext#WRITE}, {@link #toText} and {@link #toBytes} also return plaintext. The property
+   * {@code latchkey.fields.plaintext.<table>.<column>} overrides the argument.
    */
   public EncryptedColumn<T> with(Plaintext accepted) {
-    return new EncryptedColumn<>(
-        cipher.counting(ciphers.plaintext().reads(cipher.name(), accepted == Plaintext.ACCEPT)),
-        ciphers);
+    return new EncryptedColumn<>(ciphers.with(cipher, accepted), ciphers);
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.latchkey.fields;
 
+import dev.latchkey.fields.annotation.Plaintext;
 import dev.latchkey.fields.value.internal.ColumnCiphers;
 import dev.latchkey.fields.value.internal.ColumnKeys;
 import dev.latchkey.fields.value.internal.Context;
@@ -45,7 +46,8 @@ public final class FieldCipher {
     ciphers.uses().use(keys.keyset(), table + "." + column);
     List<Context> contexts = List.of(Context.of(keys, table, column));
     return new EncryptedColumn<>(
-        ciphers.cipher(table + "." + column, type.getType(), contexts, Conventions.JDBC, false),
+        ciphers.cipher(
+            table + "." + column, type.getType(), contexts, Conventions.JDBC, Plaintext.REFUSE),
         ciphers);
   }
 }

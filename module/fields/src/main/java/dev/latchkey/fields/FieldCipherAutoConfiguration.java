@@ -40,8 +40,13 @@ public final class FieldCipherAutoConfiguration {
     boolean isTest = environment.getPropertySources().contains(TEST);
     return new ColumnCiphers(
         keysets,
-        new PlaintextPolicy(properties.acceptPlaintext(), !isTest),
+        new PlaintextPolicy(properties.acceptPlaintext(), !isTest, properties.plaintext()),
         new UncountedColumns(beans).uses());
+  }
+
+  @Bean
+  ConfiguredModesCheck latchkeyConfiguredModesCheck(ColumnCiphers ciphers) {
+    return new ConfiguredModesCheck(ciphers.plaintext());
   }
 
   @Bean

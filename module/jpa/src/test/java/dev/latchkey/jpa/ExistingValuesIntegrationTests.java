@@ -18,6 +18,7 @@ import java.util.Calendar;
 import java.util.Comparator;
 import java.util.Date;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.TimeZone;
 import java.util.stream.Stream;
@@ -31,7 +32,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 /**
  * What plain Hibernate wrote is what the application reads while plaintext is accepted, after it is
- * encrypted, and after its first key is destroyed.
+ * encrypted, and after its first key is destroyed, and after it is written as plaintext again.
  */
 class ExistingValuesIntegrationTests {
 
@@ -94,6 +95,7 @@ class ExistingValuesIntegrationTests {
     ApplicationContextRunner encrypted =
         version(schema, keys, After.class).withPropertyValues(properties);
     follow(refusal(encrypted), schema);
+    Map<String, Object> converted = exactTexts(schema);
 
     run(
         encrypted,
@@ -111,6 +113,42 @@ class ExistingValuesIntegrationTests {
           expected.get(0).amount++;
           assertSame(expected, application);
         });
+
+    run(
+        encrypted.withPropertyValues(writingPlaintext(schema)),
+        application -> {
+          for (Before row : expected) {
+            application.inTransaction(session -> session.find(After.class, row.id).amount--);
+            row.amount--;
+          }
+          assertSame(expected, application);
+          assertThat(exactTexts(schema)).isEqualTo(converted);
+          assertThat(firstRow(schema, "*").values())
+              .noneMatch(stored -> String.valueOf(stored).startsWith("lk:"));
+        });
+  }
+
+  private static Map<String, Object> firstRow(Schema schema, String columns) {
+    return schema
+        .jdbc()
+        .sql("select %s from all_types where id = 1".formatted(columns))
+        .query()
+        .singleRow();
+  }
+
+  /** The columns whose values have only one text in a database. */
+  private static Map<String, Object> exactTexts(Schema schema) {
+    return firstRow(
+        schema,
+        "text, letter, letters, tiny, amount, huge, price, ordinal, named, coded, local_day,"
+            + " sql_date, duration, vintage, zone_id, locale, currency");
+  }
+
+  private static String[] writingPlaintext(Schema schema) {
+    return firstRow(schema, "*").keySet().stream()
+        .filter(column -> !column.equalsIgnoreCase("id"))
+        .map(column -> "latchkey.fields.plaintext.all_types." + column + "=write")
+        .toArray(String[]::new);
   }
 
   @SuppressWarnings("JavaUtilDate") // applications have such attributes

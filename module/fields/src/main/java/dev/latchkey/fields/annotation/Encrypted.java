@@ -59,7 +59,10 @@ public @interface Encrypted {
    */
   Formerly[] formerly() default {};
 
-  /** What happens to values that are not encrypted yet. */
+  /**
+   * What happens to values that are not encrypted yet. The property {@code
+   * latchkey.fields.plaintext.<table>.<column>} overrides it.
+   */
   Plaintext plaintext() default Plaintext.REFUSE;
 
   /** Makes the attribute searchable by equality. By default, it is not. */

@@ -192,6 +192,11 @@ public record FieldCodec<T>(JavaType type) {
     }
   }
 
+  /** The text in JSON that is one string; null for other JSON. */
+  public @Nullable String unquoted(byte[] json) {
+    return json.length > 0 && json[0] == '"' ? JSON.readValue(json, String.class) : null;
+  }
+
   /** A value as it would be read back; null if that would mean something else. */
   public @Nullable T copy(T value) {
     return copy(value, harmless -> {});

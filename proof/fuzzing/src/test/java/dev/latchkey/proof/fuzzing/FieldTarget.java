@@ -3,6 +3,7 @@ package dev.latchkey.proof.fuzzing;
 import static java.time.ZoneOffset.UTC;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.latchkey.fields.annotation.Plaintext;
 import dev.latchkey.fields.value.internal.ColumnCiphers;
 import dev.latchkey.fields.value.internal.Context;
 import dev.latchkey.fields.value.internal.Conventions;
@@ -93,7 +94,7 @@ final class FieldTarget implements Target {
   FieldTarget() throws GeneralSecurityException {
     ciphers = ColumnCiphers.of(FixedKeyset.registry());
     contexts = List.of(Context.of(ciphers.keys(FixedKeyset.ID.name()), "customer", "value"));
-    asBytes = ciphers.cipher(COLUMN, byte[].class, contexts, Conventions.JDBC, false);
+    asBytes = ciphers.cipher(COLUMN, byte[].class, contexts, Conventions.JDBC, Plaintext.REFUSE);
   }
 
   @Override
@@ -102,7 +103,7 @@ final class FieldTarget implements Target {
     for (Class<?> type : TYPES) {
       List<ValueCipher<Object>> columns =
           CONVENTIONS.stream()
-              .map(each -> ciphers.<Object>cipher(COLUMN, type, contexts, each, true))
+              .map(each -> ciphers.<Object>cipher(COLUMN, type, contexts, each, Plaintext.ACCEPT))
               .toList();
       parsers.put(type.getSimpleName(), content -> parse(columns, content));
     }

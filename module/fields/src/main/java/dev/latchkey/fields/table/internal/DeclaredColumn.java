@@ -3,7 +3,6 @@ package dev.latchkey.fields.table.internal;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.annotation.Encrypted;
 import dev.latchkey.fields.annotation.Formerly;
-import dev.latchkey.fields.annotation.Plaintext;
 import dev.latchkey.fields.value.internal.ColumnCiphers;
 import dev.latchkey.fields.value.internal.ColumnKeys;
 import dev.latchkey.fields.value.internal.Context;
@@ -67,7 +66,7 @@ public record DeclaredColumn(
             attribute.type,
             List.copyOf(contexts),
             attribute.conventions,
-            now.plaintext() == Plaintext.ACCEPT);
+            now.plaintext());
     return new DeclaredColumn(
         attribute.name, names.toString(), attribute.form, cipher, List.copyOf(bindings));
   }

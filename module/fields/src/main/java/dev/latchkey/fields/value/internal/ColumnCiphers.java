@@ -1,9 +1,11 @@
 package dev.latchkey.fields.value.internal;
 
+import dev.latchkey.fields.annotation.Plaintext;
 import dev.latchkey.fields.internal.FieldCodec;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import java.lang.reflect.Type;
 import java.util.List;
+import java.util.Map;
 
 /** Creates the ciphers of an application's columns. */
 public record ColumnCiphers(
@@ -18,7 +20,7 @@ public record ColumnCiphers(
    */
   public static ColumnCiphers of(KeysetRegistry keysets) {
     return new ColumnCiphers(
-        keysets, new PlaintextPolicy(false, false), new ColumnUses(keyset -> {}));
+        keysets, new PlaintextPolicy(false, false, Map.of()), new ColumnUses(keyset -> {}));
   }
 
   /**
@@ -35,13 +37,19 @@ public record ColumnCiphers(
    *
    * @param name the table and column, for messages
    * @param contexts the one that is written, followed by earlier ones that are only read
-   * @param accepts whether the column itself accepts plaintext
+   * @param declared the mode of the column, unless a property sets it
    */
   public <T> ValueCipher<T> cipher(
-      String name, Type type, List<Context> contexts, Conventions conventions, boolean accepts) {
+      String name, Type type, List<Context> contexts, Conventions conventions, Plaintext declared) {
     FieldCodec<T> codec = FieldCodec.of(type);
     PlaintextReader<T> reader = new PlaintextReader<>(codec, conventions);
-    return new ValueCipher<>(
-        name, codec, contexts, reader, plaintext.reads(name, accepts), true, inexact);
+    return with(
+        new ValueCipher<>(name, codec, contexts, reader, null, false, true, inexact), declared);
+  }
+
+  /** The same column in another mode, unless a property sets its mode. */
+  public <T> ValueCipher<T> with(ValueCipher<T> cipher, Plaintext declared) {
+    Plaintext mode = plaintext.mode(cipher.name(), declared);
+    return cipher.with(plaintext.reads(cipher.name(), mode), mode == Plaintext.WRITE);
   }
 }

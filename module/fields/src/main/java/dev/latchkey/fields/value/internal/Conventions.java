@@ -1,5 +1,6 @@
 package dev.latchkey.fields.value.internal;
 
+import dev.latchkey.fields.internal.UnfaithfulValueException;
 import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  *     session that converted the column
  * @param hasNanosecondDurations whether a duration that is a number counts nanoseconds
  * @param hasOrdinals whether an enum constant that is a number is its position
+ * @param written which of the forms that are read the application writes; null if that is unknown
  */
 public record Conventions(
     boolean isApplication,
@@ -25,9 +27,56 @@ public record Conventions(
     boolean hasUtcTimes,
     boolean keepsOffsets,
     boolean hasNanosecondDurations,
-    boolean hasOrdinals) {
+    boolean hasOrdinals,
+    @Nullable Written written) {
+
+  /**
+   * How the application would write plaintext without Latchkey.
+   *
+   * @param hasOrdinals whether an enum constant is its position, and not its name
+   * @param hasBooleanWords whether a boolean is {@code true} or {@code false}, and not a digit
+   * @param instantsWithoutOffset time zone of an {@code Instant}; null if it has an offset
+   * @param timesWithoutOffset the same for an {@code OffsetDateTime} or {@code ZonedDateTime}
+   */
+  public record Written(
+      boolean hasOrdinals,
+      boolean hasBooleanWords,
+      @Nullable ZoneId instantsWithoutOffset,
+      @Nullable ZoneId timesWithoutOffset) {}
 
   /** Those of code that uses JDBC directly. */
   public static final Conventions JDBC =
-      new Conventions(true, null, null, null, false, true, false, true);
+      new Conventions(
+          true, null, null, null, false, true, false, true, new Written(false, true, null, null));
+
+  /** Those of a tool, which does not know how the application writes. */
+  public Conventions(
+      boolean isApplication,
+      @Nullable ZoneId timestamps,
+      @Nullable ZoneId instants,
+      @Nullable ZoneId offsetTimes,
+      boolean hasUtcTimes,
+      boolean keepsOffsets,
+      boolean hasNanosecondDurations,
+      boolean hasOrdinals) {
+    this(
+        isApplication,
+        timestamps,
+        instants,
+        offsetTimes,
+        hasUtcTimes,
+        keepsOffsets,
+        hasNanosecondDurations,
+        hasOrdinals,
+        null);
+  }
+
+  Written requireWritten() {
+    if (written == null) {
+      throw new UnfaithfulValueException(
+          "its plaintext depends on the mapping and the settings of the application",
+          "Request decrypt at the application's rotation endpoint.");
+    }
+    return written;
+  }
 }

@@ -1,5 +1,6 @@
 package dev.latchkey.fields.value.internal;
 
+import dev.latchkey.fields.annotation.Plaintext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,16 +11,20 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Which columns accept plaintext, and how often the application has read some. */
+/** Which columns accept or write plaintext, and how often the application has read some. */
 public final class PlaintextPolicy {
 
   /** The property that makes all columns accept plaintext. */
   public static final String PROPERTY = "latchkey.fields.accept-plaintext";
 
+  /** The prefix of the properties that set the mode of one column. */
+  public static final String MODES = "latchkey.fields.plaintext";
+
   private static final Logger logger = LoggerFactory.getLogger(PlaintextPolicy.class);
 
   private final boolean acceptsAll;
   private final boolean warns;
+  private final ConfiguredModes modes;
   private final Map<String, LongAdder> reads = new ConcurrentHashMap<>();
   private final List<BiConsumer<String, LongAdder>> listeners = new ArrayList<>();
 
@@ -27,37 +32,58 @@ public final class PlaintextPolicy {
    * Creates the policy of an application.
    *
    * @param warns whether to log each column that accepts plaintext
+   * @param modes the properties under {@link #MODES}, in the order of their precedence
    */
-  public PlaintextPolicy(boolean acceptsAll, boolean warns) {
+  public PlaintextPolicy(boolean acceptsAll, boolean warns, Map<String, Plaintext> modes) {
+    this.modes = new ConfiguredModes(modes);
     this.acceptsAll = acceptsAll;
     this.warns = warns;
   }
 
   /**
-   * The counter of a column's plaintext reads; null if it refuses plaintext.
+   * The mode of a column.
    *
-   * @param accepts whether the column itself accepts plaintext
+   * @param declared what its annotation or its code says
    */
-  public @Nullable LongAdder reads(String column, boolean accepts) {
-    if (!accepts && !acceptsAll) {
+  public Plaintext mode(String column, Plaintext declared) {
+    Plaintext configured = modes.of(column);
+    if (configured != null) {
+      return configured;
+    }
+    return acceptsAll && declared == Plaintext.REFUSE ? Plaintext.ACCEPT : declared;
+  }
+
+  /** Fails if a property sets the mode of a column that was not created. */
+  public void requireKnownColumns() {
+    modes.requireKnown();
+  }
+
+  /** The counter of the plaintext reads of a column in a mode; null if it refuses plaintext. */
+  @Nullable LongAdder reads(String column, Plaintext mode) {
+    if (mode == Plaintext.REFUSE) {
       return null;
     }
     LongAdder known = reads.get(column);
-    return known != null ? known : accept(column);
+    return known != null ? known : accept(column, mode);
   }
 
-  private synchronized LongAdder accept(String column) {
+  private synchronized LongAdder accept(String column, Plaintext mode) {
     LongAdder counter = new LongAdder();
     LongAdder other = reads.putIfAbsent(column, counter);
     if (other != null) {
       return other;
     }
-    if (warns) {
+    if (warns && mode == Plaintext.WRITE) {
+      logger.warn(
+          "Column {} is in Plaintext.WRITE, so its values are saved without encryption", column);
+    } else if (warns) {
       logger.warn(
           "Column {} accepts plaintext, so a user who can write the table can forge values."
               + " Re-encrypt its rows, then remove {}",
           column,
-          acceptsAll ? PROPERTY : "Plaintext.ACCEPT");
+          modes.of(column) != null
+              ? MODES + "." + column
+              : acceptsAll ? PROPERTY : "Plaintext.ACCEPT");
     }
     listeners.forEach(listener -> listener.accept(column, counter));
     return counter;

@@ -36,7 +36,7 @@ record PlaintextReader<T>(FieldCodec<T> codec, Conventions conventions) {
   private static final int UUID_BYTES = 16;
 
   /** More than Jackson reads back, or a database stores in an integer. */
-  private static final int MAX_DIGITS = 10_000;
+  static final int MAX_DIGITS = 10_000;
 
   /**
    * The bytes to encrypt. Text, bytes and JSON remain as they are, so that nothing is lost that
@@ -67,7 +67,7 @@ record PlaintextReader<T>(FieldCodec<T> codec, Conventions conventions) {
     return stored;
   }
 
-  private static String text(byte[] stored) {
+  static String text(byte[] stored) {
     try {
       return UTF_8.newDecoder().decode(ByteBuffer.wrap(stored)).toString();
     } catch (CharacterCodingException ex) {
@@ -148,7 +148,7 @@ record PlaintextReader<T>(FieldCodec<T> codec, Conventions conventions) {
   }
 
   /** The field whose value JPA stores instead of a constant's name or position. */
-  private static Optional<Field> code(Class<?> type) {
+  static Optional<Field> code(Class<?> type) {
     Optional<Field> code =
         Arrays.stream(type.getDeclaredFields())
             .filter(

@@ -21,6 +21,7 @@ import tools.jackson.core.JacksonException;
  * @param name the table and column
  * @param contexts the one that is written, followed by earlier ones that are only read
  * @param plaintextReads counts the plaintext that is read; null if plaintext is refused
+ * @param writesPlaintext whether values are written without encryption
  * @param isUse whether reading counts as a use of a key, or of plaintext
  */
 public record ValueCipher<T>(
@@ -29,20 +30,23 @@ public record ValueCipher<T>(
     List<Context> contexts,
     PlaintextReader<T> plaintext,
     @Nullable LongAdder plaintextReads,
+    boolean writesPlaintext,
     boolean isUse,
     InexactValues inexact) {
 
   public ValueCipher<T> in(List<Context> others) {
-    return new ValueCipher<>(name, codec, others, plaintext, plaintextReads, isUse, inexact);
+    return new ValueCipher<>(
+        name, codec, others, plaintext, plaintextReads, writesPlaintext, isUse, inexact);
   }
 
-  public ValueCipher<T> counting(@Nullable LongAdder reads) {
-    return new ValueCipher<>(name, codec, contexts, plaintext, reads, isUse, inexact);
+  ValueCipher<T> with(@Nullable LongAdder reads, boolean writes) {
+    return new ValueCipher<>(name, codec, contexts, plaintext, reads, writes, isUse, inexact);
   }
 
   /** The same for a job or a check, whose reading keeps no key in use. */
   public ValueCipher<T> uncounted() {
-    return new ValueCipher<>(name, codec, contexts, plaintext, plaintextReads, false, inexact);
+    return new ValueCipher<>(
+        name, codec, contexts, plaintext, plaintextReads, writesPlaintext, false, inexact);
   }
 
   public boolean acceptsPlaintext() {
@@ -66,15 +70,44 @@ public record ValueCipher<T>(
   }
 
   public byte[] toBytes(T value) {
-    return encrypt(serialize(value));
+    return writesPlaintext
+        ? asPlaintext(serialize(value), StoredForm.BYTES)
+        : encrypt(serialize(value));
   }
 
   public String toText(T value) {
-    return StoredForm.text(toBytes(value));
+    byte[] bytes = serialize(value);
+    return writesPlaintext
+        ? new String(asPlaintext(bytes, StoredForm.TEXT), UTF_8)
+        : StoredForm.text(encrypt(bytes));
   }
 
-  /** The room that the ciphertext of a value takes. */
+  /** Plaintext that would be read as a ciphertext is lost, or reveals the value of another row. */
+  private byte[] asPlaintext(byte[] bytes, StoredForm form) {
+    byte[] stored;
+    try {
+      stored = parse(() -> new PlaintextWriter<>(plaintext).convert(bytes, form));
+      if (form == StoredForm.TEXT) {
+        String unused = PlaintextReader.text(stored); // fails for bytes that are not text
+      }
+    } catch (UnfaithfulValueException ex) {
+      throw new IllegalStateException(
+          "Cannot write %s as plaintext: %s. %s".formatted(name, ex.getMessage(), ex.action()));
+    }
+    if (!isPlaintext(stored, form)) {
+      throw new IllegalStateException(
+          ("Cannot write %s as plaintext: the value begins like a ciphertext, for example with"
+                  + " lk:. Change the value, or save it when the column has left Plaintext.WRITE")
+              .formatted(name));
+    }
+    return stored;
+  }
+
+  /** The room that a value takes when it is written. */
   public long size(T value, StoredForm form) {
+    if (writesPlaintext) {
+      return form == StoredForm.TEXT ? toText(value).codePoints().count() : toBytes(value).length;
+    }
     long bytes = value instanceof byte[] array ? array.length : serialize(value).length;
     return form.size(bytes + overhead());
   }
@@ -126,11 +159,12 @@ public record ValueCipher<T>(
 
   /**
    * What a column should store instead: the same bytes, which are never parsed, encrypted as values
-   * are written now. Returns {@code stored} itself if it is that already.
+   * are written now. Returns {@code stored} itself if it is that already, or if it is plaintext and
+   * plaintext is written.
    */
   byte[] reencrypt(byte[] stored, StoredForm form) {
     if (isPlaintext(stored, form)) {
-      return replacePlaintext(convert(stored, form), form);
+      return writesPlaintext ? stored : replacePlaintext(convert(stored, form), form);
     }
     byte[] ciphertext = ciphertext(stored, form);
     Opened opened = open(ciphertext);
@@ -138,6 +172,16 @@ public record ValueCipher<T>(
             && !opened.context.keys().ids().needsReencryption(ciphertext)
         ? stored
         : form.encode(encrypt(opened.bytes));
+  }
+
+  /**
+   * What a column should store instead, without encryption. Returns {@code stored} itself if it is
+   * plaintext.
+   */
+  byte[] decrypt(byte[] stored, StoredForm form) {
+    return isPlaintext(stored, form)
+        ? stored
+        : asPlaintext(open(ciphertext(stored, form)).bytes, form);
   }
 
   /** Nothing else will remain of the plaintext, so its replacement is opened and compared. */

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import dev.latchkey.fields.annotation.Plaintext;
 import dev.latchkey.key.live.Reencryptor;
 import dev.latchkey.test.internal.RotatingKeyset;
 import java.security.GeneralSecurityException;
@@ -158,7 +159,7 @@ class ValueCipherTests {
   @EnumSource(StoredForm.class)
   void countsPlaintextThatIsReadButNotThatWhichAJobEncrypts(StoredForm form) throws Exception {
     LongAdder reads = new LongAdder();
-    ValueCipher<String> accepting = cipher.counting(reads);
+    ValueCipher<String> accepting = cipher.with(reads, false);
     byte[] plaintext = IBAN.getBytes(UTF_8);
 
     assertThat(accepting.read(plaintext, form)).isEqualTo(IBAN);
@@ -218,6 +219,10 @@ class ValueCipherTests {
 
   private ValueCipher<String> cipher(boolean acceptsPlaintext, Context... contexts) {
     return ciphers.cipher(
-        "customer.iban", String.class, List.of(contexts), Conventions.JDBC, acceptsPlaintext);
+        "customer.iban",
+        String.class,
+        List.of(contexts),
+        Conventions.JDBC,
+        acceptsPlaintext ? Plaintext.ACCEPT : Plaintext.REFUSE);
   }
 }

@@ -43,13 +43,16 @@ public final class HibernateConventions {
     boolean isDirect =
         ConfigurationHelper.getBoolean(MappingSettings.JAVA_TIME_USE_DIRECT_JDBC, settings);
     Enumerated enumerated = member.getDirectAnnotationUsage(Enumerated.class);
+    boolean hasOrdinals = enumerated == null || enumerated.value() == EnumType.ORDINAL;
+    boolean hasTimestampInstants =
+        String.valueOf(settings.get(MappingSettings.PREFERRED_INSTANT_JDBC_TYPE))
+            .matches("(?i)TIMESTAMP|" + SqlTypes.TIMESTAMP);
+    ZoneId withoutOffset =
+        dialect.getTimeZoneSupport() == TimeZoneSupport.NONE ? ZoneOffset.UTC : null;
     return new Conventions(
         true,
         isDirect && member.getType().getName().startsWith("java.time") ? null : jdbc,
-        String.valueOf(settings.get(MappingSettings.PREFERRED_INSTANT_JDBC_TYPE))
-                .matches("(?i)TIMESTAMP|" + SqlTypes.TIMESTAMP)
-            ? timestamps
-            : utc,
+        hasTimestampInstants ? timestamps : utc,
         switch (storage) {
           case NORMALIZE -> timestamps;
           case DEFAULT, NORMALIZE_UTC -> utc;
@@ -58,7 +61,16 @@ public final class HibernateConventions {
         storage == TimeZoneStorageType.DEFAULT || storage == TimeZoneStorageType.NORMALIZE_UTC,
         dialect.getTimeZoneSupport() == TimeZoneSupport.NATIVE,
         true,
-        enumerated == null || enumerated.value() == EnumType.ORDINAL);
+        hasOrdinals,
+        new Conventions.Written(
+            hasOrdinals,
+            dialect.getPreferredSqlTypeCodeForBoolean() == SqlTypes.BOOLEAN,
+            hasTimestampInstants ? timestamps : withoutOffset,
+            switch (storage) {
+              case NORMALIZE -> timestamps;
+              case DEFAULT, NORMALIZE_UTC -> withoutOffset;
+              case NATIVE, COLUMN, AUTO -> null;
+            }));
   }
 
   private static TimeZoneStorageType storage(MemberDetails member, Map<String, Object> settings) {

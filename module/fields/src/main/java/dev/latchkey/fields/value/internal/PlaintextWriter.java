@@ -1,0 +1,109 @@
+package dev.latchkey.fields.value.internal;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.latchkey.fields.internal.FieldCodec;
+import dev.latchkey.fields.internal.UnfaithfulValueException;
+import java.lang.reflect.Field;
+import java.math.BigDecimal;
+import java.nio.ByteBuffer;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.NumberUtils;
+import org.springframework.util.ReflectionUtils;
+import tools.jackson.core.JacksonException;
+
+/**
+ * Writes a value as a column of text or bytes stores it without encryption. This is the inverse of
+ * {@link PlaintextReader}, and the database can convert the text to the column's former type.
+ */
+record PlaintextWriter<T>(PlaintextReader<T> reader) {
+
+  private static final int NANO_DIGITS = 9;
+  private static final int UUID_BYTES = 16;
+
+  /**
+   * What the column stores for the bytes that would be encrypted. Text, bytes and JSON remain as
+   * they are, so that nothing is lost that this version of their class does not know.
+   *
+   * @throws UnfaithfulValueException if the form of the plaintext is not known
+   */
+  byte[] convert(byte[] serialized, StoredForm form) {
+    FieldCodec<T> codec = reader.codec();
+    Class<?> type = ClassUtils.resolvePrimitiveIfNecessary(codec.type().getRawClass());
+    if (type == byte[].class || type == String.class) {
+      return serialized;
+    }
+    T value = codec.read(serialized);
+    if (value instanceof UUID id && form == StoredForm.BYTES) {
+      return ByteBuffer.allocate(UUID_BYTES)
+          .putLong(id.getMostSignificantBits())
+          .putLong(id.getLeastSignificantBits())
+          .array();
+    }
+    String text = scalar(type, value);
+    if (text != null) {
+      byte[] stored = text.getBytes(UTF_8);
+      byte[] unused = reader.convert(stored); // fails if it could not be read again
+      return stored;
+    }
+    String bare = codec.unquoted(serialized);
+    return bare != null && readsAs(bare, serialized) ? bare.getBytes(UTF_8) : serialized;
+  }
+
+  private boolean readsAs(String text, byte[] serialized) {
+    try {
+      return Arrays.equals(reader.convert(text.getBytes(UTF_8)), serialized);
+    } catch (JacksonException
+        | IllegalArgumentException
+        | DateTimeException
+        | UnfaithfulValueException ex) {
+      return false;
+    }
+  }
+
+  /** Null if the type has no text of its own in databases. */
+  private @Nullable String scalar(Class<?> type, Object value) {
+    Conventions conventions = reader.conventions();
+    if (value instanceof char[] characters) {
+      return new String(characters);
+    }
+    if (value instanceof BigDecimal number && type == BigDecimal.class) {
+      return Math.abs((long) number.scale()) > PlaintextReader.MAX_DIGITS
+          ? number.toString()
+          : number.toPlainString();
+    }
+    if (type == Character.class || NumberUtils.STANDARD_NUMBER_TYPES.contains(type)) {
+      return value.toString();
+    }
+    if (value instanceof Boolean flag) {
+      return conventions.requireWritten().hasBooleanWords() ? flag.toString() : flag ? "1" : "0";
+    }
+    if (value instanceof Enum<?> constant && type.isEnum()) {
+      return constant(constant);
+    }
+    if (value instanceof Duration duration && conventions.hasNanosecondDurations()) {
+      return BigDecimal.valueOf(duration.getSeconds())
+          .movePointRight(NANO_DIGITS)
+          .add(BigDecimal.valueOf(duration.getNano()))
+          .toPlainString();
+    }
+    return new SqlTimes(conventions).write(type, value);
+  }
+
+  @SuppressWarnings("EnumOrdinal") // what the mapping stores
+  private String constant(Enum<?> constant) {
+    Optional<Field> code = PlaintextReader.code(constant.getDeclaringClass());
+    if (code.isPresent()) {
+      return String.valueOf(ReflectionUtils.getField(code.get(), constant));
+    }
+    return reader.conventions().requireWritten().hasOrdinals()
+        ? String.valueOf(constant.ordinal())
+        : constant.name();
+  }
+}
