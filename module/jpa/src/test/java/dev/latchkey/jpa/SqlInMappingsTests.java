@@ -33,9 +33,12 @@ import org.hibernate.annotations.SourceType;
 import org.hibernate.annotations.Subselect;
 import org.hibernate.annotations.UpdateTimestamp;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** SQL in a mapping may pass a ciphertext on, but cannot compute with it or generate one. */
 class SqlInMappingsTests {
@@ -191,8 +194,30 @@ class SqlInMappingsTests {
         });
   }
 
+  @Entity
+  @SQLRestriction("mail like 'lk:%' and mail <> 'erased'")
+  static class WithMarkerAndComparison extends WithMail {}
+
+  @Entity
+  static class WithOwnFunction extends WithMail {
+
+    @Formula("is_present(mail)")
+    boolean isPresent;
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void warnsAndStartsWhenSqlThatOnlyReadsIsNotRecognized(CapturedOutput output) {
+    Entities.with(WithOwnFunction.class).run(context -> assertThat(context).hasNotFailed());
+
+    assertThat(output)
+        .containsPattern(
+            "@Formula uses the column of \\S+mail in SQL that Latchkey does not recog");
+  }
+
   static Stream<Arguments> computing() {
     return Stream.of(
+        arguments(WithMarkerAndComparison.class, "@SQLRestriction would compute"),
         arguments(WithLoader.class, "@SQLSelect would compute"),
         arguments(WithSubquery.class, "@Formula would compute"),
         arguments(WithGeneratedLength.class, "@Generated would compute"),
@@ -251,6 +276,11 @@ class SqlInMappingsTests {
 
     @Formula("mail is null")
     boolean isAnonymous;
+
+    String phone;
+
+    @Formula("coalesce(mail, phone) is not null")
+    boolean isReachable;
   }
 
   @Entity(name = "Casting")
@@ -276,8 +306,12 @@ class SqlInMappingsTests {
           application.inTransaction(session -> session.find(Passing.class, 1L).mail = "b");
 
           assertThat(application.find(Passing.class, 1L))
-              .extracting(each -> each.mail, each -> each.encrypted, each -> each.isAnonymous)
-              .containsExactly("b", 1, false);
+              .extracting(
+                  each -> each.mail,
+                  each -> each.encrypted,
+                  each -> each.isAnonymous,
+                  each -> each.isReachable)
+              .containsExactly("b", 1, false, true);
           assertThat(
                   refusal(
                       () ->

@@ -80,20 +80,15 @@ final class ReencryptionWork implements Runnable {
     progress = progress.interrupted(String.valueOf(reason));
   }
 
-  /** Null if it is unknown: databases may cancel a query that counts a large table. */
+  /** Null if it is unknown. */
   private static @Nullable Long total(List<Part<?>> parts) {
     long total = 0;
-    try {
-      for (Part<?> each : parts) {
-        OptionalLong rows = each.rows.total();
-        if (rows.isEmpty()) {
-          return null;
-        }
-        total += rows.getAsLong();
+    for (Part<?> each : parts) {
+      OptionalLong rows = each.rows.totalIfKnown();
+      if (rows.isEmpty()) {
+        return null;
       }
-    } catch (RuntimeException ex) {
-      logger.debug("The number of rows is unknown", ex);
-      return null;
+      total += rows.getAsLong();
     }
     return total;
   }

@@ -18,6 +18,7 @@ import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /** What one run goes through: the ciphertexts of one tenant, whose rows can fail one by one. */
 interface Rows<I> {
@@ -45,6 +46,16 @@ interface Rows<I> {
   int replace(List<Change<I>> changes, BiConsumer<I, String> failed);
 
   OptionalLong total();
+
+  /** The same for a display of progress, which is no reason to interrupt a run. */
+  default OptionalLong totalIfKnown() {
+    try {
+      return total();
+    } catch (RuntimeException ex) {
+      LoggerFactory.getLogger(Reencryption.class).debug("The number of {} is unknown", what(), ex);
+      return OptionalLong.empty();
+    }
+  }
 
   /** The re-encryptor for these rows, if it depends on their database. */
   default Reencryptor routed(Reencryptor reencryptor) {

@@ -122,7 +122,7 @@ final class Run<I> {
     position = taken;
     if (read / LOG_INTERVAL > logged) {
       if (logged == 0 && isWhole) { // a short run counts nothing
-        OptionalLong counted = rows.total();
+        OptionalLong counted = rows.totalIfKnown();
         total = counted.isPresent() ? counted.getAsLong() : null;
       }
       logged = read / LOG_INTERVAL;

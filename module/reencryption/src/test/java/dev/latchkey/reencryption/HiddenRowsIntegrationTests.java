@@ -296,6 +296,46 @@ final class HiddenRowsIntegrationTests {
     }
   }
 
+  @Test
+  void failsWhenAViewCallsAFunctionThatReturnsASet() throws Exception {
+    fill(POSTGRESQL);
+    POSTGRESQL.execute(
+        "create or replace function tags(bigint) returns setof int language sql as 'select 1 where $1 > 1'",
+        "create or replace function tag(bigint) returns int language sql as 'select 1 where $1 > 1'",
+        "create view tagged as select id, name, abs(tags(id)) from person",
+        "create view labeled as select id, name, abs(tag(id)) from person");
+
+    assertHidden(names(POSTGRESQL.dataSource(), "tagged")::countByKey, "is a view", "table");
+    assertReencryptsAll(names(POSTGRESQL.dataSource(), "labeled"));
+  }
+
+  @Test
+  void countsOnAPrimaryWhoseChannelNeverStarted() throws Exception {
+    fill(Database.MARIADB);
+    Database.MARIADB.execute("change master to master_host = 'localhost', master_user = 'unused'");
+    try {
+      JdbcColumn<Long> column = column(Database.MARIADB.dataSource(), "person");
+
+      assertReencryptsAll(Reencryption.of(texts, column.withTenants(Tenants.sameRows())));
+    } finally {
+      Database.MARIADB.execute("reset slave all");
+    }
+  }
+
+  @Test
+  void countsOnAPrimaryWhoseSubscriptionIsDisabled() throws Exception {
+    fill(POSTGRESQL);
+    POSTGRESQL.execute(
+        "grant all on person to clerk",
+        "create subscription moved connection '' publication p with (connect = false, slot_name = none)",
+        "insert into pg_subscription_rel select oid, 'person'::regclass, 'r', null from pg_subscription");
+    try {
+      assertReencryptsAll(declared(Tenants.sameRows()));
+    } finally {
+      POSTGRESQL.execute("drop subscription moved");
+    }
+  }
+
   private void assertReencryptsAll(Reencryption<Long> names) {
     assertThat(names.count(RotatingKeyset.ID, old)).isEqualTo(2);
     Progress<Long> end = names.run();

@@ -10,6 +10,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,7 @@ final class Watched {
   final List<String> statements = new ArrayList<>();
   int rows;
   boolean hidesUpdateCounts;
+  Consumer<String> beforeStatement = sql -> {};
   @Nullable String product;
 
   private final DataSource target;
@@ -46,7 +48,10 @@ final class Watched {
             throw ex.getCause();
           }
           switch (method.getName()) {
-            case "prepareStatement" -> statements.add((String) arguments[0]);
+            case "prepareStatement" -> {
+              statements.add((String) arguments[0]);
+              beforeStatement.accept((String) arguments[0]);
+            }
             case "next" -> rows += result.equals(true) ? 1 : 0;
             case "getDatabaseProductName" -> result = product == null ? result : product;
             case "executeBatch" -> {

@@ -1,18 +1,17 @@
 package dev.latchkey.jpa.internal;
 
-import static dev.latchkey.jpa.column.internal.SqlUses.operand;
-
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.value.internal.StoredForm;
+import dev.latchkey.reencryption.internal.syntax.Sql;
+import dev.latchkey.reencryption.internal.syntax.Token;
 import java.nio.charset.StandardCharsets;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.hibernate.mapping.Column;
 import org.jspecify.annotations.Nullable;
@@ -43,18 +42,20 @@ final class Casts {
     }
     String write = column.getWriteExpr();
     String read = Objects.requireNonNullElse(column.getCustomRead(), column.getName());
-    String operand = operand(read);
-    if (!operand(write).equals("?")
-        || !operand.replaceAll("[\"`\\[\\]]", "").equalsIgnoreCase(column.getName())) {
+    Token operand = operand(read).filter(it -> it.isNamed(column.getName())).orElse(null);
+    if (operand == null || operand(write).filter(it -> it.is("?")).isEmpty()) {
+
       throw new LatchkeyException(
           "%s cannot be encrypted: @ColumnTransformer does more than cast its ciphertext"
               .formatted(attribute),
           "Compute the value in the application. The database only sees its ciphertext.");
     }
     return new Casts(
-        read.replaceFirst(
-            "(?<!\\w)" + Pattern.quote(operand) + "(?![\\w(])",
-            Matcher.quoteReplacement("(" + write + ")")));
+        read.substring(0, operand.start()) + "(" + write + ")" + read.substring(operand.end()));
+  }
+
+  private static Optional<Token> operand(String expression) {
+    return Sql.read(expression).map(sql -> sql.withoutCasts().only());
   }
 
   /** Fails if the casts would change the ciphertext of a value. */

@@ -1,15 +1,13 @@
 package dev.latchkey.jpa.internal;
 
-import static dev.latchkey.jpa.column.internal.SqlUses.items;
-import static java.util.stream.Collectors.joining;
-
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.jpa.column.internal.Leaves;
-import dev.latchkey.jpa.column.internal.SqlUses;
-import java.util.ArrayList;
+import dev.latchkey.reencryption.internal.syntax.Assignments;
+import dev.latchkey.reencryption.internal.syntax.QueryUse;
+import dev.latchkey.reencryption.internal.syntax.Sql;
+import dev.latchkey.reencryption.internal.syntax.Token;
+import dev.latchkey.reencryption.internal.syntax.Use;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.hibernate.annotations.Generated;
 import org.hibernate.annotations.SQLSelect;
@@ -28,12 +26,16 @@ import org.hibernate.mapping.Selectable;
 import org.hibernate.mapping.ToOne;
 import org.hibernate.mapping.Value;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Refuses SQL in a mapping that would compute with a ciphertext as if it were the value. */
+/**
+ * Refuses SQL in a mapping that would compute with a ciphertext as if it were the value, and warns
+ * about SQL that reads the column and is not recognized.
+ */
 record SqlFragments(Property property, EncryptedAttribute attribute) {
 
-  private static final Pattern INSERT =
-      Pattern.compile("(?is)insert\\s+into\\s[^(]+\\(([^)]*)\\)\\s*values\\s*\\((.*)");
+  private static final Logger logger = LoggerFactory.getLogger(SqlFragments.class);
 
   static void check(Metadata metadata, EncryptedAttributes attributes) {
     List<SqlFragments> all =
@@ -44,21 +46,27 @@ record SqlFragments(Property property, EncryptedAttribute attribute) {
             .toList();
     for (PersistentClass entity : metadata.getEntityBindings()) {
       List<Fragment> fragments = fragments(entity);
-      encrypted(entity).forEach(each -> each.checkOwn(entity, fragments, attributes));
-      all.forEach(each -> each.checkSubqueries(fragments));
+      List<SqlFragments> own = encrypted(entity).toList();
+      own.forEach(each -> each.checkOwn(entity, attributes));
+      all.forEach(each -> each.checkFragments(fragments, own.contains(each)));
       all.forEach(each -> each.checkQueries(entity));
     }
+
     for (Collection collection : metadata.getCollectionBindings()) {
       List<Fragment> fragments = fragments(collection);
       String element =
           collection.getElement() instanceof OneToMany many
               ? many.getReferencedEntityName()
               : collection.getElement() instanceof ToOne one ? one.getReferencedEntityName() : null;
+      List<SqlFragments> own = List.of();
       if (element != null) {
         PersistentClass entity = metadata.getEntityBinding(element);
-        encrypted(entity).forEach(each -> each.checkOwn(collection, entity, fragments));
+        own = encrypted(entity).toList();
+        own.forEach(each -> each.checkOwn(collection, entity));
       }
-      all.forEach(each -> each.checkSubqueries(fragments));
+      for (SqlFragments each : all) {
+        each.checkFragments(fragments, own.contains(each));
+      }
     }
   }
 
@@ -123,10 +131,8 @@ record SqlFragments(Property property, EncryptedAttribute attribute) {
     return filters.stream().flatMap(each -> Fragment.of("@Filter", each.getCondition()));
   }
 
-  /** In the mapping of its own entity, a name without a qualifier is the column. */
-  private void checkOwn(
-      PersistentClass entity, List<Fragment> fragments, EncryptedAttributes attributes) {
-    fragments.forEach(each -> checkInRow(each.source, each.sql));
+  private void checkOwn(PersistentClass entity, EncryptedAttributes attributes) {
+
     for (Property other : Leaves.of(entity.getPropertyClosure()).toList()) {
       if (EncryptedAttributes.find(other.getValue()) == null && reads(other.getValue())) {
         if (!(other.getValue() instanceof BasicValue)) {
@@ -140,7 +146,11 @@ record SqlFragments(Property property, EncryptedAttribute attribute) {
     if (entity.getDiscriminator() != null && reads(entity.getDiscriminator())) {
       throw EncryptedAttribute.refused(attribute.toString(), "it is a discriminator");
     }
-    assigned(entity.getCustomSQLDelete()).forEach(each -> checkInRow("@SQLDelete", each));
+    for (Sql value : assigned("@SQLDelete", entity.getCustomSQLDelete())) {
+      if (!keeps(value) && uses().inRow(value.toString()) != Use.NONE) {
+        throw refusal("@SQLDelete");
+      }
+    }
     checkStatement("@SQLInsert", entity.getCustomSQLInsert());
     checkStatement("@SQLUpdate", entity.getCustomSQLUpdate());
     entity.getJoins().forEach(join -> checkStatement("@SQLInsert", join.getCustomSQLInsert()));
@@ -158,8 +168,7 @@ record SqlFragments(Property property, EncryptedAttribute attribute) {
                         : each.equals(uses().column()));
   }
 
-  private void checkOwn(Collection collection, PersistentClass element, List<Fragment> fragments) {
-    fragments.forEach(each -> checkInRow(each.source, each.sql));
+  private void checkOwn(Collection collection, PersistentClass element) {
     if (attribute.isBound()
         && collection instanceof IndexedCollection map
         && attribute.equals(EncryptedAttributes.find(map.getIndex()))) {
@@ -173,12 +182,11 @@ record SqlFragments(Property property, EncryptedAttribute attribute) {
       throw EncryptedAttribute.refused(
           attribute.toString(), "it is the key or order column of " + collection.getRole());
     }
-    String term = "(?i)(?:.*[,.(])?\\s*(?:%s|%s)(?:[\\s,)].*)?";
-    String path = path(element.getPropertyClosure()).map(Pattern::quote).collect(joining("|"));
+    List<String> path = path(element.getPropertyClosure()).toList();
     for (String order :
         new String[] {collection.getOrderBy(), collection.getManyToManyOrdering()}) {
-      if (order != null && order.matches(term.formatted(name(), path))) {
-        throw refusal("@OrderBy of " + collection.getRole());
+      if (order != null) {
+        judge("@OrderBy of " + collection.getRole(), uses().inOrder(order, path));
       }
     }
   }
@@ -196,17 +204,28 @@ record SqlFragments(Property property, EncryptedAttribute attribute) {
                         : Stream.empty()));
   }
 
-  private void checkInRow(String source, String sql) {
-    if (uses().computesInRow(sql)) {
-      throw refusal(source);
+  /**
+   * @param isOwn whether they are about the column's own row, where its name needs no qualifier
+   */
+  private void checkFragments(List<Fragment> fragments, boolean isOwn) {
+    for (Fragment each : fragments) {
+      if (!uses().isColumn(each.sql)) {
+        Use use = isOwn ? uses().inRow(each.sql) : uses().inSubqueries(each.sql);
+        judge(each.source, use.then(Use.COMPUTES));
+      }
     }
   }
 
-  private void checkSubqueries(List<Fragment> fragments) {
-    for (Fragment each : fragments) {
-      if (uses().computesInSubquery(each.sql)) {
-        throw refusal(each.source);
-      }
+  private void judge(String source, Use use) {
+    if (use == Use.COMPUTES) {
+      throw refusal(source);
+    }
+    if (use == Use.UNRECOGNIZED) {
+      logger.warn(
+          "{} uses the column of {} in SQL that Latchkey does not recognize. Check that this SQL"
+              + " works with ciphertexts: the database does not see the values",
+          source,
+          attribute);
     }
   }
 
@@ -221,11 +240,10 @@ record SqlFragments(Property property, EncryptedAttribute attribute) {
                 Fragment.of("@Subselect", entity.getTable().getSubselect()),
                 Fragment.of("@SQLSelect", loader == null ? null : loader.sql()))
             .toList()) {
-      if (uses().computesInQuery(query.sql)) {
-        throw refusal(query.source);
-      }
-      for (String returned : uses().returnedAs(query.sql)) {
-        Column read = entity.getTable().getColumn(new Column(returned));
+      QueryUse found = uses().inQuery(query.sql);
+      judge(query.source, found.use());
+      for (String returned : found.returnedAs()) {
+        Column read = returned.isEmpty() ? null : entity.getTable().getColumn(new Column(returned));
         if (read != null && EncryptedAttributes.find(read.getValue()) == null) {
           throw new LatchkeyException(
               "%s cannot be encrypted: %s of %s would read its ciphertext as the value"
@@ -237,47 +255,30 @@ record SqlFragments(Property property, EncryptedAttribute attribute) {
     }
   }
 
-  /** What a statement assigns to the column must be a parameter. */
+  /** Any other value than the parameter would lose the ciphertext, so doubt is not enough here. */
   private void checkStatement(String source, @Nullable String sql) {
-    // coalesce and the rows of an upsert pass a ciphertext on as it is
-    String passing = "(?i)\\b(?:coalesce|values|null)\\b|(?:\\w+\\.)?" + name() + "|[?(),\\s]";
-    if (assigned(sql).stream()
-        .anyMatch(each -> !SqlUses.operand(each).replaceAll(passing, "").isEmpty())) {
+    if (!assigned(source, sql).stream().allMatch(this::keeps)) {
       throw refusal(source);
     }
   }
 
+  private boolean keeps(Sql value) {
+    String column = uses().column().getName();
+    return Assignments.keeps(value, it -> it.kind() == Token.Kind.PARAMETER || it.isNamed(column));
+  }
+
   /** The expressions that a statement assigns to the column. */
-  private List<String> assigned(@Nullable String sql) {
-    List<String> assigned = new ArrayList<>();
-    if (sql == null) {
-      return assigned;
+  private List<Sql> assigned(String source, @Nullable String sql) {
+    String column = uses().column().getName();
+    Sql statement = sql == null ? null : Sql.read(sql).orElse(null);
+    if (sql != null && statement == null && Sql.mayName(sql, column)) {
+      judge(source, Use.UNRECOGNIZED);
     }
-    Matcher insert = INSERT.matcher(sql.strip());
-    if (insert.matches()) {
-      List<String> columns = items(insert.group(1));
-      List<String> values = items(insert.group(2));
-      for (int i = 0; i < Math.min(columns.size(), values.size()); i++) {
-        if (columns.get(i).matches("(?i)" + name())) {
-          assigned.add(values.get(i));
-        }
-      }
-    }
-    Pattern.compile("(?i)(?:\\bset\\s|,)\\s*" + name() + "\\s*=")
-        .matcher(sql)
-        .results()
-        .map(
-            start -> items(sql.substring(start.end()).split("(?i)\\s(?:where|returning)\\s", 2)[0]))
-        .forEach(items -> assigned.add(items.get(0)));
-    return assigned;
+    return statement == null ? List.of() : Assignments.to(column, statement);
   }
 
   private SqlUses uses() {
     return new SqlUses(property.getValue().getTable(), property.getColumns().get(0));
-  }
-
-  private String name() {
-    return uses().name();
   }
 
   private LatchkeyException refusal(String source) {

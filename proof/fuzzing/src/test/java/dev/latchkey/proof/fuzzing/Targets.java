@@ -10,7 +10,8 @@ enum Targets {
   KEYSETS,
   FIELDS,
   REFERENCES,
-  STORE;
+  STORE,
+  SQL;
 
   static Targets named(String name) {
     return valueOf(name.toUpperCase(Locale.ROOT));
@@ -25,6 +26,7 @@ enum Targets {
       case FIELDS -> new FieldTarget();
       case REFERENCES -> new ReferenceTarget();
       case STORE -> new StoreTarget(directory);
+      case SQL -> new SqlTarget();
     };
   }
 

@@ -7,11 +7,16 @@ import dev.latchkey.reencryption.internal.catalog.Dialect.Check;
 import dev.latchkey.reencryption.internal.catalog.Dialect.Generated;
 import dev.latchkey.reencryption.internal.catalog.Relation.Kind;
 import dev.latchkey.reencryption.internal.catalog.Trigger.Effect;
+import dev.latchkey.reencryption.internal.syntax.PlainView;
+import dev.latchkey.reencryption.internal.syntax.SessionCondition;
+import dev.latchkey.reencryption.internal.syntax.Sql;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,8 +67,10 @@ public final class CatalogEntry {
     Location here = new Location(found, columnName);
     String detail = found.detail();
     PlainView view =
-        found.kind() == Kind.VIEW && detail != null ? PlainView.of(detail, columnName) : null;
-    path.add(new Step(here, reader, view == null ? null : view.condition()));
+        found.kind() == Kind.VIEW && detail != null
+            ? PlainView.of(detail, columnName).orElse(null)
+            : null;
+    path.add(new Step(here, reader, view == null ? null : condition(view)));
     return switch (found.kind()) {
       case TABLE, VERSIONED_TABLE -> {
         stored = here;
@@ -74,9 +81,20 @@ public final class CatalogEntry {
               ? new BlindSpot(found + " is a synonym whose target is unknown", USE_THE_TABLE)
               : follow(SqlName.of(detail), columnName, reader);
       case VIEW ->
-          view == null ? opaque(found) : follow(view.table(), view.column(), found.definer());
+          view == null
+              ? opaque(found)
+              : follow(SqlName.of(view.table()), view.column(), found.definer());
       case OTHER -> new BlindSpot("%s is %s".formatted(found, detail), USE_THE_TABLE);
     };
+  }
+
+  private @Nullable String condition(PlainView view) throws SQLException {
+    for (String function : view.functions()) {
+      if (dialect.changesRows(function)) {
+        return PlainView.UNKNOWN_CONDITION;
+      }
+    }
+    return view.condition();
   }
 
   private static BlindSpot opaque(Relation view) {
@@ -96,7 +114,7 @@ public final class CatalogEntry {
   public @Nullable BlindSpot blindSpot(boolean asTenant) throws SQLException {
     for (Step step : path) {
       if (step.condition != null) {
-        boolean byTenant = SqlText.selectsBySession(step.condition, List.of());
+        boolean byTenant = new SessionCondition(List.of()).selectsByTenant(step.condition);
         if (!byTenant || !asTenant) {
           return new BlindSpot(
               "%s is a view that filters rows".formatted(step.column.table()),
@@ -171,7 +189,10 @@ public final class CatalogEntry {
     List<String> names = new ArrayList<>(derivedColumns());
     names.add(stored.name());
     return dialect.uniqueKeys(stored.table()).stream()
-        .anyMatch(key -> names.stream().anyMatch(each -> SqlText.mentions(key, each)));
+        .anyMatch(
+            key ->
+                names.stream()
+                    .anyMatch(each -> key.equalsIgnoreCase(each) || Sql.mayName(key, each)));
   }
 
   /** The columns that the database computes from this one. */
@@ -181,7 +202,7 @@ public final class CatalogEntry {
     }
     List<String> names = new ArrayList<>(List.of(stored.name()));
     for (Generated generated : dialect.generatedColumns(stored.table())) {
-      if (names.stream().anyMatch(each -> SqlText.mentions(generated.expression(), each))) {
+      if (names.stream().anyMatch(each -> Sql.mayName(generated.expression(), each))) {
         names.add(generated.name());
       }
     }
@@ -249,6 +270,15 @@ public final class CatalogEntry {
    */
   public @Nullable String largeObjectsAsText(String marker) throws SQLException {
     return dialect.largeObjectsAsText(name, column, marker);
+  }
+
+  /** The names of the triggers that an update fires, as far as this user may see them. */
+  public List<String> updateTriggers() throws SQLException {
+    Set<String> names = new TreeSet<>();
+    for (Step step : path) {
+      names.addAll(dialect.updateTriggers(step.column.table()));
+    }
+    return List.copyOf(names);
   }
 
   public boolean isLargeObject(long number) throws SQLException {

@@ -153,6 +153,16 @@ public class Dialect implements Syntax {
     return null;
   }
 
+  /** The names of the triggers that an update fires, whatever they do. */
+  protected List<String> updateTriggers(Relation table) throws SQLException {
+    return List.of();
+  }
+
+  /** Whether a query that selects this function may return fewer rows than its table has. */
+  protected boolean changesRows(String function) throws SQLException {
+    return false; // standard SQL refuses an aggregate next to a column that is not grouped
+  }
+
   protected boolean hasLargeObject(long number) throws SQLException {
     return false;
   }

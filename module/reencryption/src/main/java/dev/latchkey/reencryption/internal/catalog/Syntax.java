@@ -12,6 +12,16 @@ public interface Syntax {
     return "offset 0 rows fetch next " + rows + " rows only";
   }
 
+  /** Follows {@code order by}, and selects the row after so many others. */
+  default String rowAfter(int skipped) {
+    return "offset " + skipped + " rows fetch next 1 rows only";
+  }
+
+  /** Whether only a query that locks shows a row that has changed since the transaction began. */
+  default boolean readsFromSnapshot() {
+    return false;
+  }
+
   /** An update of only one of the rows that meet a condition. Standard SQL updates them all. */
   default String updateOne(String table, String assignments, String condition) {
     return "update %s set %s where %s".formatted(table, assignments, condition);

@@ -1,8 +1,15 @@
 package dev.latchkey.reencryption.internal.catalog;
 
+import dev.latchkey.reencryption.internal.syntax.Assignments;
+import dev.latchkey.reencryption.internal.syntax.Expressions;
+import dev.latchkey.reencryption.internal.syntax.Scope;
+import dev.latchkey.reencryption.internal.syntax.Sql;
+import dev.latchkey.reencryption.internal.syntax.Token;
+import dev.latchkey.reencryption.internal.syntax.Use;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,107 +38,94 @@ public record Trigger(String name, boolean precedesUpdates, @Nullable String bod
     COMPUTES
   }
 
-  private static final Pattern LITERAL_OR_COMMENT =
-      Pattern.compile("(?s)('[^']*+')|(\"[^\"]*+\"|`[^`]*+`)|--[^\\n]*+|/\\*.*?\\*/");
-
-  /** Further statements, or a use of the whole row. */
-  private static final Pattern INDIRECT =
-      Pattern.compile(
-          "(?i)\\b(update|merge|exec|execute|perform|call)\\b|\\bnew\\b(?!\\s*\\.)"
-              + "|\\breturn\\b(?!\\s+(old|null)\\s*;)");
-
-  private static final Pattern RETURN_NEW = Pattern.compile("(?i)\\breturn\\s+new\\s*;");
-
-  private static final Pattern CONDITION =
-      Pattern.compile("(?i)\\b(i?if|decode|case|when|while|loop|return)\\b");
-
-  /** Code that tells ciphertexts apart, or that several tables share. */
-  private static final Pattern SELECTIVE =
-      Pattern.compile("(?i)'lk:|\\btg_(table_name|relname)\\b");
-
-  private static final Pattern STATEMENT_END = Pattern.compile(";");
-  private static final Pattern COMMA = Pattern.compile(",");
-
-  /** The words of expressions that return a ciphertext as it is, or null. */
-  private static final Pattern KEEPING =
-      Pattern.compile(
-          "(?i)\\b(new|old|null|coalesce|ifnull|nvl|[blr]?trim)\\b|\\bnullif\\b|,\\s*''\\s*\\)|[\\s(),.:]");
-
+  /** Code that is not recognized has an unknown effect. */
   public Effect effectOn(Location column) {
-    if (body == null) {
-      return Effect.UNKNOWN;
-    }
-    String code = code(body);
-    String name = "[\"`\\[]?" + Pattern.quote(column.name()) + "[\"`\\]]?(?![\\p{L}\\p{N}_])";
+    return Optional.ofNullable(body)
+        .flatMap(Sql::read)
+        .map(code -> effect(code, column))
+        .orElse(Effect.UNKNOWN);
+  }
+
+  private static Effect effect(Sql code, Location column) {
+    String name = column.name();
+    Expressions expressions = Expressions.in(Scope.ofRow(name));
     Effect effect =
-        SqlText.mentions(body, column.name())
-                || INDIRECT.matcher(RETURN_NEW.matcher(code).replaceAll("")).find()
+        code.names(name) || code.sequences().anyMatch(Trigger::isIndirect)
             ? Effect.UNKNOWN
             : Effect.NONE;
-    String unguarded =
-        code.replaceAll("(?iu)\\bif\\s+:?new\\." + name + "\\s+is\\s+not\\s+null\\s+then\\b", ";");
     boolean isConditional = false;
-    for (String statement : SqlText.split(unguarded, STATEMENT_END)) {
-      isConditional |= CONDITION.matcher(statement).find();
-      for (String value : assigned(statement, column.table().name(), name)) {
-        if (!isConditional && !keeps(value, name)) {
+    boolean isSelective = false;
+    List<Integer> ends = indexes(code).filter(i -> code.at(i).is(";")).boxed().toList();
+    for (Sql statement : code.splitAt(ends)) {
+      isConditional |= statement.sequences().anyMatch(each -> hasCondition(each, name));
+      // it tells ciphertexts apart, or several tables share it
+      isSelective |=
+          statement.all().anyMatch(it -> it.isMarker() || it.is("tg_table_name", "tg_relname"));
+      for (Sql value : assigned(statement, column)) {
+        boolean keeps = Assignments.keeps(value, token -> token.isNamed(name));
+        if (!keeps && !isConditional && expressions.of(value) != Use.UNRECOGNIZED) {
           return Effect.COMPUTES;
         }
-        boolean isHarmful = !keeps(value, name) && !SELECTIVE.matcher(body).find();
+        boolean isHarmful = !keeps && !isSelective;
         effect = isHarmful || effect == Effect.MAY_COMPUTE ? Effect.MAY_COMPUTE : Effect.ASSIGNS;
       }
     }
     return effect;
   }
 
-  /** Without comments, and without the content of literals. */
-  private static String code(String body) {
-    return LITERAL_OR_COMMENT
-        .matcher(body)
-        .replaceAll(
-            found -> {
-              if (found.group(1) != null) {
-                return found.group(1).length() == 2 ? "''" : "'?'";
-              }
-              return found.group(2) == null ? " " : Matcher.quoteReplacement(found.group(2));
-            });
+  /** Whether it runs further statements, or uses the whole row. */
+  private static boolean isIndirect(Sql code) {
+    return indexes(code)
+        .anyMatch(
+            i ->
+                code.at(i).is("update", "merge", "exec", "execute", "perform", "call")
+                    || (code.at(i).is("new", "new.*") && !code.at(i - 1).is("return"))
+                    || (code.at(i).is("return")
+                        && !(code.at(i + 1).is("new", "old", "null") && code.at(i + 2).is(";"))));
+  }
+
+  /** A test that the column is not null holds for every ciphertext. */
+  private static boolean hasCondition(Sql code, String column) {
+    return indexes(code)
+        .filter(
+            i -> code.at(i).is("if", "iif", "decode", "case", "when", "while", "loop", "return"))
+        .anyMatch(
+            i ->
+                !(isNew(code.at(i + 1), column)
+                    && code.at(i + 2).is("is")
+                    && code.at(i + 3).is("not")
+                    && code.at(i + 4).is("null")
+                    && code.at(i + 5).is("then")));
   }
 
   /** The expressions that a statement assigns to the column. */
-  private static List<String> assigned(String statement, String table, String name) {
-    Matcher into =
-        Pattern.compile("(?isu)\\bselect\\s(.+)\\sinto\\s+(?:strict\\s+)?:?new\\." + name)
-            .matcher(statement);
-    if (into.find()) {
-      return List.of(into.group(1));
+  private static List<Sql> assigned(Sql statement, Location column) {
+    Predicate<Token> isTarget = token -> isNew(token, column.name());
+    for (int i = 0; i < statement.size(); i++) {
+      Token token = statement.at(i);
+      Sql rest = statement.from(i + 1);
+      if (token.is("update") && rest.at(0).isNamed(column.table().name())) {
+        return Assignments.to(column.name(), statement.from(i));
+      }
+      int into = token.is("select") ? rest.indexOf("into") : rest.size();
+      if (into < rest.size()) {
+        Sql targets = rest.from(rest.at(into + 1).is("strict") ? into + 2 : into + 1);
+        return Assignments.paired(
+            targets.before(targets.indexOf("from")), rest.before(into), isTarget);
+      }
+      boolean begins = i == 0 || statement.at(i - 1).is("begin", "then", "else", "loop", "set");
+      if (begins && rest.at(0).is("=", ":=")) {
+        return Assignments.in(statement.from(i), isTarget);
+      }
     }
-    Matcher update =
-        Pattern.compile(
-                "(?isu)\\bupdate\\s+(%s)(?:\\s+(?:as\\s+)?\\w+)?\\s+set\\s(.+?)(?:\\s(?:from|where)\\s.*)?"
-                        .formatted(SqlName.QUALIFIED)
-                    + "$")
-            .matcher(statement);
-    if (update.find()) {
-      return SqlName.of(update.group(1)).name().equalsIgnoreCase(table)
-          ? values(update.group(2), name)
-          : List.of();
-    }
-    return values(
-        statement.replaceFirst("(?is)^(?:.*\\b(?:begin|then|else|loop)\\b)?\\s*(?:set\\b)?", ""),
-        ":?new\\." + name);
+    return List.of();
   }
 
-  private static List<String> values(String assignments, String target) {
-    Pattern assignment = Pattern.compile("(?isu)" + target + "\\s*:?=(.*)");
-    return SqlText.split(assignments, COMMA).stream()
-        .map(assignment::matcher)
-        .filter(Matcher::matches)
-        .map(found -> found.group(1))
-        .toList();
+  private static boolean isNew(Token token, String column) {
+    return token.isNamed(column) && token.qualifier().equalsIgnoreCase("new");
   }
 
-  private static boolean keeps(String value, String name) {
-    String rest = value.replaceAll("(?iu)(?<![\\p{L}\\p{N}_])" + name, " ");
-    return KEEPING.matcher(rest).replaceAll("").isEmpty();
+  private static IntStream indexes(Sql code) {
+    return IntStream.range(0, code.size());
   }
 }

@@ -148,4 +148,14 @@ final class H2Dialect extends Dialect {
                     ? " using cast(cast(%s as json) as varchar)".formatted(column)
                     : ""));
   }
+
+  @Override
+  protected List<String> updateTriggers(Relation table) throws SQLException {
+    return queries.all(
+        "select TRIGGER_NAME from INFORMATION_SCHEMA.TRIGGERS where EVENT_OBJECT_SCHEMA = ?"
+            + " and EVENT_OBJECT_TABLE = ? and EVENT_MANIPULATION = 'UPDATE'",
+        row -> row.getString(1),
+        table.schema(),
+        table.name());
+  }
 }

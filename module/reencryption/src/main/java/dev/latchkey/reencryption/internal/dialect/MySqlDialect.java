@@ -9,13 +9,17 @@ import dev.latchkey.reencryption.internal.catalog.Relation;
 import dev.latchkey.reencryption.internal.catalog.SqlName;
 import dev.latchkey.reencryption.internal.catalog.SqlText;
 import dev.latchkey.reencryption.internal.catalog.Trigger;
+import dev.latchkey.reencryption.internal.syntax.Sql;
+import dev.latchkey.reencryption.internal.syntax.Token;
 import java.sql.Connection;
 import java.sql.ResultSet;
+import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -32,6 +36,12 @@ final class MySqlDialect extends Dialect {
   private static final long TEXT_BYTES = 65_535;
   private static final int DUPLICATE = 1_062;
 
+  /** A row has changed since the snapshot, or its lock was not released in time. */
+  private static final Set<Integer> CONFLICTS = Set.of(1_020, 1_205);
+
+  /** Where a log without events ends. */
+  private static final int FIRST_POSITION = 4;
+
   private static final Map<String, Long> BYTES_BY_PREFIX =
       Map.of("tiny", 255L, "", TEXT_BYTES, "medium", 16_777_215L, "long", ColumnShape.UNLIMITED);
 
@@ -45,11 +55,10 @@ final class MySqlDialect extends Dialect {
 
   private static final Pattern SIZED = Pattern.compile("(var)?(char|binary)\\((\\d+)\\).*");
   private static final Pattern LARGE = Pattern.compile("(tiny|medium|long|)(text|blob)\\b.*");
-  private static final Pattern CONSTRAINT =
-      Pattern.compile("\\s*CONSTRAINT (.+?) CHECK (\\(.*\\)),?");
-  private static final Pattern LITERAL = Pattern.compile("'(?:[^'\\\\]++|\\\\.|'')*+'");
-  private static final Pattern NAME = Pattern.compile("[`\"]([^`\"]+)[`\"]");
-  private static final Pattern INLINE = Pattern.compile(".* CHECK (\\(.*\\)),?");
+  private static final Pattern AGGREGATES =
+      Pattern.compile(
+          "(?i)count|min|max|sum|avg|group_concat|bit_(and|or|xor)|std|stddev\\w*|variance|var_\\w+"
+              + "|json_(array|object)agg|st_collect");
 
   MySqlDialect(Connection connection) {
     super(connection);
@@ -97,7 +106,7 @@ final class MySqlDialect extends Dialect {
 
   @Override
   public String standardState(String state, int code) {
-    return code == DUPLICATE ? "23505" : state;
+    return code == DUPLICATE ? "23505" : CONFLICTS.contains(code) ? "40001" : state;
   }
 
   @Override
@@ -110,13 +119,27 @@ final class MySqlDialect extends Dialect {
   @Override
   public boolean isReplicated(SqlName table) throws SQLException {
     try {
-      return queries.exists("show replica status");
+      return queries.first("show replica status", row -> hasStarted(row) ? true : null) != null;
     } catch (SQLException ex) {
       if (String.valueOf(ex.getSQLState()).startsWith("42")) {
         return false; // it needs a privilege, without which only read_only shows a replica
       }
       throw ex;
     }
+  }
+
+  /** A channel that has stopped is still that of a replica, which then lags more and more. */
+  private static boolean hasStarted(ResultSet channel) throws SQLException {
+    ResultSetMetaData columns = channel.getMetaData();
+    for (int i = 1; i <= columns.getColumnCount(); i++) {
+      String name = columns.getColumnLabel(i);
+      if ((name.endsWith("_Running") && !"No".equals(channel.getString(i)))
+          || (name.endsWith("_Server_Id") && channel.getLong(i) != 0)
+          || (name.equals("Relay_Log_Pos") && channel.getLong(i) > FIRST_POSITION)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** An enum is sorted by its position, but compared by its text. */
@@ -260,29 +283,24 @@ final class MySqlDialect extends Dialect {
     String definition = queries.first("show create table " + table, row -> row.getString(2));
     List<Check> checks = new ArrayList<>();
     for (String line : String.valueOf(definition).lines().toList()) {
-      Matcher named = CONSTRAINT.matcher(line);
-      Matcher inline = INLINE.matcher(line);
-      if (named.matches()) {
-        if (namesOnly(column, named.group(2))) {
-          checks.add(
-              new Check(
-                  named.group(2),
-                  "alter table %s drop constraint %s".formatted(table, named.group(1))));
-        }
-      } else if (inline.matches() && namesOnly(column, inline.group(1))) {
-        checks.add(new Check(inline.group(1), ""));
+      Sql item = Sql.read(line).orElse(null);
+      int check = item == null ? 0 : item.indexOf("check");
+      if (item != null && item.isCall(check) && namesOnly(column, item.inside(check + 1))) {
+        checks.add(
+            new Check(
+                item.at(check + 1).text(),
+                item.at(0).is("constraint")
+                    ? "alter table %s drop constraint %s".formatted(table, item.at(1).text())
+                    : ""));
       }
     }
     return checks;
   }
 
-  private static boolean namesOnly(SqlName column, String condition) {
-    List<String> names =
-        NAME.matcher(LITERAL.matcher(condition).replaceAll(""))
-            .results()
-            .map(name -> name.group(1))
-            .toList();
-    return !names.isEmpty() && names.stream().allMatch(column.name()::equalsIgnoreCase);
+  /** The database quotes the names of columns, and no others. */
+  private static boolean namesOnly(SqlName column, Sql condition) {
+    List<Token> names = condition.all().filter(it -> it.isName() && !it.is(it.name())).toList();
+    return !names.isEmpty() && names.stream().allMatch(it -> it.isNamed(column.name()));
   }
 
   /** A trigger that runs afterwards may not change its own table, and a view has none. */
@@ -332,5 +350,29 @@ final class MySqlDialect extends Dialect {
             : (size <= TEXT_BYTES ? "" : "long") + (isText ? "text" : "blob");
     String rest = isText ? shape.rest() : shape.rest().replaceFirst("^ collate \\w+", "");
     return List.of("alter table %s modify %s %s%s".formatted(table, column, type, rest));
+  }
+
+  @Override
+  public String rowAfter(int skipped) {
+    return "limit 1 offset " + skipped;
+  }
+
+  @Override
+  public boolean readsFromSnapshot() {
+    return true;
+  }
+
+  /** Without {@code ONLY_FULL_GROUP_BY}, an aggregate next to a column returns one row. */
+  @Override
+  protected boolean changesRows(String function) {
+    return AGGREGATES.matcher(function).matches();
+  }
+
+  @Override
+  protected List<String> updateTriggers(Relation table) throws SQLException {
+    return queries.all(
+        "select trigger_name from information_schema.triggers where event_object_schema = ?"
+            + " and event_object_table = ? and event_manipulation like '%UPDATE%'",
+        row -> row.getString(1), table.schema(), table.name());
   }
 }

@@ -22,6 +22,12 @@ final class OracleDialect extends Dialect {
   private static final long LONGEST_RAW = 2_000;
   private static final int TOO_LARGE = 12_899;
 
+  private static final int DEADLOCK = 60;
+
+  private static final int NOT_SERIALIZABLE = 8_177;
+
+  private static final int NOT_VISIBLE = 942;
+
   private static final String POLICIES =
       """
       select policy_name from all_policies
@@ -52,6 +58,9 @@ final class OracleDialect extends Dialect {
 
   @Override
   public String standardState(String state, int code) {
+    if (code == DEADLOCK || code == NOT_SERIALIZABLE) {
+      return "40001";
+    }
     if (code == TOO_LARGE) {
       return "22001";
     }
@@ -114,10 +123,32 @@ final class OracleDialect extends Dialect {
     Relation table = column.table();
     String policy = asTenant ? null : queries.text(POLICIES, table.schema(), table.name());
     return policy == null
-        ? null
+        ? archiveOfAnotherOwner(table)
         : new BlindSpot(
             "the security policy %s filters %s".formatted(policy, table),
             "Declare the tenants in a Tenants bean.");
+  }
+
+  /** Only the owner of a table finds it in {@code user_flashback_archive_tables}. */
+  private @Nullable BlindSpot archiveOfAnotherOwner(Relation table) throws SQLException {
+    if (table.kind() != Relation.Kind.TABLE
+        || queries.exists("select 1 from dual where user = ?", table.schema())) {
+      return null;
+    }
+    try {
+      return has("dba_flashback_archive_tables where owner_name = ? and table_name = ?", table)
+          ? new BlindSpot(
+              "earlier rows of %s are in a flashback archive".formatted(table),
+              "Keep the keys for as long as the archive needs them.")
+          : null;
+    } catch (SQLException ex) {
+      if (ex.getErrorCode() != NOT_VISIBLE) {
+        throw ex;
+      }
+      return new BlindSpot(
+          "this user cannot check whether a flashback archive keeps earlier rows of " + table,
+          "Grant this user SELECT on DBA_FLASHBACK_ARCHIVE_TABLES.");
+    }
   }
 
   /** Includes the hidden columns by which an index names its expressions. */
@@ -201,5 +232,13 @@ final class OracleDialect extends Dialect {
   @Override
   protected String dropDefault(SqlName table, SqlName column) {
     return "alter table %s modify (%s default null)".formatted(table, column);
+  }
+
+  @Override
+  protected List<String> updateTriggers(Relation table) throws SQLException {
+    return queries.all(
+        "select trigger_name from all_triggers where table_owner = ? and table_name = ?"
+            + " and status = 'ENABLED' and triggering_event like '%UPDATE%'",
+        row -> row.getString(1), table.schema(), table.name());
   }
 }

@@ -182,7 +182,9 @@ final class PostgresDialect extends Dialect {
   @Override
   public boolean isReplicated(SqlName table) throws SQLException {
     return queries.exists(
-        "select 1 from pg_subscription_rel where srrelid = to_regclass(?)", table.text());
+        "select 1 from pg_subscription_rel join pg_subscription s on s.oid = srsubid"
+            + " where s.subenabled and srrelid = to_regclass(?)",
+        table.text());
   }
 
   @Override
@@ -355,5 +357,26 @@ final class PostgresDialect extends Dialect {
     return queries.exists(
         "select 1 from pg_largeobject_metadata where oid = least(?::bigint, 4294967295)::oid",
         Long.toString(number));
+  }
+
+  @Override
+  protected List<String> updateTriggers(Relation table) throws SQLException {
+    return queries.all(
+        TREE
+            + """
+            select tgname from pg_trigger join tree on tgrelid = id
+            where not tgisinternal and tgenabled in ('O', 'A') and tgtype & 16 <> 0
+            union select rulename from pg_rewrite join tree on ev_class = id
+            where ev_type = '2' and ev_enabled in ('O', 'A')
+            """,
+        row -> row.getString(1),
+        table.schema(),
+        table.name());
+  }
+
+  @Override
+  protected boolean changesRows(String function) throws SQLException {
+    return queries.exists(
+        "select 1 from pg_proc where proname = ?::name and (proretset or prokind = 'a')", function);
   }
 }

@@ -3,16 +3,16 @@ package dev.latchkey.reencryption.internal.dialect;
 import dev.latchkey.reencryption.internal.catalog.BlindSpot;
 import dev.latchkey.reencryption.internal.catalog.Queries;
 import dev.latchkey.reencryption.internal.catalog.Relation;
-import dev.latchkey.reencryption.internal.catalog.SqlText;
+import dev.latchkey.reencryption.internal.syntax.SessionCondition;
+import dev.latchkey.reencryption.internal.syntax.Sql;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The row-level security of PostgreSQL. */
 record PostgresPolicies(Queries queries) {
-
-  private static final Pattern SETTING = Pattern.compile("(?i)current_setting\\s*\\(\\s*'([^']+)'");
 
   private static final String BYPASS = "use a database user with BYPASSRLS";
 
@@ -29,7 +29,7 @@ record PostgresPolicies(Queries queries) {
       select p.polpermissive, pg_get_expr(p.polqual, p.polrelid), f.names, f.bodies
       from pg_policy p join pg_class c on c.oid = p.polrelid
         join pg_namespace n on n.oid = c.relnamespace,
-        lateral (select string_agg(proname, ' ') names, string_agg(prosrc, ' ') bodies
+        lateral (select string_agg(proname, ' ') names, array_agg(prosrc) bodies
           from pg_depend d join pg_proc on pg_proc.oid = d.refobjid
           where d.classid = 'pg_policy'::regclass and d.objid = p.oid
             and d.refclassid = 'pg_proc'::regclass) f
@@ -40,13 +40,14 @@ record PostgresPolicies(Queries queries) {
 
   /**
    * @param functions the names of the application's functions that it calls
-   * @param text the condition and the source of those functions
+   * @param bodies the source of those functions
    */
-  private record Policy(boolean permissive, String condition, List<String> functions, String text) {
+  private record Policy(
+      boolean permissive, String condition, List<String> functions, List<String> bodies) {
 
     boolean showsAll(boolean asTenant) {
       return condition.equals("true")
-          || (asTenant && SqlText.selectsBySession(condition, functions));
+          || (asTenant && new SessionCondition(functions).selectsByTenant(condition));
     }
   }
 
@@ -80,7 +81,7 @@ record PostgresPolicies(Queries queries) {
               row.getBoolean(1),
               row.getString(2),
               functions == null ? List.of() : List.of(functions.split(" ")),
-              row.getString(2) + " " + row.getString(4));
+              functions == null ? List.of() : List.of((String[]) row.getArray(4).getArray()));
         },
         table.schema(),
         table.name(),
@@ -96,16 +97,27 @@ record PostgresPolicies(Queries queries) {
   /** An application may set the tenant in its own transactions only, which are not ours. */
   private @Nullable BlindSpot missingSetting(List<Policy> policies, String cause)
       throws SQLException {
-    List<String> settings =
+    List<String> code =
         policies.stream()
-            .flatMap(each -> SETTING.matcher(each.text).results())
-            .map(found -> found.group(1))
+            .flatMap(each -> Stream.concat(Stream.of(each.condition), each.bodies.stream()))
+            .filter(each -> Sql.mayName(each, "current_setting"))
+            .toList();
+    List<String> settings =
+        code.stream()
+            .flatMap(each -> Sql.read(each).stream())
+            .flatMap(SessionCondition::settings)
             .distinct()
             .toList();
+
     for (String setting : settings) {
       if (queries.exists("select 1 where current_setting(?, true) <> ''", setting)) {
         return null;
       }
+    }
+    if (code.stream().map(Sql::read).anyMatch(Optional::isEmpty)) {
+      return new BlindSpot(
+          cause + ", and the setting that selects the tenant is not recognized",
+          "Call current_setting in the policy itself, or %s.".formatted(BYPASS));
     }
     return settings.isEmpty()
         ? null

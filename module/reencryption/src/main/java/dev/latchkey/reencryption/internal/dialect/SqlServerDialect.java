@@ -193,4 +193,14 @@ final class SqlServerDialect extends Dialect {
     return "alter table %s drop constraint %s"
         .formatted(table, constraint == null ? "<its default>" : constraint);
   }
+
+  @Override
+  protected List<String> updateTriggers(Relation table) throws SQLException {
+    return queries.all(
+        "select name from sys.triggers where is_disabled = 0"
+            + " and objectproperty(object_id, 'ExecIsUpdateTrigger') = 1 and parent_id"
+            + OBJECT,
+        row -> row.getString(1),
+        name(table));
+  }
 }

@@ -9,6 +9,7 @@ import dev.latchkey.reencryption.internal.dialect.Dialects;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
+import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +43,45 @@ public record Column<I>(JdbcColumnSql<I> sql, CiphertextEncoding encoding, Route
 
   /** How many rows a run reads. */
   public long total() {
-    return counted(connection -> count(connection, sql.count(), List.of()));
+    return countInRanges(sql.count(), List.of());
+  }
+
+  /** Runs a count that ends with a condition, in ranges if the database cancels it. */
+  long countInRanges(String query, List<?> parameters) {
+    return new Ranges<>(this)
+        .sum(
+            range -> {
+              Filter rows = new Filter(List.of(), parameters).and(range);
+              return counted(each -> count(each, query + rows.appended(), rows.parameters()));
+            });
+  }
+
+  /** Whether a column of the ID may be null. Looking for such rows may read the whole table. */
+  boolean mayLackId(Connection connection) throws SQLException {
+    String query = "select %s from %s where 1 = 0".formatted(sql.id(), sql.table());
+    try (PreparedStatement statement = connection.prepareStatement(query);
+        ResultSet none = statement.executeQuery()) {
+      for (int i = 1; i <= sql.id().count(); i++) {
+        if (none.getMetaData().isNullable(i) != ResultSetMetaData.columnNoNulls) {
+          return true;
+        }
+      }
+      return false;
+    }
+  }
+
+  boolean hasRows(Connection connection) throws SQLException {
+    try (PreparedStatement statement = connection.prepareStatement(sql.rowsWithValue())) {
+      statement.setMaxRows(1);
+      try (ResultSet row = statement.executeQuery()) {
+        return row.next();
+      }
+    }
+  }
+
+  /** The names of the triggers that a replacement fires. */
+  public List<String> updateTriggers() {
+    return query("inspected", connection -> entry(connection).updateTriggers());
   }
 
   public boolean isUnique() {

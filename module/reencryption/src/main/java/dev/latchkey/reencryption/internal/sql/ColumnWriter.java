@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 /** Writes batches, and narrows one that fails down to the rows that cause it. */
 public final class ColumnWriter<I> {
 
+  private static final int ATTEMPTS = 3;
+
   private final Column<I> column;
   private @Nullable Storage storage;
 
@@ -64,7 +66,12 @@ public final class ColumnWriter<I> {
     }
     List<Outcome> outcomes;
     try {
-      outcomes = column.route().write(connection -> new Update<>(column, connection).run(writes));
+      outcomes = attempt(writes);
+    } catch (RowErrors.Conflict ex) {
+      if (writes.size() == 1) {
+        throw column.failed("written", ex);
+      }
+      return inHalves(writes, failed); // each row of a batch may be the one that others write
     } catch (RowErrors.Refusal ex) {
       return narrow(writes, String.valueOf(ex.getMessage()), failed);
     } catch (SQLException ex) {
@@ -85,11 +92,28 @@ public final class ColumnWriter<I> {
     return replaced;
   }
 
+  /** Repeats a transaction that another one has prevented. It finds the rows that have changed. */
+  private List<Outcome> attempt(List<Write<I>> writes) throws SQLException {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return column.route().write(connection -> new Update<>(column, connection).run(writes));
+      } catch (RowErrors.Conflict ex) {
+        if (attempt == ATTEMPTS) {
+          throw ex;
+        }
+      }
+    }
+  }
+
   private int narrow(List<Write<I>> writes, String reason, BiConsumer<I, String> failed) {
     if (writes.size() == 1) {
       failed.accept(writes.get(0).row().id(), reason);
       return 0;
     }
+    return inHalves(writes, failed);
+  }
+
+  private int inHalves(List<Write<I>> writes, BiConsumer<I, String> failed) {
     int half = writes.size() / 2;
     return write(writes.subList(0, half), failed)
         + write(writes.subList(half, writes.size()), failed);

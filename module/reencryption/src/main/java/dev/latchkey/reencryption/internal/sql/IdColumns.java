@@ -100,18 +100,28 @@ public record IdColumns<I>(Map<String, Class<?>> types, boolean isList) {
 
   /** Selects the rows after an ID. */
   String after(Syntax syntax) {
+    return compared(">", ">", syntax);
+  }
+
+  /** Selects the rows up to an ID, and the rows that have it. */
+  String upTo(Syntax syntax) {
+    return compared("<", "<=", syntax);
+  }
+
+  private String compared(String leading, String last, Syntax syntax) {
     if (count() > 1 && syntax.comparesRows()) {
-      return "(%s) > (%s)".formatted(this, marks(count()));
+      return "(%s) %s (%s)".formatted(this, last, marks(count()));
     }
     List<String> names = names();
-    String condition = names.get(count() - 1) + " > ?";
+    String condition = "%s %s ?".formatted(names.get(count() - 1), last);
     for (int i = count() - 2; i >= 0; i--) {
-      condition = "(%1$s > ? or (%1$s = ? and %2$s))".formatted(names.get(i), condition);
+      condition =
+          "(%1$s %3$s ? or (%1$s = ? and %2$s))".formatted(names.get(i), condition, leading);
     }
     return condition;
   }
 
-  /** The parameters of {@link #after}. */
+  /** The parameters of {@link #after} and {@link #upTo}. */
   List<?> afterValues(I id, Syntax syntax) {
     if (syntax.comparesRows()) {
       return values(id);

@@ -156,6 +156,13 @@ public record JdbcColumnSql<I>(
             syntax.limit(size));
   }
 
+  /** Selects the ID that follows so many others among some rows. */
+  String idAfter(int skipped, Filter rows, IdColumns<I> order, Syntax syntax) {
+    return "select %s from %s where %s order by %s %s"
+        .formatted(
+            id, table, String.join(" and ", rows.conditions()), order, syntax.rowAfter(skipped));
+  }
+
   /** Selects all values, in no order. */
   String values() {
     return "select %s from %s where %s is not null".formatted(column, table, column);
@@ -234,6 +241,10 @@ public record JdbcColumnSql<I>(
     return syntax.sameOrBothNull(name, bytes, expected);
   }
 
+  String rowsWithValue() {
+    return "select 1 from %s where %s".formatted(table, hasValue());
+  }
+
   String count() {
     return countWhere(hasValue());
   }
@@ -256,9 +267,9 @@ public record JdbcColumnSql<I>(
   }
 
   /** Selects the most frequent beginnings of the texts, and how often each occurs. */
-  String countByHead(String head, int size, Syntax syntax) {
-    return ("select h, count(*) from (select %s as h from %s where %s is not null) heads"
+  String countByHead(String head, Filter rows, int size, Syntax syntax) {
+    return ("select h, count(*) from (select %s as h from %s where %s is not null%s) heads"
             + " group by h order by 2 desc %s")
-        .formatted(head, table, column, syntax.limit(size));
+        .formatted(head, table, column, rows.appended(), syntax.limit(size));
   }
 }

@@ -133,12 +133,10 @@ public final class OtherTenants {
       return false;
     }
     CatalogEntry entry = column.entry(connection);
-    return entry.origin() != null
-        && (entry.blindSpot(false) != null
-            || Column.count(
-                    connection,
-                    (entry.hasHistory() ? column.sql().withHistory() : column.sql()).count(),
-                    List.of())
-                > 0);
+    Column<?> all =
+        entry.hasHistory()
+            ? new Column<>(column.sql().withHistory(), column.encoding(), column.route())
+            : column;
+    return entry.origin() != null && (entry.blindSpot(false) != null || all.hasRows(connection));
   }
 }

@@ -16,10 +16,8 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the rows of a column by their IDs, each page starting where the previous one ended. */
@@ -31,7 +29,7 @@ public final class Pages<I> implements Iterator<StoredRow<I>> {
   private final IdColumns<I> id;
   private final int size;
   private final @Nullable AssociatedData associatedData;
-  private final @Nullable Filter filter;
+  private final Filter filter;
   private Iterator<StoredRow<I>> page = Collections.emptyIterator();
   private @Nullable I last;
   private @Nullable I expected;
@@ -45,14 +43,12 @@ public final class Pages<I> implements Iterator<StoredRow<I>> {
     byte[] of(ResultSet row) throws SQLException;
   }
 
-  record Filter(String condition, List<?> parameters) {}
-
   /**
    * @param associatedData null to count, which reads only what is committed
    */
   public Pages(
       Column<I> column, @Nullable I after, int size, @Nullable AssociatedData associatedData) {
-    this(column, after, size, associatedData, null);
+    this(column, after, size, associatedData, Filter.ALL);
   }
 
   Pages(
@@ -60,7 +56,7 @@ public final class Pages<I> implements Iterator<StoredRow<I>> {
       @Nullable I after,
       int size,
       @Nullable AssociatedData associatedData,
-      @Nullable Filter filter) {
+      Filter filter) {
     this.column = column;
     this.sql = column.sql();
     this.id = sql.id();
@@ -103,7 +99,7 @@ public final class Pages<I> implements Iterator<StoredRow<I>> {
     }
     List<StoredRow<I>> rows =
         last == null
-            ? select(null, size + 1, connection)
+            ? select(Filter.ALL, size + 1, connection)
             : select(after(last, Dialects.of(connection)), size + 1, connection);
     I following = rows.size() > size ? rows.get(size).id() : null;
     if (!sql.isKeyless()) {
@@ -122,14 +118,14 @@ public final class Pages<I> implements Iterator<StoredRow<I>> {
   }
 
   private Filter after(I position, Dialect dialect) {
-    return new Filter(order.after(dialect), id.afterValues(position, dialect));
+    return Filter.of(order.after(dialect), id.afterValues(position, dialect));
   }
 
   /** The next page begins after all rows that the database takes for equal to the last one. */
   private void addEquals(I end, List<StoredRow<I>> rows, Connection connection)
       throws SQLException {
     List<StoredRow<I>> equals =
-        select(new Filter(id.equal(), id.values(end)), Integer.MAX_VALUE, connection);
+        select(Filter.of(id.equal(), id.values(end)), Integer.MAX_VALUE, connection);
     Set<Object> keys = equals.stream().map(this::key).collect(Collectors.toSet());
     rows.removeIf(each -> keys.contains(key(each)));
     rows.addAll(equals);
@@ -139,14 +135,15 @@ public final class Pages<I> implements Iterator<StoredRow<I>> {
     return IdColumns.key(id.values(row.id()));
   }
 
-  private List<StoredRow<I>> select(@Nullable Filter range, int limit, Connection connection)
+  private List<StoredRow<I>> select(Filter range, int limit, Connection connection)
       throws SQLException {
-    List<Filter> filters = Stream.of(filter, range).filter(Objects::nonNull).toList();
-    List<String> conditions = filters.stream().map(Filter::condition).toList();
+    Filter both = filter.and(range);
+
     List<StoredRow<I>> rows = new ArrayList<>();
     try (PreparedStatement statement =
-        connection.prepareStatement(sql.page(conditions, order, limit, Dialects.of(connection)))) {
-      IdColumns.set(statement, 1, filters.stream().flatMap(it -> it.parameters.stream()).toList());
+        connection.prepareStatement(
+            sql.page(both.conditions(), order, limit, Dialects.of(connection)))) {
+      IdColumns.set(statement, 1, both.parameters());
       try (ResultSet row = statement.executeQuery()) {
         int index = sql.sourceIndex();
         int type = sql.isComputed() ? row.getMetaData().getColumnType(index) : 0;
@@ -188,7 +185,10 @@ public final class Pages<I> implements Iterator<StoredRow<I>> {
 
   /** Pages would skip rows without an ID. */
   private void requireIds(Connection connection) throws SQLException {
-    long withoutId = Column.count(connection, sql.countWithoutId(), List.of());
+    long withoutId =
+        column.mayLackId(connection)
+            ? Column.count(connection, sql.countWithoutId(), List.of())
+            : 0;
     if (withoutId > 0) {
       throw new LatchkeyException(
           "%s %s have no %s".formatted(withoutId, column.what(), id),

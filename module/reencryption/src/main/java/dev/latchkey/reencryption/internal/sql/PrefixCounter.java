@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.latchkey.reencryption.internal.catalog.Syntax;
 import dev.latchkey.reencryption.internal.dialect.Dialects;
 import dev.latchkey.reencryption.internal.sql.CiphertextEncoding.Text;
-import dev.latchkey.reencryption.internal.sql.Pages.Filter;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -16,7 +15,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /** Counts the ciphertexts of a key, in the database as far as that gives the same answer. */
 public final class PrefixCounter<I> {
@@ -57,7 +55,9 @@ public final class PrefixCounter<I> {
     Text text = column.encoding().text();
     String marker = column.encoding().marker();
     if (text == null) {
-      return column.counted(connection -> countBytes(prefix, connection));
+      return column.counted(this::comparesValues)
+          ? OptionalLong.of(column.countInRanges(sql.countBetween(), List.of(prefix, next(prefix))))
+          : OptionalLong.empty();
     }
     Syntax syntax = column.query("counted", Dialects::of);
     if (!syntax.comparesBytes()) {
@@ -69,15 +69,16 @@ public final class PrefixCounter<I> {
     TextHeads heads = TextHeads.of(text, prefix);
     return heads == null
         ? OptionalLong.empty()
-        : OptionalLong.of(countText(heads, hasPrefix, syntax));
+        : OptionalLong.of(
+            new Ranges<>(column).sum(range -> countText(heads, hasPrefix, range, syntax)));
   }
 
   /** Reads all values, and counts those that match. */
   public long read(Predicate<byte[]> matches) {
-    return read(null, matches);
+    return new Ranges<>(column).sum(range -> read(range, matches));
   }
 
-  private long read(@Nullable Filter filter, Predicate<byte[]> matches) {
+  private long read(Filter filter, Predicate<byte[]> matches) {
     if (hasHistory) {
       return column.counted(connection -> readVersions(filter, matches, connection));
     }
@@ -89,14 +90,13 @@ public final class PrefixCounter<I> {
   }
 
   /** The versions of a row have the same ID, so they cannot be read in pages. */
-  private long readVersions(
-      @Nullable Filter filter, Predicate<byte[]> matches, Connection connection)
+  private long readVersions(Filter filter, Predicate<byte[]> matches, Connection connection)
       throws SQLException {
-    String query = sql.values() + (filter == null ? "" : " and " + filter.condition());
+    String query = sql.values() + filter.appended();
     CiphertextEncoding encoding = column.encoding();
     long count = 0;
     try (PreparedStatement statement = connection.prepareStatement(query)) {
-      IdColumns.set(statement, 1, filter == null ? List.of() : filter.parameters());
+      IdColumns.set(statement, 1, filter.parameters());
       statement.setFetchSize(pageSize);
       try (ResultSet row = statement.executeQuery()) {
         while (row.next()) {
@@ -107,13 +107,9 @@ public final class PrefixCounter<I> {
     return count;
   }
 
-  private OptionalLong countBytes(byte[] prefix, Connection connection) throws SQLException {
-    if (!Dialects.of(connection).comparesBytes()
-        && List.of(Types.BLOB, Types.LONGVARBINARY).contains(column.jdbcType(connection))) {
-      return OptionalLong.empty();
-    }
-    return OptionalLong.of(
-        Column.count(connection, sql.countBetween(), List.of(prefix, next(prefix))));
+  private boolean comparesValues(Connection connection) throws SQLException {
+    return Dialects.of(connection).comparesBytes()
+        || !List.of(Types.BLOB, Types.LONGVARBINARY).contains(column.jdbcType(connection));
   }
 
   /** The first bytes after every value with the prefix, whose first byte is 1. */
@@ -131,33 +127,37 @@ public final class PrefixCounter<I> {
     String head = syntax.head(sql.column(), first.codePointCount(0, first.length()));
     String query = sql.countWhere("%s in (%s)".formatted(head, IdColumns.marks(heads.size())));
     List<byte[]> bytes = heads.stream().map(each -> each.getBytes(UTF_8)).toList();
-    return column.counted(connection -> Column.count(connection, query, bytes));
+    return column.countInRanges(query, bytes);
   }
 
   /**
    * The database counts the texts that begin as the encoder writes them. All others are read, since
    * they may be ciphertexts with whitespace or in another alphabet.
    */
-  private long countText(TextHeads heads, Predicate<byte[]> hasPrefix, Syntax syntax) {
+  private long countText(
+      TextHeads heads, Predicate<byte[]> hasPrefix, Filter range, Syntax syntax) {
     String head = syntax.head(sql.column(), heads.length());
     List<byte[]> known = new ArrayList<>();
-    long counted = column.counted(each -> countKnown(heads, head, known, each));
+    long counted = column.counted(each -> countKnown(heads, head, range, known, each));
     String others = "%s not in (%s)".formatted(head, IdColumns.marks(known.size()));
-    return counted + read(known.isEmpty() ? null : new Filter(others, known), hasPrefix);
+    return counted + read(known.isEmpty() ? range : range.and(Filter.of(others, known)), hasPrefix);
   }
 
-  private long countKnown(TextHeads heads, String head, List<byte[]> known, Connection connection)
+  private long countKnown(
+      TextHeads heads, String head, Filter range, List<byte[]> known, Connection connection)
       throws SQLException {
     long count = 0;
     try (PreparedStatement statement =
-            connection.prepareStatement(sql.countByHead(head, HEADS, Dialects.of(connection)));
-        ResultSet row = statement.executeQuery()) {
-      while (row.next()) {
-        byte[] found = row.getBytes(1);
-        byte[] prefix = heads.prefixOf(new String(found, UTF_8));
-        if (prefix != null) {
-          known.add(found);
-          count += Arrays.equals(prefix, heads.prefix()) ? row.getLong(2) : 0;
+        connection.prepareStatement(sql.countByHead(head, range, HEADS, Dialects.of(connection)))) {
+      IdColumns.set(statement, 1, range.parameters());
+      try (ResultSet row = statement.executeQuery()) {
+        while (row.next()) {
+          byte[] found = row.getBytes(1);
+          byte[] prefix = heads.prefixOf(new String(found, UTF_8));
+          if (prefix != null) {
+            known.add(found);
+            count += Arrays.equals(prefix, heads.prefix()) ? row.getLong(2) : 0;
+          }
         }
       }
     }

@@ -2,10 +2,14 @@ package dev.latchkey.reencryption.internal.sql;
 
 import dev.latchkey.reencryption.internal.catalog.Syntax;
 import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Distinguishes errors that one row causes from outages. Messages of drivers contain values. */
 final class RowErrors {
+
+  private static final int MYSQL_TIMEOUT = 3_024;
 
   private RowErrors() {}
 
@@ -19,11 +23,33 @@ final class RowErrors {
     }
   }
 
-  /** A {@link Refusal} if the error is about a row, else the error itself. */
+  /** Another transaction has prevented this one, which may succeed if it is repeated. */
+  static final class Conflict extends SQLException {
+
+    private static final long serialVersionUID = 1;
+
+    private Conflict(String state) {
+      super("concurrent transactions changed or locked the row", state);
+    }
+  }
+
+  /** Whether the database has canceled a statement because of its duration. */
+  static boolean isTimeout(RuntimeException failure) {
+    return failure.getCause() instanceof SQLException error
+        && (error instanceof SQLTimeoutException
+            || List.of("57014", "70100", "HY008").contains(String.valueOf(error.getSQLState()))
+            || error.getErrorCode() == MYSQL_TIMEOUT);
+  }
+
+  /** A {@link Refusal} if the error is about a row, a {@link Conflict}, or the error itself. */
   static SQLException classified(SQLException error, Syntax syntax) {
     for (SQLException each = error; each != null; each = next(each)) {
       String state = String.valueOf(each.getSQLState());
-      String reason = reason(syntax.standardState(state, each.getErrorCode()));
+      String standard = syntax.standardState(state, each.getErrorCode());
+      if (List.of("40001", "40P01", "55P03").contains(standard)) {
+        return new Conflict(state);
+      }
+      String reason = reason(standard);
       if (reason != null) {
         return new Refusal("%s (SQL state %s)".formatted(reason, state));
       }

@@ -72,7 +72,10 @@ final class Update<I> {
         dialect.comparesInUpdates()
             && writes.stream().noneMatch(each -> each.row.source() instanceof Values.Printed);
     int[] counts = compares ? compareAndSet(writes) : lockAndSet(writes);
-    List<List<Current>> found = current.read(idsAfter(writes));
+    List<List<Current>> found =
+        dialect.readsFromSnapshot()
+            ? current.lock(idsAfter(writes), dialect)
+            : current.read(idsAfter(writes));
     List<Outcome> outcomes = new ArrayList<>(writes.size());
     for (int i = 0; i < writes.size(); i++) {
       outcomes.add(outcome(writes.get(i), counts[i], found.get(i), writes.size() == 1));

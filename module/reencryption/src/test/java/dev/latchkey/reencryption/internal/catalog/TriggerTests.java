@@ -29,7 +29,12 @@ class TriggerTests {
           UNKNOWN  ~ begin if new.mail = old.mail then return null; end if; return new; end
           UNKNOWN  ~ begin new.same := new.mail = old.mail; return new; end
           UNKNOWN  ~ begin update history set mail = lower(new.mail) where id = new.id; return new; end
-          UNKNOWN  ~ begin /* new.mail = lower(new.mail); */ return new; end
+          NONE     ~ begin /* new.mail = lower(new.mail); */ return new; end
+          UNKNOWN  ~ begin new.city := 'not closed; return new; end
+          MAY_COMPUTE ~ begin new.mail := tidy(new.mail); return new; end
+          MAY_COMPUTE ~ begin /* 'lk: */ if new.closed then new.mail := 'gone'; end if; return new; end
+          COMPUTES ~ begin raise notice $a$it's$a$; new.mail := lower(new.mail); return new; end
+          COMPUTES ~ set new.city = 'it\\'s', new.mail = lower(new.mail)
           UNKNOWN  ~ begin new := normalized(new); return new; end
           UNKNOWN  ~ begin return normalized(new); end
           UNKNOWN  ~ begin perform tidy_up(new.id); return null; end

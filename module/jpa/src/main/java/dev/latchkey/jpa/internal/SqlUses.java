@@ -1,0 +1,80 @@
+package dev.latchkey.jpa.internal;
+
+import dev.latchkey.reencryption.internal.syntax.Expressions;
+import dev.latchkey.reencryption.internal.syntax.QueryUse;
+import dev.latchkey.reencryption.internal.syntax.Scope;
+import dev.latchkey.reencryption.internal.syntax.Sql;
+import dev.latchkey.reencryption.internal.syntax.Token;
+import dev.latchkey.reencryption.internal.syntax.Use;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.hibernate.mapping.Column;
+import org.hibernate.mapping.Table;
+
+/** Finds what SQL in a mapping does with an encrypted column. */
+record SqlUses(Table table, Column column) {
+
+  /** Whether an expression is the column itself, perhaps with casts. */
+  boolean isColumn(String expression) {
+    return Sql.read(expression).filter(sql -> isInRow(sql.withoutCasts().only())).isPresent();
+  }
+
+  /** The use by an expression about the column's own row. */
+  Use inRow(String expression) {
+    return read(expression, true, Expressions.in(scope(this::isInRow))::of);
+  }
+
+  /** The use by the subqueries of an expression about any other row. */
+  Use inSubqueries(String expression) {
+    return read(expression, false, Expressions.in(scope(token -> false))::of);
+  }
+
+  /**
+   * The use by the order of a collection.
+   *
+   * @param attributes the names that refer to the column besides its own
+   */
+  Use inOrder(String order, List<String> attributes) {
+    Scope scope = scope(token -> isInRow(token) || attributes.stream().anyMatch(token::isNamed));
+    return read(order, true, Expressions.in(scope)::ofOrder);
+  }
+
+  /** The use by a query that Hibernate sends as it is. */
+  QueryUse inQuery(String query) {
+    Scope scope = new Scope(column.getName(), this::isTable, token -> false, false);
+    return Sql.read(query)
+        .map(sql -> QueryUse.of(sql, scope))
+        .orElseGet(() -> new QueryUse(unrecognized(query, false), List.of()));
+  }
+
+  private Use read(String text, boolean isOwn, Function<Sql, Use> use) {
+    return Sql.read(text).map(use).orElseGet(() -> unrecognized(text, isOwn));
+  }
+
+  private Use unrecognized(String text, boolean isOwn) {
+    return Sql.mayName(text, column.getName()) && (isOwn || Sql.mayName(text, table.getName()))
+        ? Use.UNRECOGNIZED
+        : Use.NONE;
+  }
+
+  private Scope scope(Predicate<Token> isColumn) {
+    return new Scope(column.getName(), this::isTable, isColumn, true);
+  }
+
+  private boolean isInRow(Token token) {
+    String qualifier = token.qualifier();
+    return token.isName()
+        && token.isNamed(column.getName())
+        && (qualifier.isEmpty()
+            || qualifier.startsWith("{")
+            || qualifier.equalsIgnoreCase(table.getName()));
+  }
+
+  private boolean isTable(Token token) {
+    String schema = Objects.requireNonNullElse(table.getSchema(), "public");
+    return token.isNamed(table.getName())
+        && (token.qualifier().isEmpty() || token.qualifier().equalsIgnoreCase(schema));
+  }
+}

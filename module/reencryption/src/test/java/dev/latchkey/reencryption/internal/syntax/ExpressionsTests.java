@@ -1,0 +1,89 @@
+package dev.latchkey.reencryption.internal.syntax;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ExpressionsTests {
+
+  private static final Scope MAIL =
+      new Scope(
+          "mail",
+          table -> table.isNamed("firm"),
+          token -> token.isName() && token.isNamed("mail") && token.qualifier().isEmpty(),
+          false);
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '¦',
+      quoteCharacter = '^',
+      textBlock =
+          """
+          NONE ¦ coalesce(mail, phone) is not null
+          NONE ¦ not (mail is null) and id <> length('mail') -- mail = 'a'
+          NONE ¦ case when mail is null then 0 else 1 end + num_nonnulls(mail, phone)
+          NONE ¦ mail like 'lk:%' and left(mail, 3) = 'lk:' and starts_with(mail, 'lk:')
+          NONE ¦ mail like 'lk:%' or mail <> 'erased'
+          NONE ¦ mail not like 'lk:%' and mail <> 'erased'
+          NONE ¦ case when mail like 'lk:%' then null else lower(mail) end
+          NONE ¦ :mail = city and mail(id) > 1
+          NONE ¦ exists (select mail from firm) and (select count(f.mail) from firm f) > 1
+          NONE ¦ (select max(g.mail) from guest g where mail = 'a')
+          NONE ¦ (select extract(year from f.born) as mail from firm f)
+          PASSES ¦ cast(coalesce("MAIL", phone) as varchar(9))
+          PASSES ¦ case when id > 1 then [mail] end
+          PASSES ¦ (select * from {h-schema}firm limit 1)
+          COMPUTES ¦ mail like 'lk:%' and mail <> 'erased'
+          COMPUTES ¦ mail not like 'lk:%' or mail = 'erased'
+          COMPUTES ¦ phone like 'lk:%' or mail = 'erased'
+          COMPUTES ¦ /* 'lk: */ coalesce(mail, phone) = 'a'
+          COMPUTES ¦ 'a' in (phone, mail)
+          COMPUTES ¦ mail::text || 'a'
+          COMPUTES ¦ mail collate "C" not between 'a' and 'b'
+          COMPUTES ¦ mail is distinct from 'a'
+          COMPUTES ¦ case mail when 'a' then 1 end
+          COMPUTES ¦ nullif(mail, 'erased') is null
+          COMPUTES ¦ own(lower(mail))
+          COMPUTES ¦ city = 'it\\'s' and mail = 'a'
+          COMPUTES ¦ (select count(distinct mail) from firm)
+          COMPUTES ¦ (select g.id from guest g left join firm f on f.mail = g.mail)
+          COMPUTES ¦ (select id from (select * from firm) d order by d.mail desc)
+          COMPUTES ¦ 'a' in (select city from guest union all select mail from firm)
+          UNRECOGNIZED ¦ is_present(mail)
+          UNRECOGNIZED ¦ lower(mail) is null
+          UNRECOGNIZED ¦ mail @@ words
+          UNRECOGNIZED ¦ (select 1 from (select mail as address from firm) d where address = 'a')
+          UNRECOGNIZED ¦ (with d as (select mail from firm) select count(*) from d)
+          """)
+  void followsCiphertexts(Use use, String expression) {
+    Use found = Expressions.in(MAIL).of(Sql.read(expression).orElseThrow());
+
+    assertThat(found).isEqualTo(use);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "a = 'b",
+        "(a",
+        "a)",
+        "a /* b",
+        "a /* /* b */ c */",
+        "a /*! and b */",
+        "a = q'[b']'",
+        "a = 'b\\' -- '"
+      })
+  void doesNotRecognizeTextThatIsBrokenOrThatDatabasesReadDifferently(String text) {
+    assertThat(Sql.read(text)).isEmpty();
+  }
+
+  @Test
+  void doesNotRecognizeWhatIsNestedTooDeeply() {
+    assertThat(Sql.read("(".repeat(5000) + ")".repeat(5000))).isEmpty();
+    assertThat(Expressions.in(MAIL).of(Sql.read("not ".repeat(5000) + "mail").orElseThrow()))
+        .isEqualTo(Use.UNRECOGNIZED);
+  }
+}
