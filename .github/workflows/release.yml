@@ -1,6 +1,6 @@
 name: Release
 
-# A tag such as v1.2.3 publishes that version. CONTRIBUTING.md lists the variables and secrets.
+# A tag such as v1.2.3 publishes that version. RELEASING.md lists the variables and secrets.
 on:
   push:
     tags: ["v[0-9]+.[0-9]+.[0-9]+*"]
@@ -19,7 +19,7 @@ jobs:
       RELEASE_SCM_URL: ${{ github.server_url }}/${{ github.repository }}
       RELEASE_DEVELOPERS: ${{ vars.RELEASE_DEVELOPERS }}
     steps:
-      - run: ': "${RELEASE_DEVELOPERS:?Set this variable of the repository, see CONTRIBUTING.md}"'
+      - run: ': "${RELEASE_DEVELOPERS:?Set this variable of the repository, see RELEASING.md}"'
       - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
         with:
           persist-credentials: false

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -22,11 +23,18 @@ record Page(Path path, String text) {
   /** The groups of pages, each a directory. */
   static final List<String> GROUPS = List.of("tutorial", "how-to", "reference", "explanation");
 
-  private static final Pattern FENCE = Pattern.compile("(?ms)^```(\\w+)\n(.*?)^```$");
+  /** A fenced block, which is indented if it belongs to an item of a list. */
+  private static final Pattern FENCE = Pattern.compile("(?ms)^( *)```(\\w*)\n(.*?)^\\1```$");
+
+  /** A block of indented lines after a blank line. */
+  private static final Pattern INDENTED = Pattern.compile("(?m)(?<=\n\n)(?:^    .*\n+)++");
 
   private static final Pattern LINK = Pattern.compile("\\[[^]]*]\\(([^)]+)\\)");
 
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
+
+  /** Keeps the links to a former heading working. */
+  private static final Pattern ANCHOR = Pattern.compile("<a id=\"([^\"]+)\">");
 
   static Page of(String path) {
     return of(ROOT.resolve(path));
@@ -83,14 +91,33 @@ record Page(Path path, String text) {
   }
 
   Stream<Snippet> snippets(String language) {
+    return fenced(language::equals);
+  }
+
+  /** The code that does not name its language: indented blocks, and fenced plain text. */
+  Stream<Snippet> plainCode() {
+    String unfenced =
+        FENCE.matcher(text).replaceAll(fence -> fence.group().replaceAll("(?m)^.*$", "-"));
+    return Stream.concat(
+        fenced(Set.of("", "text")::contains),
+        INDENTED
+            .matcher(unfenced)
+            .results()
+            .map(match -> new Snippet(this, line(unfenced, match), match.group())));
+  }
+
+  private Stream<Snippet> fenced(Predicate<String> language) {
     return FENCE
         .matcher(text)
         .results()
-        .filter(match -> match.group(1).equals(language))
-        .map(match -> new Snippet(this, line(match), match.group(2)));
+        .filter(match -> language.test(match.group(2)))
+        .map(
+            match ->
+                new Snippet(
+                    this, line(text, match), match.group(3).replaceAll("(?m)^" + match.group(1), "")));
   }
 
-  private long line(MatchResult match) {
+  private static long line(String text, MatchResult match) {
     return text.substring(0, match.start()).lines().count() + 1;
   }
 
@@ -99,10 +126,12 @@ record Page(Path path, String text) {
   }
 
   Set<String> anchors() {
-    return HEADING
-        .matcher(text)
-        .results()
-        .map(match -> match.group(1).toLowerCase().replaceAll("[^a-z0-9 _-]", "").replace(' ', '-'))
+    Stream<String> headings =
+        HEADING
+            .matcher(text)
+            .results()
+            .map(match -> match.group(1).toLowerCase().replaceAll("[^a-z0-9 _-]", "").replace(' ', '-'));
+    return Stream.concat(headings, ANCHOR.matcher(text).results().map(match -> match.group(1)))
         .collect(Collectors.toSet());
   }
 
@@ -128,7 +157,7 @@ record Page(Path path, String text) {
     }
   }
 
-  /** A fenced block. */
+  /** A block of code. */
   record Snippet(Page page, long line, String text) {
 
     @Override

@@ -40,8 +40,8 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "check",
     description =
-        "Checks everything that the application needs on the server, with its own login. Changes"
-            + " nothing.")
+        "Checks everything that the application needs on the server, with its own login. Writes"
+            + " no keyset and no secret.")
 public final class CheckCommand implements Callable<Integer> {
 
   @Mixin private final Console console = new Console();
