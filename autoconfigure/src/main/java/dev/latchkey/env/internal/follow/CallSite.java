@@ -1,42 +1,61 @@
 package dev.latchkey.env.internal.follow;
 
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.env.internal.masking.SecretProperties;
+import dev.latchkey.env.internal.raw.RawProperties;
+import dev.latchkey.env.internal.raw.ReferenceUses;
+import dev.latchkey.property.internal.EffectiveProperty;
 import java.lang.StackWalker.StackFrame;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
+import org.springframework.core.env.PropertySource;
 import org.springframework.util.ClassUtils;
 
 /** The code that reads a property. */
 record CallSite(String type, String method) {
 
-  private static final Pattern OUR_SOURCES =
-      Pattern.compile("dev\\.latchkey\\.env\\..*(Reference|Imported)PropertySource");
+  private static final String OUR_PACKAGES = LatchkeyException.class.getPackageName() + ".";
 
-  /** What passes a value on to its caller. */
+  /** Code of the JDK and Spring that passes a value on to its caller. */
   private static final Pattern RESOLVERS =
       Pattern.compile(
           "(java|jdk|sun)\\..*"
               + "|org\\.springframework\\.(core|util|expression|context\\.(support|expression)"
               + "|boot\\.(origin|context\\.properties\\.(source|bind)))\\..*");
 
-  /** What looks at a value, and does not keep it. */
+  /** Our own classes that look at a value, and do not keep it. */
+  private static final Set<Class<?>> OUR_INSPECTORS =
+      Set.of(
+          RawProperties.class,
+          ReferenceUses.class,
+          SecretProperties.class,
+          EffectiveProperty.class);
+
+  /** Other code that looks at a value, and does not keep it. It may not be on the class path. */
   private static final Pattern INSPECTORS =
       Pattern.compile(
-          "dev\\.latchkey\\..*\\.(RawProperties|ReferenceUses|SecretProperties|EffectiveProperty)"
-              + "|org\\.springframework\\.(boot\\.actuate|cloud\\.context\\.refresh"
+          "org\\.springframework\\.(boot\\.actuate|cloud\\.context\\.refresh"
               + "|cloud\\.bootstrap\\.encrypt"
               + "|boot\\.autoconfigure\\.condition)\\..*|.*Condition");
 
   /** Returns the caller of the current lookup, unless it only looks at the value. */
   static Optional<CallSite> current() {
-    return StackWalker.getInstance()
+    return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
         .walk(
             frames ->
                 frames
-                    .dropWhile(frame -> !matches(OUR_SOURCES, frame))
-                    .filter(frame -> !matches(OUR_SOURCES, frame) && !matches(RESOLVERS, frame))
+                    .dropWhile(frame -> !isOurSource(frame))
+                    .filter(frame -> !isOurSource(frame) && !matches(RESOLVERS, frame))
                     .findFirst())
+        .filter(frame -> !OUR_INSPECTORS.contains(frame.getDeclaringClass()))
         .filter(frame -> !matches(INSPECTORS, frame))
         .map(frame -> new CallSite(frame.getClassName(), frame.getMethodName()));
+  }
+
+  private static boolean isOurSource(StackFrame frame) {
+    return PropertySource.class.isAssignableFrom(frame.getDeclaringClass())
+        && frame.getClassName().startsWith(OUR_PACKAGES);
   }
 
   private static boolean matches(Pattern types, StackFrame frame) {
