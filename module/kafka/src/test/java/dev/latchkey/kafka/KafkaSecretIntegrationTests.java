@@ -3,9 +3,13 @@ package dev.latchkey.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.mockito.AdditionalAnswers.delegatesTo;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.mockingDetails;
 
 import dev.latchkey.client.RotatingCredentials;
 import dev.latchkey.secret.RotatingSecret;
+import dev.latchkey.secret.SecretSource;
 import dev.latchkey.secret.rotating.internal.RotatingSecrets;
 import dev.latchkey.store.Backend;
 import dev.latchkey.test.ConnectionDetailsContract;
@@ -204,7 +208,17 @@ final class KafkaSecretIntegrationTests {
   void readsNoSecretWhenTheDetailsOfAContainerWin() throws Exception {
     try (ConfigurableApplicationContext application = application(Contained.class)) {
       send(application);
+      assertThat(reads(application)).isZero();
+
+      secret(application).current();
+      assertThat(reads(application)).as("once the secret is used").isPositive();
     }
+  }
+
+  private static long reads(ConfigurableApplicationContext application) {
+    return mockingDetails(application.getBean(Backend.class).secrets()).getInvocations().stream()
+        .filter(call -> call.getMethod().getName().startsWith("read"))
+        .count();
   }
 
   @ParameterizedTest
@@ -461,8 +475,20 @@ final class KafkaSecretIntegrationTests {
   }
 
   @Configuration(proxyBeanMethods = false)
-  @Import(Sender.class)
+  @EnableAutoConfiguration
   static class Contained {
+
+    /** Records the calls to its source of secrets. */
+    @Bean
+    Backend backend(ConfigurableEnvironment environment) {
+      Backend backend = new Sender().backend(environment);
+      return new Backend(
+          backend.type(),
+          backend.shared(),
+          backend.keysets(),
+          backend.keyEncryptionKeys(),
+          mock(SecretSource.class, delegatesTo(backend.secrets())));
+    }
 
     @Bean
     KafkaConnectionDetails details() {
