@@ -11,9 +11,9 @@ import org.springframework.util.unit.DataSize;
  *
  * @param type Type of the store: 'vault', 'jdbc', 'file', 'memory', or 'bean' for your own. By
  *     default 'vault' if 'latchkey.vault.uri' is set, else 'file' on a developer's machine.
- * @param maxDocumentSize Size up to which the store accepts the document of a keyset. From half of
- *     it, health and endpoint warn; from two thirds, the keyset no longer rotates, so that a
- *     compromised key can still be replaced. At most 4MB.
+ * @param maxDocumentSize Maximum size that the store accepts for the document of a keyset. At half
+ *     of this size, the health indicator and the endpoint warn. At two thirds, the keyset no longer
+ *     rotates, so that there is still room to replace a compromised key. At most 4MB.
  */
 @ConfigurationProperties("latchkey.store")
 public record LatchkeyStoreProperties(

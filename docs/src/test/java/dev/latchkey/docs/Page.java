@@ -114,7 +114,9 @@ record Page(Path path, String text) {
         .map(
             match ->
                 new Snippet(
-                    this, line(text, match), match.group(3).replaceAll("(?m)^" + match.group(1), "")));
+                    this,
+                    line(text, match),
+                    match.group(3).replaceAll("(?m)^" + match.group(1), "")));
   }
 
   private static long line(String text, MatchResult match) {
@@ -130,7 +132,9 @@ record Page(Path path, String text) {
         HEADING
             .matcher(text)
             .results()
-            .map(match -> match.group(1).toLowerCase().replaceAll("[^a-z0-9 _-]", "").replace(' ', '-'));
+            .map(
+                match ->
+                    match.group(1).toLowerCase().replaceAll("[^a-z0-9 _-]", "").replace(' ', '-'));
     return Stream.concat(headings, ANCHOR.matcher(text).results().map(match -> match.group(1)))
         .collect(Collectors.toSet());
   }

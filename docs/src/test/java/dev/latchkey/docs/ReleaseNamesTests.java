@@ -41,7 +41,11 @@ class ReleaseNamesTests {
     assertThat(Page.all())
         .allSatisfy(
             page ->
-                assertThat(ADDRESS.matcher(ROW.matcher(page.text()).replaceAll("")).replaceAll("").lines())
+                assertThat(
+                        ADDRESS
+                            .matcher(ROW.matcher(page.text()).replaceAll(""))
+                            .replaceAll("")
+                            .lines())
                     .as("%s: use the name in docs/reference/compatibility.md", page)
                     .noneMatch(line -> Stream.of(commits).anyMatch(line::contains)));
   }

@@ -9,7 +9,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@link DocumentationTests} compiles the blocks that are marked as Java, so all Java is marked. */
+/**
+ * {@link DocumentationTests} compiles the blocks that are marked as Java, so all Java is marked.
+ */
 class UncompiledJavaTests {
 
   private static final Pattern JAVA =

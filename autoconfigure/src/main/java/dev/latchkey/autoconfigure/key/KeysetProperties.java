@@ -57,8 +57,9 @@ record KeysetProperties(
    *     its public half.
    * @param create Whether to create the keyset and its key-encryption key if the store confirms
    *     that they have never existed.
-   * @param minimumGeneration Lowest generation of the keyset that startup accepts: protects against
-   *     an old document that was restored. With 2 or more, the keyset is never created.
+   * @param minimumGeneration Lowest generation of the keyset that startup accepts. Protects against
+   *     an old copy of the keyset that was put back into the store. With a value of 2 or more, a
+   *     missing keyset is not created.
    * @param importFrom Keys that a new keyset starts with: an existing Tink keyset in JSON or binary
    *     form ('file:' or 'classpath:'), or the keyset of another store: 'vault:', 'jdbc:', or
    *     'file-store:' and the directory of an embedded store. Ignored once the keyset exists.
@@ -66,9 +67,9 @@ record KeysetProperties(
    *     Transit key, or the name of a bean of type com.google.crypto.tink.Aead. If not set, the
    *     imported keyset is expected in cleartext.
    * @param importAssociatedData Associated data that the imported Tink keyset was encrypted with.
-   * @param imported Store that the keyset is imported from, and its KMS: every property of
-   *     'latchkey.kms', 'latchkey.store' and 'latchkey.vault', such as 'import.kms.type'. Others
-   *     are those of this application.
+   * @param imported Settings of the store and the KMS that the keyset is imported from. Accepts
+   *     every property of 'latchkey.kms', 'latchkey.store' and 'latchkey.vault', such as
+   *     'import.kms.type'. Properties that are not set here have the application's own values.
    * @param whenCompromised What happens to a compromised key once another key is active. By
    *     default, keys for signatures and message authentication are rejected, and other keys are
    *     kept. Can be set for AEAD and streaming AEAD keysets.
@@ -135,10 +136,11 @@ record KeysetProperties(
    * How a keyset rotates.
    *
    * @param period How long a key stays active, in days if there is no unit. Defaults to 90d, or
-   *     365d for hybrid encryption. Keysets whose outputs would change, or whose keys have no ID,
-   *     do not rotate automatically.
+   *     365d for hybrid encryption. By default, deterministic keysets and keysets whose output has
+   *     no key ID do not rotate automatically.
    * @param propagation Minimum time between creating the next key and using it. Defaults to 24h on
-   *     a shared store, or longer if 24h is not safe, and to 0 on an embedded store.
+   *     a shared store, or longer if the settings of 'latchkey.rotation' require it, and to 0 on an
+   *     embedded store.
    * @param emergencyPropagation Minimum time between creating and using the replacement of a
    *     compromised key. Defaults to twice the refresh interval plus the drain time on a shared
    *     store, and to 0 on an embedded store.
@@ -147,11 +149,11 @@ record KeysetProperties(
    *     ChaCha20-Poly1305, and to 2^48 for AES-EAX, AES-CTR-HMAC and AES-CMAC; other keys have no
    *     limit.
    * @param decryptFor How long a retired key still decrypts and verifies, in days if there is no
-   *     unit. If not set, indefinitely, so that no protected data is lost.
-   * @param destroyAfter How long a key waits for its destruction after 'decrypt-for', which must be
-   *     set too, in days if there is no unit: at least 7d on a shared store, where that is the time
-   *     to notice that it is still needed. If not set, the key is disabled and never destroyed
-   *     automatically.
+   *     unit. If not set, it does so indefinitely, so that no protected data is lost.
+   * @param destroyAfter Waiting time between the end of 'decrypt-for' and the destruction of a key,
+   *     in days if there is no unit. Requires 'decrypt-for'. Must be at least 7d on a shared store,
+   *     so that there is time to notice that the key is still needed. If not set, the key is
+   *     disabled and never destroyed automatically.
    */
   record KeysetRotation(
       @DurationUnit(ChronoUnit.DAYS) @Nullable Duration period,
@@ -174,8 +176,9 @@ record KeysetProperties(
    * @param maxClockDifference Maximum difference between the clocks of the store and of an instance
    *     for a key to be disabled or destroyed automatically. On an embedded store, the maximum jump
    *     of its clock.
-   * @param recentUse How long after this instance decrypted or verified with a key an operator
-   *     needs 'force' to disable it or to schedule its destruction. Re-encryption is not a use.
+   * @param recentUse How long a key counts as recently used after this instance has decrypted or
+   *     verified with it. Disabling such a key, or scheduling its destruction, needs 'force'.
+   *     Re-encryption does not count as a use.
    * @param backupInterval Time between two backups of the store. Leave it unset if a restored
    *     backup need not contain every active key.
    * @param whenStale What an instance does when it has not confirmed its keys for 'max-staleness'.

@@ -31,12 +31,13 @@ record RotatingSecretProperties(@DefaultValue Map<String, Secret> secrets) {
    * One rotating secret.
    *
    * @param reference Reference to a whole path, such as vault@secret/payments. Required.
-   * @param overlap How long leased credentials stay valid after they were replaced, so that their
-   *     users can finish. At most a third of the lease's maximum lifetime.
-   * @param maxAge How long a value is served after the store last confirmed it; for leased
-   *     credentials, after their lease expired. If not set, indefinitely, so that an outage of the
-   *     store stops no application.
-   * @param field Field that a RotatingValue returns. If not set, the only field.
+   * @param overlap How long leased credentials stay valid after they were replaced, so that work in
+   *     progress can finish. At most a third of the lease's maximum lifetime.
+   * @param maxAge How long a value is served after the store last confirmed it. For leased
+   *     credentials, this time begins when their lease expires. If not set, the value is served
+   *     indefinitely, so that the application survives an outage of the store.
+   * @param field Field that a RotatingValue returns. Can be omitted if the secret has only one
+   *     field.
    */
   record Secret(
       @Nullable String reference,

@@ -14,11 +14,11 @@ import org.springframework.util.StringUtils;
  * Key-encryption keys in AWS KMS.
  *
  * @param keyId ID, ARN or alias of the KMS key that encrypts a keyset. In an alias, '{owner}' and
- *     '{keyset}' are replaced by the keyset's.
+ *     '{keyset}' are replaced by the owner and the name of the keyset.
  * @param sharedKey Whether several keysets may use the same KMS key.
- * @param region Region of the KMS keys. By default the region of an ARN in 'key-id', else that of
- *     the AWS SDK.
- * @param endpoint Address of AWS KMS, if not that of the region.
+ * @param region Region of the KMS keys. By default the region of an ARN in 'key-id', else the
+ *     region that the AWS SDK detects.
+ * @param endpoint Address of AWS KMS, if it differs from the region's default address.
  */
 @ConfigurationProperties(AwsKmsProperties.PREFIX)
 record AwsKmsProperties(

@@ -8,8 +8,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * Secrets in mounted files.
  *
- * @param root Directory that contains the secrets: a directory for each with a file per field, or
- *     files.
+ * @param root Directory that contains the secrets. Each secret is either a single file, or a
+ *     subdirectory with a file for each field.
  * @param settle How long files must have been unchanged before they are read. Not needed where
  *     Kubernetes replaces all files of a volume together.
  */

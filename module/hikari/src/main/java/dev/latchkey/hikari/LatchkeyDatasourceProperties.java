@@ -26,9 +26,9 @@ record LatchkeyDatasourceProperties(
    * @param usernameField Field of the secret that holds the username. If the secret has no such
    *     field, the username is spring.datasource.username.
    * @param passwordField Field of the secret that holds the password.
-   * @param role Role that each new connection takes with SET ROLE, as the database writes its name.
-   *     Flyway and Liquibase then create objects that belong to the role. Unsafe behind a pooler in
-   *     transaction mode, such as PgBouncer.
+   * @param role Database role that each new connection switches to with SET ROLE, spelled as the
+   *     database stores its name. Flyway and Liquibase then create objects that belong to the role.
+   *     Unsafe behind a pooler in transaction mode, such as PgBouncer.
    * @param drain How long a transaction on any data source may continue after the credentials that
    *     it began with rotate. At most a third of the credentials' maximum lifetime.
    */
@@ -56,9 +56,10 @@ record LatchkeyDatasourceProperties(
    * @param secret Name of the secret, as in latchkey.secrets, that provides username and password
    *     for each new connection. Required.
    * @param usernameField Field of the secret that holds the username. If the secret has no such
-   *     field, the username is that of the data source.
+   *     field, the data source's own username is used.
    * @param passwordField Field of the secret that holds the password.
-   * @param role Role that each new connection takes with SET ROLE, as the database writes its name.
+   * @param role Database role that each new connection switches to with SET ROLE, spelled as the
+   *     database stores its name.
    */
   record Pool(
       @Nullable String secret,

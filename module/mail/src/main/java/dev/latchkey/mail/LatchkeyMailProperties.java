@@ -28,7 +28,7 @@ record LatchkeyMailProperties(
    * @param secret Name of the secret, as in latchkey.secrets, that provides username and password.
    *     Required.
    * @param usernameField Field of the secret that holds the username. If the secret has no such
-   *     field, the username is that of the sender.
+   *     field, the sender's own username is used.
    * @param passwordField Field of the secret that holds the password.
    */
   record Sender(

@@ -19,7 +19,7 @@ record LatchkeyOAuth2Properties(@DefaultValue Map<String, Client> clients) {
    * @param secret Name of the secret, as in latchkey.secrets, that provides the client secret for
    *     each token request. Required.
    * @param usernameField Field of the secret that holds the client ID. If the secret has no such
-   *     field, the client ID is that of the registration.
+   *     field, the registration's own client ID is used.
    * @param passwordField Field of the secret that holds the client secret.
    */
   record Client(

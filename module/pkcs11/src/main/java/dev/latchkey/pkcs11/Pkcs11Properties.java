@@ -13,12 +13,12 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * Key-encryption keys in a hardware security module (HSM).
  *
  * @param library Absolute path of the vendor's PKCS#11 library.
- * @param slot ID of the slot, instead of its index.
+ * @param slot ID of the slot that contains the token. An alternative to 'slot-list-index'.
  * @param slotListIndex Index of the slot that contains the token, in the library's list of slots.
  * @param pin PIN of the token's user, preferably set in the environment or with 'pin-file'.
  * @param pinFile File that contains the PIN of the token's user.
- * @param keyLabel What the labels of the keys begin with. '{owner}' and '{keyset}' are replaced by
- *     the keyset's.
+ * @param keyLabel Prefix of the labels of the keys. '{owner}' and '{keyset}' are replaced by the
+ *     owner and the name of the keyset.
  */
 @ConfigurationProperties(Pkcs11Properties.PREFIX)
 record Pkcs11Properties(

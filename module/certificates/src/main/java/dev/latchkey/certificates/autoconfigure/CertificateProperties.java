@@ -47,14 +47,15 @@ record CertificateProperties(@DefaultValue Map<String, Entry> certificates) {
    * @param altNames Further DNS names and email addresses of the certificate.
    * @param ipAddresses IP addresses of the certificate.
    * @param uris URIs of the certificate, such as a SPIFFE ID.
-   * @param ttl Lifetime of each certificate. If not set, that of the role.
+   * @param ttl Lifetime of each certificate. Defaults to the TTL of the role.
    * @param mount Mount of the PKI engine that signs the certificate. Defaults to 'pki'.
    * @param trustMounts Mounts of the PKI engines whose issuers the bundle trusts. Defaults to the
-   *     mount that signs. A bundle with only this property has no key.
-   * @param keyType Type of the private key. If not set, the smallest that the role allows.
-   * @param enabledProtocols TLS protocols to enable, such as TLSv1.3. If not set, those of the
-   *     server or client.
-   * @param ciphers Cipher suites to enable. If not set, those of the server or client.
+   *     mount that signs. If this is the bundle's only property, the bundle trusts issuers, but has
+   *     no certificate of its own.
+   * @param keyType Type of the private key. Defaults to the smallest key that the role allows.
+   * @param enabledProtocols TLS protocols to enable, such as TLSv1.3. If not set, the defaults of
+   *     the server or client apply.
+   * @param ciphers Cipher suites to enable. If not set, the defaults of the server or client apply.
    */
   record Entry(
       @Nullable String role,

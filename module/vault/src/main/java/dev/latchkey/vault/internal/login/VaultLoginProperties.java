@@ -109,8 +109,8 @@ record VaultLoginProperties(
   /**
    * Login with an AppRole.
    *
-   * @param role Name of the role, to read the IDs that are not set with the token of
-   *     'latchkey.vault.token' or 'token-file'.
+   * @param role Name of the role. If the role ID or the secret ID is not set, Latchkey fetches it
+   *     for this role, using the token in 'latchkey.vault.token' or 'token-file'.
    * @param roleId Role ID.
    * @param secretId Secret ID, preferably set in the environment or with 'secret-id-file'.
    * @param secretIdFile File that contains the secret ID. Read at every login.
@@ -153,11 +153,11 @@ record VaultLoginProperties(
   /**
    * Login with the AWS identity that the AWS SDK finds.
    *
-   * @param role Role. By default, the name of the identity.
-   * @param region Region of the signature. By default, that of the endpoint.
+   * @param role Role. Defaults to the name of the IAM identity.
+   * @param region Region of the signature. Defaults to the region of 'endpoint-uri'.
    * @param serverName Value of the header X-Vault-AWS-IAM-Server-ID, if Vault requires it.
-   * @param endpointUri Address of AWS STS. By default, that of the region, or else the global
-   *     endpoint.
+   * @param endpointUri Address of AWS STS. Defaults to the address for 'region' if that is set, and
+   *     otherwise to the global endpoint.
    * @param awsPath Mount of the auth method.
    */
   record AwsIam(
