@@ -62,7 +62,8 @@ final class Attention {
     }
     if (!keyset.closingCommands().isEmpty()) {
       add(
-          "a document from before the compromise could be restored. Run each command once it is the first one here:",
+          "a document from before the compromise could be restored. Run these commands"
+              + " one at a time, and check this status again before each:",
           keyset.closingCommands(),
           null);
     }

@@ -273,13 +273,16 @@ public class RotationEndpoint implements EnvironmentAware {
   private static Optional<String> forget(KeysetOwner rotator, String data, String by) {
     rotator.forget(data, by);
     return Optional.of(
-        "Keyset %s: keys can now be destroyed without a count of %s. If that data still needs one, it is lost with the key"
+        ("Keyset %s: keys can now be destroyed without a count of %s. If that data is"
+                + " still encrypted with a key, it is lost when the key is destroyed")
             .formatted(rotator.name(), data));
   }
 
   /** Only Transit can refuse them. */
   private static String olderDocuments(KeysetStatus status) {
-    return "If an older document is restored while no instance runs, the keys in it are good ones again. To refuse it, set latchkey.keysets.%s.minimum-generation=%s"
+    return ("If an older document is restored while no instance runs, its compromised keys"
+            + " count as valid again. To refuse it, set"
+            + " latchkey.keysets.%s.minimum-generation=%s")
         .formatted(status.id().name(), status.generation());
   }
 

@@ -87,7 +87,7 @@ record Suggestion(String title, String effect, String request) {
                     KeyAction.CANCEL_DESTROY,
                     key,
                     "Keep key " + key.id(),
-                    "Cancels its destruction, in case that something still needs it."));
+                    "Cancels the destruction, in case some data still needs the key."));
   }
 
   /** Without a count, only the operator knows whether a key is needed. */

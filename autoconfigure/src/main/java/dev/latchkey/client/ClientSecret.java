@@ -65,7 +65,8 @@ record ClientSecret(
     if (require(passwordField, "password-field", value).isEmpty()) {
       throw new LatchkeyException(
           "%s: the password in the secret is empty".formatted(describe()),
-          "Write the password. To log in with an empty one, restart the application.");
+          "Write the password to the secret. To log in with an empty password, restart"
+              + " the application.");
     }
   }
 

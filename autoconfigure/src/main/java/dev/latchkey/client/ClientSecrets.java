@@ -82,7 +82,7 @@ final class ClientSecrets {
                   secret.describe(),
                   client.beanType().getSimpleName(),
                   String.join(", ", candidates)),
-          "Set %s.%s.secret=%s for the intended one."
+          "Set %s.%s.secret=%s for the intended bean."
               .formatted(client.namedPrefix(), candidates.get(0), secret.name()));
     }
     return candidates.contains(bean);

@@ -129,7 +129,7 @@ record StoreProviders(List<StoreProvider> stores, List<KmsProvider> kms) {
           "latchkey.kms.type is not set, but latchkey.store.type=%s requires it"
               .formatted(store.type()),
           """
-          Add where the keys are that encrypt the keysets. A Transit engine of Vault:
+          Choose the service whose keys encrypt the keysets. A Transit engine of Vault:
 
               latchkey.kms.type=transit
               latchkey.vault.uri=https://vault.example.org:8200
@@ -184,7 +184,7 @@ record StoreProviders(List<StoreProvider> stores, List<KmsProvider> kms) {
                 EffectiveProperty.withOrigin(
                     "Invalid %s '%s'".formatted(property, type), property, environment),
                 listed(known)),
-        "Set it to one of these, or add the module of another one, such as"
+        "Set it to one of these, or add the module for another type, such as"
             + " dev.latchkey:latchkey-vault.");
   }
 

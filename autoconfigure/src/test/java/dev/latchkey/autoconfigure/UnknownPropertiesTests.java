@@ -203,8 +203,8 @@ class UnknownPropertiesTests {
                         refusal ->
                             assertThat(refusal.action())
                                 .isEqualTo(
-                                    "Set latchkey.secrets.db.reference itself: it takes a"
-                                        + " value.")));
+                                    "Set latchkey.secrets.db.reference itself: it takes a value, and has"
+                                        + " no nested properties.")));
   }
 
   @ParameterizedTest

@@ -55,8 +55,8 @@ public final class TextFiles {
               () ->
                   new LatchkeyException(
                       "%s is not UTF-8 text".formatted(source),
-                      "Write it as UTF-8. UTF-16 works too, but no 8-bit encoding such as"
-                          + " Windows-1252 (ANSI), and no binary content."));
+                      "Write it as UTF-8. UTF-16 works too. Binary content and 8-bit"
+                          + " encodings such as Windows-1252 (ANSI) are not supported."));
     } finally {
       Arrays.fill(bytes, (byte) 0);
     }

@@ -39,8 +39,8 @@ public enum KeysetAccess {
       throw new LatchkeyException(
           "%s is 'public', but keys of template %s are symmetric and have no public half"
               .formatted(property, template.name()),
-          "Set it to 'read', which needs the keys themselves, or name the owner's template for"
-              + " signatures or hybrid encryption.");
+          "Set it to 'read', which gives this application the secret keys. If the owner's"
+              + " keyset is for signatures or hybrid encryption, correct the template instead.");
     }
   }
 }

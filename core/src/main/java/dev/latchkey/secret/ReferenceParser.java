@@ -73,7 +73,7 @@ final class ReferenceParser {
     String field = withField ? field() : null;
     if (!withField && generate != null) {
       throw refused(
-          "requests to generate a whole path",
+          "has ?generate, but names a whole path instead of a field",
           "Only a field can be generated. Name it in a ${} placeholder, as in"
               + " ${%s@%s?generate=%s#password}.".formatted(prefix, path, generate));
     }
@@ -109,7 +109,8 @@ final class ReferenceParser {
       throw refused(
           "contains an ARN, whose colons would separate a fallback",
           arn.group(1) == null
-              ? "Use the name of the secret. For one in another account, write each ':' of the ARN as %3A."
+              ? "Use the name of the secret. For a secret in another account, write each"
+                  + " ':' of the ARN as %3A."
               : "Use the name of the secret: %1$s@%2$s. For one in another account, encode the ARN: %1$s@%3$s."
                   .formatted(
                       prefix,

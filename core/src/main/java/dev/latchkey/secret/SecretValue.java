@@ -195,7 +195,7 @@ public final class SecretValue implements SecretVersion {
         throw new LatchkeyException(
             "%s %s, so it has no field '%s'"
                 .formatted(path, JsonObjects.whyNone(values.get("")), field),
-            "Write it as one, such as {\"%s\": \"...\"}.".formatted(field));
+            "Write the secret as a JSON object, such as {\"%s\": \"...\"}.".formatted(field));
       }
       throw new LatchkeyException(
           "%s has no field '%s' (found %s)"

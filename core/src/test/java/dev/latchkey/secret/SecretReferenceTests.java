@@ -147,7 +147,7 @@ class SecretReferenceTests {
   void refusesGenerationWhenTheReferenceIsToAWholePath() {
     assertThatExceptionOfType(LatchkeyException.class)
         .isThrownBy(() -> SecretReference.parsePath("vault@secret/payments?generate=32"))
-        .withMessageContaining("requests to generate a whole path");
+        .withMessageContaining("has ?generate, but names a whole path instead of a field");
   }
 
   @Test

@@ -177,7 +177,7 @@ class BadInputIntegrationTests {
             "kind of store",
             List.of("latchkey.store.type=valt", ORDERS),
             "Invalid latchkey.store.type 'valt'",
-            "Set it to one of these, or add the module of another one"),
+            "Set it to one of these, or add the module for another type"),
         new Input(
             "no store chosen where a profile is active",
             List.of(ORDERS, "spring.profiles.active=prod"),

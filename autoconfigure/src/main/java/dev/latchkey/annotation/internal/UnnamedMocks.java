@@ -45,7 +45,8 @@ public final class UnnamedMocks implements BeanFactoryPostProcessor {
 
   private static LatchkeyException unnamed(Field field, List<String> keysets) {
     return new LatchkeyException(
-        "Field '%s' of %s replaces no key, because it does not name a keyset"
+        ("Field '%s' of %s does not replace the bean of a keyset, because it does not name"
+                + " a keyset")
             .formatted(field.getName(), field.getDeclaringClass().getName()),
         "Add @RotatingKey(\"%s\") to the field%s. If it is not meant to replace a key, give it a bean name: @MockitoBean(name = \"%s\")."
             .formatted(

@@ -37,7 +37,8 @@ record PropertyHints(KnownProperties known) {
 
   private Optional<String> around(List<String> parent) {
     if (known.contains(parent)) {
-      return Optional.of("Set %s itself: it takes a value.".formatted(text(parent)));
+      return Optional.of(
+          "Set %s itself: it takes a value, and has no nested properties.".formatted(text(parent)));
     }
     return known.below(parent).stream()
         .map(each -> each.get(parent.size()))

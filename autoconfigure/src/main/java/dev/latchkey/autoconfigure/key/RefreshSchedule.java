@@ -203,7 +203,9 @@ final class RefreshSchedule implements SmartLifecycle {
     try {
       CompletableFuture.allOf(last).get(usageTimeout.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException ex) {
-      logger.debug("The last uses were not shared: {}", ex.getClass().getName());
+      logger.debug(
+          "Could not add the last uses of keys to the shared usage counter: {}",
+          ex.getClass().getName());
     } catch (InterruptedException ex) {
       Thread.currentThread().interrupt();
     }

@@ -43,8 +43,8 @@ final class PinnedProblems {
   }
 
   private static String text(SecretReference path, List<String> properties, String reason) {
-    return ("Lookup %s%s was read once, and %s. Whatever uses these credentials fails from then on."
-            + " Restart the application, or use a rotating secret for them.")
+    return ("Lookup %s%s was read once, and %s. Clients that use these credentials fail"
+            + " from then on. Restart the application, or use a rotating secret for them.")
         .formatted(
             path,
             properties.isEmpty() ? "" : " (%s)".formatted(String.join(", ", properties)),

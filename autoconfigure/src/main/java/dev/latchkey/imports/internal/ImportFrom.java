@@ -119,7 +119,8 @@ public record ImportFrom(
       throw new LatchkeyException(
           "%s.import-key is set, but the keysets of a store are opened with its KMS"
               .formatted(property),
-          "Remove it. If the KMS of the store is not the default, describe it under %s.import.kms."
+          ("Remove it. If that store does not use its default KMS, configure the KMS under"
+                  + " %s.import.kms.")
               .formatted(property));
     }
     if (hasPath()) {

@@ -28,7 +28,8 @@ class UnnamedMocksTests {
         .rootCause()
         .isInstanceOf(LatchkeyException.class)
         .hasMessage(
-            "Field 'aead' of %s replaces no key, because it does not name a keyset"
+            ("Field 'aead' of %s does not replace the bean of a keyset, because it does"
+                    + " not name a keyset")
                 .formatted(test.getName()))
         .extracting(ex -> ((LatchkeyException) ex).action())
         .asString()

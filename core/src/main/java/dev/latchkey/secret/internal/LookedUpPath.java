@@ -152,7 +152,7 @@ final class LookedUpPath {
       throw new LatchkeyException(
           "%s in %s %s, so it has no fields to import"
               .formatted(name, source.description(), JsonObjects.whyNone(current.get().get(""))),
-          "Write it as one, or use the whole text in a property: ${%s}"
+          "Write the secret as a JSON object, or use the whole text in a property: ${%s}"
               .formatted(reference.at("")));
     }
     return current.orElseThrow(() -> absent(howToWrite("name", true)));
@@ -273,7 +273,8 @@ final class LookedUpPath {
           "%s in %s %s, so it has no field '%s'"
               .formatted(
                   name, source.description(), JsonObjects.whyNone(current.get().get("")), field),
-          "Write it as one, such as {\"%s\": \"...\"}, or use the whole text: ${%s}"
+          ("Write the secret as a JSON object, such as {\"%s\": \"...\"}, or use the whole"
+                  + " text: ${%s}")
               .formatted(field, reference.at("")));
     }
     String version = reference.version();

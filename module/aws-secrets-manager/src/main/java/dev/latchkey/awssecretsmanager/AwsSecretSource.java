@@ -228,7 +228,8 @@ final class AwsSecretSource implements SecretSource, StorePolicies {
     String name = name(path);
     if (isFirst && SecretArn.of(name).isPresent()) {
       return Optional.of(
-          "Check the ARN: a secret that is created again gets other final characters.");
+          "Check the ARN: if a secret is deleted and created again, its ARN ends in"
+              + " different characters.");
     }
     return Optional.of(
         isFirst

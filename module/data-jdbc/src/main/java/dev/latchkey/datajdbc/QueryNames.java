@@ -57,7 +57,8 @@ record QueryNames(EncryptedProperties properties, MappingContexts contexts) {
   static LatchkeyException notComparable(String attribute) {
     return new LatchkeyException(
         "%s is encrypted: queries can only test it for null".formatted(attribute),
-        "To search for equal values, store those of a BlindIndex in another attribute. If this is"
-            + " a save, declare the DataAccessStrategy that performs it as a bean.");
+        "To search for equal values, store the values of a BlindIndex in another"
+            + " attribute. If this is a save, declare the DataAccessStrategy that performs it"
+            + " as a bean.");
   }
 }

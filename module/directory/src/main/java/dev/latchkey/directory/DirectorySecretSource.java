@@ -82,7 +82,8 @@ final class DirectorySecretSource implements SecretSource {
     }
     throw new StoreUnavailableException(
         "The files of %s keep changing".formatted(place(path)),
-        "Let their writer replace them together, as a volume of Kubernetes does, or less often than"
+        "Let the program that writes the files replace them all at the same time, as"
+            + " Kubernetes does. Otherwise, it must leave them unchanged for at least"
             + " latchkey.directory.settle.");
   }
 

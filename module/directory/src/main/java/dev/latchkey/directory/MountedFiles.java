@@ -182,8 +182,8 @@ record MountedFiles(
     if (!target.startsWith(root)) {
       throw new LatchkeyException(
           "%s is a link to %s, outside of %s".formatted(file, target, root),
-          "Set latchkey.directory.root to a directory that contains both, or mount the file"
-              + " itself.");
+          "Set latchkey.directory.root to a directory that contains both the link and its"
+              + " target, or mount the file itself.");
     }
   }
 

@@ -55,7 +55,8 @@ public final class BlindIndexes {
       throw new LatchkeyException(
           "Keyset %s indexes attributes with normalization %s and %s"
               .formatted(keyset, other, normalization),
-          "Use the same normalization, or a keyset of its own for each.");
+          "Use the same normalization for these attributes, or a separate keyset for each"
+              + " normalization.");
     }
     declared.put(keyset, Stream.concat(known.stream(), formerly.stream()).distinct().toList());
     return of(keyset);

@@ -558,7 +558,7 @@ class HikariSecretClientTests {
         .tells(
             "latchkey.datasource.secret=orders-db matches several beans of type DataSource, and"
                 + " none is primary: one, two",
-            "Set latchkey.datasources.one.secret=orders-db for the intended one.");
+            "Set latchkey.datasources.one.secret=orders-db for the intended bean.");
   }
 
   @Test

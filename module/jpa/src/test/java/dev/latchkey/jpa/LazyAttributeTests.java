@@ -83,6 +83,7 @@ class LazyAttributeTests {
             context ->
                 assertThat(context.getStartupFailure())
                     .hasStackTraceContaining(
-                        "BoundNote.text cannot be bound to id: one of them is loaded lazily"));
+                        "BoundNote.text cannot be bound to id: one of the two attributes is"
+                            + " loaded lazily"));
   }
 }

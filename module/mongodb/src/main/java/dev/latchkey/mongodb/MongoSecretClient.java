@@ -110,7 +110,7 @@ final class MongoSecretClient<C extends Closeable> implements ReplacingSecretCli
       @Nullable MongoClientSettings settings, String subject) {
     if (settings == null) {
       throw new LatchkeyException(
-          subject + " is not a client of the driver itself",
+          subject + " is a wrapper, not a client that the MongoDB driver created",
           "Return the result of MongoClients.create, or remove latchkey.mongodb.secret.");
     }
     if (settings.getTransportSettings() instanceof AsyncTransportSettings transport

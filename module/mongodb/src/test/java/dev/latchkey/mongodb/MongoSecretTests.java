@@ -142,7 +142,7 @@ final class MongoSecretTests {
                 "own",
                 MongoClient.class,
                 () -> (MongoClient) new ProxyFactory(client("")).getProxy()),
-        "the MongoClient 'own' is not a client of the driver itself",
+        "the MongoClient 'own' is a wrapper, not a client that the MongoDB driver created",
         "MongoClients.create");
   }
 

@@ -35,8 +35,9 @@ final class RabbitSecretClient implements SecretClient<ConnectionFactory> {
 
   @Override
   public String remedy() {
-    return "Let Spring Boot create it. To keep yours, create a RotatingConnectionFactory of two of"
-        + " them, apply RotatingRabbitCredentials to both, and remove latchkey.rabbitmq.secret.";
+    return "Let Spring Boot create it. To keep yours, combine two connection factories in"
+        + " a RotatingConnectionFactory, apply RotatingRabbitCredentials to both, and"
+        + " remove latchkey.rabbitmq.secret.";
   }
 
   @Override

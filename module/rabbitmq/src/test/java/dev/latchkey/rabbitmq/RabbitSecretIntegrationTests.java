@@ -461,8 +461,8 @@ final class RabbitSecretIntegrationTests {
     assertFails(
         List.of(),
         "latchkey.rabbitmq.secret=broker: the ConnectionFactory 'own' does not use it",
-        "Let Spring Boot create it. To keep yours, create a RotatingConnectionFactory of two of"
-            + " them, apply RotatingRabbitCredentials to both, and remove"
+        "Let Spring Boot create it. To keep yours, combine two connection factories in a"
+            + " RotatingConnectionFactory, apply RotatingRabbitCredentials to both, and remove"
             + " latchkey.rabbitmq.secret.",
         Application.class,
         OwnConnectionFactory.class);

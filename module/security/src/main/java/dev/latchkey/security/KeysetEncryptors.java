@@ -62,7 +62,8 @@ public final class KeysetEncryptors {
           return aead.decrypt(encrypted, associatedData);
         } catch (GeneralSecurityException ex) {
           throw new IllegalStateException(
-              "Cannot decrypt for purpose '%s': encrypted for another, with another keyset, or changed"
+              ("Cannot decrypt for purpose '%s': encrypted for another purpose, with"
+                      + " another keyset, or changed")
                   .formatted(purpose),
               ex);
         }

@@ -46,9 +46,9 @@ public final class NearReferences {
           new Mistake(
               "(\\\\\\$\\{\\s*" + PREFIX + "[^}]*}?)",
               "The backslash before it makes it plain text",
-              "Remove the backslash. If the value needs one, as in a Windows domain, end a property"
-                  + " of its own with it, and write"
-                  + " ${app.domain}${vault@secret/orders-db#username}."),
+              "Remove the backslash. If the value needs a backslash, as after a Windows"
+                  + " domain, put the domain and the backslash into a property of their own,"
+                  + " and write ${app.domain}${vault@secret/orders-db#username}."),
           new Mistake(
               "(\\$\\{\\s*" + PREFIX + "[^}]*)$",
               "It has no closing brace",

@@ -25,7 +25,7 @@ record SharedDocument<T>(KeysetStore store, Class<T> type, String name, String r
 
   /** A document whose loss does no harm. */
   SharedDocument(KeysetStore store, Class<T> type, String name) {
-    this(store, type, name, "Remove it to start again; nothing is overwritten.");
+    this(store, type, name, "Latchkey does not overwrite this document. Remove it to start again.");
   }
 
   /** Reads it. */

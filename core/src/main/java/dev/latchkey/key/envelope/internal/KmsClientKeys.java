@@ -72,7 +72,7 @@ public final class KmsClientKeys extends EnvelopeKeyEncryptionKeys {
   @Override
   protected void replace(KeysetId keyset, String key) {
     throw new OperatorNeededException(
-        "KMS key %s wrapped the destroyed key of keyset %s, which needs another KMS key"
+        "KMS key %s wrapped the destroyed key of keyset %s, so the keyset needs another KMS key"
             .formatted(key, keyset),
         "Create one, and deploy the application with its URI first and the former URI after it.");
   }

@@ -63,8 +63,8 @@ final class KeysetReencryptor implements Reencryptor {
       throw new LatchkeyException(
           "Ciphertexts of keyset %s carry no key ID, so those to re-encrypt cannot be identified"
               .formatted(keyset),
-          "Set the keyset's template to the variant without RAW: the ciphertexts of the next key"
-              + " can be distinguished from all others.");
+          "Set the keyset's template to the variant without RAW. The ciphertexts of new"
+              + " keys then carry a key ID, which distinguishes them from older ciphertexts.");
     }
     return generation.activeId();
   }

@@ -115,12 +115,13 @@ record KeyRequests(
         : Optional.of(
             new Step.Block(
                 uses(key),
-                ("Replace what still needs the key, and wait until it is unused for %s."
-                        + " With \"force\": true, the key stops working"
-                        + " anyway, and what needs it fails until you undo the action.")
+                ("Replace the data or tokens that still need the key, and wait until the"
+                        + " key has been unused for %s. With \"force\": true, the key stops"
+                        + " working anyway, and operations that need it fail until you undo the"
+                        + " action.")
                     .formatted(DurationText.of(recentUse)),
                 last.plus(recentUse),
-                "what still needs key %s fails until you undo this action: %s"
+                "operations that still need key %s fail until you undo this action: %s"
                     .formatted(key, uses(key))));
   }
 
@@ -138,8 +139,9 @@ record KeyRequests(
         .unnoticedReplacement(key)
         .map(
             replaced ->
-                ("Keyset %s: key %s was active until %s. An instance that has not refreshed since"
-                        + " still protects data with it, which is not usable until you undo this action")
+                ("Keyset %s: key %s was active until %s. An instance that has not"
+                        + " refreshed since then still encrypts or signs with that key. Such data"
+                        + " is not usable until you undo this action")
                     .formatted(name(), key, replaced.truncatedTo(ChronoUnit.SECONDS)));
   }
 

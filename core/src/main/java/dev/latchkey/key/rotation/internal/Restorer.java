@@ -178,9 +178,9 @@ final class Restorer {
   private RotationRefusedException doesNotOpen(LatchkeyException unopened) {
     return new Step.Block(
             unopened.getMessage() + ": it may hold keys that are not in memory",
-            "Give the store back the key-encryption key that opens it, or use \"force\": true to"
-                + " overwrite it with what is in memory; keys that only the store knows are lost"
-                + " then.")
+            "Restore the key-encryption key that opens the document, or use \"force\":"
+                + " true to overwrite it with what is in memory; keys that only the store knows"
+                + " are lost then.")
         .refusal(keyset.id());
   }
 
@@ -199,7 +199,8 @@ final class Restorer {
         "key %s was destroyed and must be erased from the store again".formatted(key.id());
     if (KeyLife.isKept(key)) {
       return Optional.of(
-          "%s. It protects nothing, but stays until every instance has followed (%s) and no data needs it"
+          ("%s. The key no longer encrypts or signs, but is kept until every instance has"
+                  + " read the restored keyset (%s) and no data needs it")
               .formatted(again, keptKeys.until(key)));
     }
     return key.destructionIsOpen() && before.isErased(key.id())

@@ -166,7 +166,8 @@ final class RotationEvents {
 
   void receiptsRemain(LatchkeyException ex) {
     logger.warn(
-        "Keyset {}: receipts of destroyed keys stay in its document, which grows with each. {}",
+        "Keyset {}: receipts of destroyed keys stay in its document, which grows with"
+            + " each receipt. {}",
         keyset.name(),
         text(ex));
   }
@@ -197,7 +198,9 @@ final class RotationEvents {
 
   void overtaken() {
     logger.debug(
-        "Keyset {}: another instance wrote first; following it at the next refresh", keyset.name());
+        "Keyset {}: another instance changed the keyset first; reading its change at the"
+            + " next refresh",
+        keyset.name());
   }
 
   void performed(KeyAction action, @Nullable Long key, boolean forced) {

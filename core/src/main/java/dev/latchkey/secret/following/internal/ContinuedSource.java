@@ -74,8 +74,8 @@ final class ContinuedSource implements SecretSource {
     } catch (LatchkeyException ex) {
       throw new LatchkeyException(
           "The newest version cannot be used: " + ex.getMessage(),
-          "Write a version that the application can use. If a field is no longer needed, remove"
-              + " what refers to it, and restart the application.",
+          "Write a version that the application can use. If a field is no longer needed,"
+              + " remove the references to it, and restart the application.",
           ex);
     }
   }

@@ -117,8 +117,8 @@ final class PinnedLease implements Followed {
   private void warn(String how) {
     end = how;
     logger.warn(
-        "The lease of {} {}. Whatever uses these credentials fails from then on, until you restart"
-            + " the application",
+        "The lease of {} {}. Clients that use these credentials fail from then on, until"
+            + " you restart the application",
         path,
         how);
   }

@@ -122,8 +122,9 @@ final class SecretEvents {
   void overlapCut(Duration wanted, Duration granted) {
     if (!overlapCut) {
       logger.warn(
-          "Secret {}: credentials live for {} at most, so replaced ones stay valid for {} instead"
-              + " of {}. Set the role's max_ttl to at least three times the overlap",
+          "Secret {}: credentials live for {} at most, so replaced credentials stay valid"
+              + " for {} instead of {}. Set the role's max_ttl to at least three times the"
+              + " overlap",
           name,
           DurationText.of(granted.multipliedBy(3)),
           DurationText.of(granted),

@@ -55,7 +55,8 @@ class DocumentSizeTests {
     for (boolean force : List.of(false, true)) {
       assertThatExceptionOfType(RotationRefusedException.class)
           .isThrownBy(() -> instance.rotator.perform(KeyAction.ROTATE, null, force, "unknown"))
-          .withMessageContaining("the rest is reserved for the actions 'compromise' and 'destroy'");
+          .withMessageContaining(
+              "the remaining space is reserved for the actions 'compromise' and 'destroy'");
     }
     assertThat(instance.status().problem()).contains(", and it no longer rotates. ");
 

@@ -71,7 +71,7 @@ class RegisteredDataTests {
         .singleElement()
         .asString()
         .contains("{\"action\": \"forget\", \"data\": \"rows of customer.iban\"}");
-    assertRefused(() -> web.forget(IBANS, "alice"), "would register them again");
+    assertRefused(() -> web.forget(IBANS, "alice"), "would register that data again");
     assertRefused(() -> worker.forget("rows", "alice"), "there is no data named 'rows'");
 
     worker.forget(IBANS, "alice");

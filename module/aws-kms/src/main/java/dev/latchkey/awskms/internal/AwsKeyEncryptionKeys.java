@@ -50,7 +50,8 @@ public final class AwsKeyEncryptionKeys extends EnvelopeKeyEncryptionKeys {
           "latchkey.kms.aws.key-id names one KMS key for the keysets %s and %s"
               .formatted(first, keyset),
           """
-          A key of its own for each keyset allows you to destroy one without the other:
+          With a separate KMS key for each keyset, you can delete the key of one keyset without \
+          affecting the others:
 
               latchkey.kms.aws.key-id=alias/latchkey/{owner}/{keyset}
 
@@ -78,7 +79,7 @@ public final class AwsKeyEncryptionKeys extends EnvelopeKeyEncryptionKeys {
   @Override
   protected void replace(KeysetId keyset, String key) {
     throw new OperatorNeededException(
-        "KMS key %s wrapped the destroyed key of keyset %s, which needs another KMS key"
+        "KMS key %s wrapped the destroyed key of keyset %s, so the keyset needs another KMS key"
             .formatted(key, keyset),
         dataKeys(keyset).commandsToReplace());
   }

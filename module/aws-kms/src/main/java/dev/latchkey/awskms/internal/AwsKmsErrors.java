@@ -60,7 +60,8 @@ record AwsKmsErrors(
       case PENDING_DELETION ->
           refusal(
               "is scheduled for deletion",
-              "What it wrapped is lost once it is deleted. Keep it:\n  %s\n  %s"
+              ("Once the KMS key is deleted, the keysets that it wrapped are lost. To keep"
+                      + " the key, run:\n  %s\n  %s")
                   .formatted(command("cancel-key-deletion"), command("enable-key")));
       default -> inAnotherState("");
     };
@@ -82,7 +83,8 @@ record AwsKmsErrors(
     boolean isByTag = policy.key().isAlias() || !key.id().equals(policy.key().id());
     return "Allow it in a policy of the application's role:\n"
         + (isByTag ? policy.byTag() : policy).statement(operation, keyset)
-        + "\nThe key's policy must allow the role or its account, as the default one does for its own."
+        + "\nThe key's policy must allow the role or its account, as the default key"
+        + " policy does for the key's own account."
         + (isByTag
             ? "\nThe key needs this tag, which takes up to five minutes to apply:\n  " + tag()
             : "");

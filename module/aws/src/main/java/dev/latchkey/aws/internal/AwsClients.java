@@ -74,7 +74,8 @@ public final class AwsClients {
       throw new LatchkeyException(
           "Invalid %s.endpoint '%s': expected an address with https://"
               .formatted(service.properties(), endpoint),
-          "Write it as https://%s.eu-central-1.amazonaws.com, or remove it to use that of the region."
+          ("Write it as https://%s.eu-central-1.amazonaws.com, or remove it to use the"
+                  + " default address of the region.")
               .formatted(service.id()));
     }
     return endpoint;

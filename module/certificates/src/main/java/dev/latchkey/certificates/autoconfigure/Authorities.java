@@ -39,7 +39,7 @@ final class Authorities {
         "Certificates are signed by a development CA, because Vault is not in use. {}",
         backend.type().equals(EMBEDDED)
             ? "To trust it: " + Shell.command("curl --cacert %s", export(ca, environment))
-            : "It ends with this process.");
+            : "The CA exists only until this process stops.");
     return ca;
   }
 
@@ -72,7 +72,7 @@ final class Authorities {
     } catch (IOException ex) {
       throw new LatchkeyException(
           "Cannot write the certificate of the development CA to " + file,
-          "Remove what is at that path, and make its directory writable.",
+          "Remove the file or directory at that path, and make its directory writable.",
           ex);
     }
   }

@@ -45,7 +45,9 @@ final class CertificateRegistry extends DefaultSslBundleRegistry {
     if (own.containsKey(name) && !bundle.equals(own.get(name))) {
       throw new LatchkeyException(
           "latchkey.certificates.%s has the same name as another SSL bundle".formatted(name),
-          "Rename one of them, or remove the other: spring.ssl.bundle.pem.%1$s, spring.ssl.bundle.jks.%1$s, or that of an SslBundleRegistrar bean."
+          ("Rename one of the bundles, or remove the other bundle. It is defined by"
+                  + " spring.ssl.bundle.pem.%1$s, by spring.ssl.bundle.jks.%1$s, or by an"
+                  + " SslBundleRegistrar bean.")
               .formatted(name));
     }
   }

@@ -79,7 +79,8 @@ record EntryReader(String name, CertificateProperties.Entry entry, Environment e
       throw new LatchkeyException(
           "Two names below latchkey.certificates differ only by dashes: '%s' and '%s'"
               .formatted(name, name.replace("-", "")),
-          "Use a name without dashes: an environment variable cannot set a property of one with dashes.");
+          "Use a name without dashes: an environment variable cannot set a property whose"
+              + " name contains dashes.");
     }
     return this;
   }
@@ -110,7 +111,7 @@ record EntryReader(String name, CertificateProperties.Entry entry, Environment e
           "ttl",
           DurationText.of(ttl),
           "at least 1s",
-          "Write it with a unit, such as 24h, or remove it to use the role's.");
+          "Write it with a unit, such as 24h, or remove it to use the TTL of the role.");
     }
     String role = entry.role();
     return new CertificateRequest(

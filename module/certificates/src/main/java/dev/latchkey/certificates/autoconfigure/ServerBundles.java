@@ -32,7 +32,7 @@ final class ServerBundles {
     KeyStore keys = bundle.getStores().getKeyStore();
     if (keys == null) {
       throw new LatchkeyException(
-          "%s.bundle names the bundle '%s', which only trusts and has no key"
+          "%s.bundle names the bundle '%s', which only trusts issuers and has no key"
               .formatted(group, name),
           "Set latchkey.certificates.%1$s.role and latchkey.certificates.%1$s.common-name, or name another bundle."
               .formatted(name));

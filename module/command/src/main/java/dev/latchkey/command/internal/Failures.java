@@ -64,7 +64,7 @@ final class Failures {
   private static LatchkeyException invalid(BindException ex) {
     return new LatchkeyException(
         EffectiveProperty.withOrigin("Invalid " + ex.getName(), ex.getOrigin()),
-        "Correct its value, with which the application does not start either.");
+        "Correct its value. The application would not start with this value either.");
   }
 
   private static LatchkeyException invalid(ConversionFailedException ex) {

@@ -183,7 +183,8 @@ public final class MigrateCommand implements Callable<Integer> {
   private void warnOfOtherStores(Plan plan) {
     for (String each : plan.unresolved()) {
       console.print(
-          "\nWarning: %s, and cannot resolve the references that it shares.\nGive it this store, or override these properties for it.\n"
+          ("\nWarning: %s, and cannot resolve the references that it shares.\nConfigure"
+                  + " this store for that profile, or override these properties in it.\n")
               .formatted(each));
     }
   }

@@ -162,7 +162,7 @@ record StoreDirectory(Path path) {
       return new ValueTooLargeException(
           "%s cannot be written: it is too large for this process or file system"
               .formatted(storeFile()),
-          "Write less, or raise the limit: `ulimit -f`.");
+          "Store less data, or raise the limit: `ulimit -f`.");
     }
     return new StoreUnavailableException(
         "%s cannot be %s: %s".formatted(storeFile(), verb, reason(cause)),

@@ -60,8 +60,9 @@ public final class Database implements dev.latchkey.store.Connection {
       if (ex.contains(BeanCurrentlyInCreationException.class)) {
         throw new LatchkeyException(
             "Keysets are stored in a database whose DataSource needs a keyset: " + BeanCycle.of(ex),
-            "Remove the keyset from what creates the DataSource, or store the keysets in another"
-                + " database: set latchkey.store.jdbc.datasource.");
+            "Remove the dependency on the keyset from the beans that create the"
+                + " DataSource, or store the keysets in another database: set"
+                + " latchkey.store.jdbc.datasource.");
       }
       throw ex;
     }

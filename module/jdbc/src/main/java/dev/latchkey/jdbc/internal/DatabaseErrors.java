@@ -54,8 +54,8 @@ record DatabaseErrors(
   private static final Pattern URL = Pattern.compile("(jdbc:\\w+):\\S*");
 
   private static final String USE_PRIMARY =
-      "Connect the DataSource to the primary database, or set latchkey.store.jdbc.datasource to one"
-          + " that is.";
+      "Connect the DataSource to the primary database, or set"
+          + " latchkey.store.jdbc.datasource to a DataSource that is connected to the primary.";
 
   static boolean isMissing(SQLException ex) {
     return is(MISSING, ex);
@@ -155,8 +155,8 @@ record DatabaseErrors(
   ValueTooLargeException tooLarge() {
     return new ValueTooLargeException(
         "%s refuses a document in table %s because of its size".formatted(database, table),
-        "Write less, or raise the limit: max_allowed_packet of MariaDB and MySQL, or the size of"
-            + " the column 'document'.");
+        "Store less data, or raise the limit: max_allowed_packet of MariaDB and MySQL, or"
+            + " the size of the column 'document'.");
   }
 
   /** There is no connection. A pool hides the reason in a cause. */
@@ -196,7 +196,7 @@ record DatabaseErrors(
         DO NOT RESTART instances that still run. The table was truncated, or restored without its \
         data. Restore its rows from a backup.
 
-        If there is none, insert the row, and write every keyset from the memory of a running \
+        If there is no backup, insert the row, and write every keyset from the memory of a running \
         instance: send {"action": "restore"} to its endpoint 'rotation'. If the table is new, and \
         only a part of its script ran, it is enough to insert the row:
 

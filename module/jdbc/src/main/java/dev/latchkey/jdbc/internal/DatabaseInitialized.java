@@ -31,7 +31,8 @@ public record DatabaseInitialized() {
         throw ex;
       }
       logger.info(
-          "Keysets open before the database is initialized, which needs them: {}",
+          "Keysets are opened before the database is initialized, because its"
+              + " initialization needs them: {}",
           BeanCycle.of(ex));
       return BeanCycle.of(ex);
     }

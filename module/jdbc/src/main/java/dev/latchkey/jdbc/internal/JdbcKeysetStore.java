@@ -127,7 +127,7 @@ public final class JdbcKeysetStore implements KeysetStore {
     byte[] document = row.getBytes(4);
     if (document == null) {
       throw new LatchkeyException(
-          "%s is larger than 8 MB, or null: no keyset".formatted(location(keyset)),
+          "%s is larger than 8 MB, or null, so it cannot be a keyset".formatted(location(keyset)),
           "Find out who wrote it, and restore its row from a backup.");
     }
     Instant createdAt = sql().dialect().instant(row, 5);

@@ -121,13 +121,13 @@ final class RowBinding
             throw bound.attribute.unbindable(name, "the database generates it");
           }
           if (lazy[bound.index] || (position >= 0 && lazy[position])) {
-            throw bound.attribute.unbindable(name, "one of them is loaded lazily");
+            throw bound.attribute.unbindable(name, "one of the two attributes is loaded lazily");
           }
           if (entity.getAuditMapping() != null && !entity.isPropertyAuditedExcluded(bound.index)) {
             throw new LatchkeyException(
                 "%s cannot be bound to %s: Hibernate's @Audited writes it without its row"
                     .formatted(bound.attribute, name),
-                "Annotate the attribute with @Audited.Excluded, use the @Audited of Envers, or"
+                "Annotate the attribute with @Audited.Excluded, use Envers' @Audited, or"
                     + " remove bindTo.");
           }
         });

@@ -15,7 +15,8 @@ record LoginCheck(VaultConnection connection) {
   String run() {
     VaultAnswer answer = connection.get(LOOKUP);
     if (answer.isDenied()) {
-      return "token accepted; it may not look itself up, so its remaining life is unknown";
+      return "token accepted; its policy does not allow a lookup of the token, so its"
+          + " remaining life is unknown";
     }
     if (answer.status() != 200) {
       throw connection.errors("look up the token", LOOKUP, "", "read").of(answer);
@@ -29,7 +30,7 @@ record LoginCheck(VaultConnection connection) {
     if (!isRenewable && token.path("path").asString("").startsWith("auth/token/")) {
       throw new LatchkeyException(
           "The token expires in %s and cannot be renewed".formatted(DurationText.of(ttl)),
-          "Provide one that can: `vault token create -period=24h -policy=...`.");
+          "Provide a renewable token: `vault token create -period=24h -policy=...`.");
     }
     return "the token is valid for %s, and Latchkey %s it in time"
         .formatted(DurationText.of(ttl), isRenewable ? "renews" : "replaces");

@@ -242,9 +242,9 @@ public final class KeysetData implements DataReencryption.Keyset {
     keptWithoutCount()
         .map(
             key ->
-                ("key %s was destroyed and has been restored, and Latchkey counts no data for it."
-                        + " Restart the instances that show it as DESTROYED, replace what was"
-                        + " protected with it, then send \"destroy\".")
+                ("key %s was destroyed and has been restored, and Latchkey counts no data"
+                        + " for it. Restart the instances that show it as DESTROYED, replace the"
+                        + " data that was encrypted or signed with it, then send \"destroy\".")
                     .formatted(key))
         .forEach(texts::add);
     DataReencryption job = reencryption;

@@ -232,7 +232,7 @@ final class RegisteredData {
     }
     if (name != null && references.listed().containsKey(name)) {
       throw new Block(
-              "this instance counts %s, and would register them again".formatted(name),
+              "this instance counts %s, and would register that data again".formatted(name),
               "Remove that data from the application first.")
           .refusal(keyset);
     }

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 public record DocumentSize(long bytes, long limit) {
 
   private static final String FIX =
-      "Destroy keys that nothing needs anymore, or set decrypt-for and destroy-after."
-          + " If the store accepts larger values, raise max-document-size.";
+      "Destroy keys that no data needs, or set decrypt-for and destroy-after. If the"
+          + " store accepts larger values, raise max-document-size.";
 
   /**
    * Whether the rest is reserved for emergencies. To mark, schedule and destroy every key, a
@@ -25,7 +25,10 @@ public record DocumentSize(long bytes, long limit) {
   /** Prevents steps that add keys, except in an emergency. */
   Step.Block block() {
     return new Step.Block(
-        this + ", and the rest is reserved for the actions 'compromise' and 'destroy'", FIX);
+        this
+            + ", and the remaining space is reserved for the actions 'compromise' and"
+            + " 'destroy'",
+        FIX);
   }
 
   /** What an operator should know from half of the limit on, or null. */

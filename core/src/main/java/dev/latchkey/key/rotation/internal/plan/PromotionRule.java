@@ -37,7 +37,8 @@ public record PromotionRule(
 
   /** What can happen if a key becomes active before every instance knows it. */
   static final String RISK =
-      "an instance that does not know the new key yet cannot decrypt or verify what other instances protect with it, until its next refresh";
+      "an instance that does not know the new key yet cannot decrypt or verify the data"
+          + " that other instances encrypt or sign with it, until its next refresh";
 
   /** The default on a shared store: each instance has polled twice, or has stopped. */
   public static Duration emergencyPropagation(Duration refreshInterval, Duration drain) {
@@ -76,7 +77,9 @@ public record PromotionRule(
                 noticeableSince(spare).isPresent()
                     ? "knows it"
                     : "has read the keyset again and so knows it"),
-        "Wait, or use \"force\": true. An instance that has not read the keyset since %s then fails to process what other instances protect, until its next refresh."
+        ("Wait, or use \"force\": true. An instance that has not read the keyset since %s"
+                + " then cannot decrypt or verify the new data of other instances, until its next"
+                + " refresh.")
             .formatted(spare.publishedAt()),
         promotable,
         RISK);

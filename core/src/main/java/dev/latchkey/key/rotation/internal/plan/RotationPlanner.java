@@ -97,7 +97,9 @@ public record RotationPlanner(
           spare.id(),
           null,
           new Block(
-              "key %s is compromised, but its outputs change with the key: rotate with force when what relies on them is ready"
+              ("key %s is compromised, but a new key gives different outputs for the same"
+                      + " values: rotate with force when you are ready to compute the stored"
+                      + " outputs again")
                   .formatted(active.id()),
               ""),
           editor -> {});
@@ -170,8 +172,8 @@ public record RotationPlanner(
         ? null
         : new Block(
             doubt,
-            "Correct the clocks (NTP). No key is disabled or destroyed until they agree, or for 24"
-                + " hours after one was set.");
+            "Correct the clocks (NTP). No key is disabled or destroyed while the clocks"
+                + " differ, or for 24 hours after a clock was set.");
   }
 
   /**
@@ -243,11 +245,13 @@ public record RotationPlanner(
     Block block =
         breaksOutputs
             ? new Block(
-                "outputs of %s change with the key: what was stored or indexed by them is no longer found"
+                ("outputs of %s change with the key: a search no longer finds the values"
+                        + " that were stored with the old key")
                     .formatted(template.name()),
                 "Rotate with \"force\": true if nothing relies on equal outputs.",
                 null,
-                "outputs have changed with the key, so what was stored or indexed by earlier ones is not found until it is computed again")
+                "outputs have changed with the key, so a search does not find the values"
+                    + " that were stored with an earlier key until they are computed again")
             : rule.tooEarly(spare, metadata.active(), storeNow);
     return new Step(Action.PROMOTE, spare.id(), storeNow, block, this::promote);
   }
@@ -274,8 +278,8 @@ public record RotationPlanner(
         .blocked(
             new Block(
                 "the new key was activated before every instance knows it",
-                "An instance that has not read the keyset since then fails to process what other"
-                    + " instances protect, until its next refresh.",
+                "An instance that has not read the keyset since then cannot decrypt or"
+                    + " verify the new data of other instances, until its next refresh.",
                 null,
                 PromotionRule.RISK));
   }
@@ -355,7 +359,8 @@ public record RotationPlanner(
     Block block =
         storeNow.isBefore(from)
             ? new Block(
-                "an instance may protect data with key %s until %s, since it has not followed the restore"
+                ("an instance may encrypt or sign with key %s until %s, since it has not"
+                        + " yet read the restored keyset")
                     .formatted(key.id(), from),
                 "Wait: Latchkey then erases the key again, unless data needs it.",
                 from,
@@ -368,7 +373,8 @@ public record RotationPlanner(
     return Step.refused(
         new Block(
             "key %s was destroyed".formatted(id),
-            "There is nothing to do: the endpoint shows the receipts of the newest ones."));
+            "There is nothing to do: the endpoint shows the receipts of recently"
+                + " destroyed keys."));
   }
 
   private Step move(KeyMetadata key, Set<KeyState> from, KeyState to) {

@@ -82,7 +82,7 @@ class PlannedStepsTests {
 
     assertThat(next().isDue(clock.instant())).isFalse();
     assertRefused(next(), "takes 2 KB of the 3 KB");
-    assertRefused(requested(KeyAction.ROTATE, null, true), "the rest is reserved");
+    assertRefused(requested(KeyAction.ROTATE, null, true), "the remaining space is reserved");
 
     write(requested(KeyAction.COMPROMISE, null, false).change());
     assertThat(next().promotes()).isTrue();

@@ -146,8 +146,9 @@ public final class PkiEngine implements CertificateAuthority {
               .formatted(listIssuers(request.mount()));
     } else if (UNUSABLE_ISSUER.stream().anyMatch(answer::says)) {
       fix =
-          ("The role's issuer is deleted, revoked, expired, or may not sign it. Make a valid one the"
-                  + " default (`%s` lists them), and make the role use the default: `%s`.")
+          ("The role's issuer is deleted, revoked or expired, or may not sign the"
+                  + " certificate. Make a valid issuer the default (`%s` lists the issuers), and"
+                  + " make the role use the default: `%s`.")
               .formatted(listIssuers(request.mount()), patchRole(request, "issuer_ref=default"));
     } else if (answer.status() != 400 || answer.isOutage() || answer.errors().isEmpty()) {
       return Optional.empty();

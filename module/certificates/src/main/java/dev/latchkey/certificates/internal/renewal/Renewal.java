@@ -223,7 +223,7 @@ final class Renewal implements Followed {
         .ifPresent(
             text -> {
               logger.warn(
-                  "{}: renewal failed, and it expires at {}: {}",
+                  "{}: renewal failed, and the certificate expires at {}: {}",
                   description(),
                   current.notAfter(),
                   text);

@@ -71,9 +71,9 @@ final class TrustRule {
   private void exclude(X509Certificate certificate) {
     if (excluded.add(certificate)) {
       logger.warn(
-          "Issuers of {}: {} is not trusted, because the mount has other keys, but not its key."
-              + " If it is left over, delete it. To trust it, import it into a mount without keys,"
-              + " and add that to trust-mounts",
+          "Issuers of {}: {} is not trusted, because the mount has other keys, but not"
+              + " its key. If the issuer is left over, delete it. To trust it, import it into a"
+              + " mount without keys, and add that mount to trust-mounts",
           mount,
           X509.describe(certificate));
     }

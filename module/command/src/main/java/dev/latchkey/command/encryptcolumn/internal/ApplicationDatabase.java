@@ -47,8 +47,8 @@ record ApplicationDatabase(Project project, Console console) {
       return DriverManager.getDriver(url);
     } catch (SQLException ex) {
       throw new LatchkeyException(
-          "No suitable driver for spring.datasource.url: the command has those of PostgreSQL and"
-              + " MariaDB",
+          "No suitable driver for spring.datasource.url: the command has only the drivers"
+              + " for PostgreSQL and MariaDB",
           url.startsWith("jdbc:mysql:")
               ? "For MySQL, set the variable SPRING_DATASOURCE_URL to the same URL with"
                   + " jdbc:mariadb:, and with that driver's sslMode."

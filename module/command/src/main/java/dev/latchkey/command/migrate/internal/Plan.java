@@ -284,8 +284,8 @@ public final class Plan {
       throw new LatchkeyException(
           "%s cannot be moved to %s: a name is empty, or has no Latin letter or digit"
               .formatted(secret.location(), secret),
-          "If it is that of the application, choose a path with --path, such as secret/shop."
-              + " Otherwise, rename the profile, the file or the property.");
+          "If that is the name of the application, choose a path with --path, such as"
+              + " secret/shop. Otherwise, rename the profile, the file or the property.");
     }
     Secret other = secrets.putIfAbsent(secret.toString(), secret);
     if (other != null && !other.value().equals(secret.value())) {

@@ -4,7 +4,10 @@ package dev.latchkey.vault.internal.client;
 public enum ResponseLimit {
 
   /** Logins, mounts, the outcome of a write, and whatever else holds no stored data. */
-  STATUS(1, "logins and status responses", "No such response of Vault is that long."),
+  STATUS(
+      1,
+      "logins and status responses",
+      "Vault does not send such a large response to this kind of request."),
 
   /** Eight times what Vault's integrated storage accepts by default. */
   SECRET(8, "secrets", "If the secret is that large, split it into several paths."),

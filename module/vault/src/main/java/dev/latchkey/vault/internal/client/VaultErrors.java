@@ -33,8 +33,9 @@ public record VaultErrors(
     if (answer.isTooLarge()) {
       return new ValueTooLargeException(
           "%s: %s refuses it because of its size (status %s)".formatted(failure(), server, status),
-          "Write less, or raise the limit: max_entry_size of the server's storage,"
-              + " max_request_size or max_json_* of its listener, or the one of a proxy in front of it.");
+          "Store less data, or raise the limit: max_entry_size of the server's storage,"
+              + " max_request_size or max_json_* of its listener, or the size limit of a proxy"
+              + " in front of it.");
     }
     if (answer.says("no handler for route")) {
       return new LatchkeyException(

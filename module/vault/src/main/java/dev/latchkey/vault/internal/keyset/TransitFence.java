@@ -87,7 +87,7 @@ final class TransitFence {
     OperatorStep.performAll(List.of(raise, trim), connection);
     if (!rejects(key, retained)) {
       throw new LatchkeyException(
-          "The Transit key %s decrypts what its version %s encrypted again"
+          "The Transit key %s can again decrypt the ciphertexts of its version %s"
               .formatted(key, first - 1),
           "An operator lowered its minimum version. Check the server's audit log, and try again.");
     }

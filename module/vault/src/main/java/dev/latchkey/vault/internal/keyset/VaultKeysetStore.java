@@ -46,7 +46,7 @@ public final class VaultKeysetStore implements KeysetStore {
           ".receipts",
           "Delete it to start a new list: `%1$s`.",
           ".public",
-          "Let its owner replace it, whatever its text: `%2$s`.");
+          "Overwrite it with any text, which the owner of the keyset then replaces: `%2$s`.");
 
   /** Higher than any generation, until the next read: a write failed, or its response was lost. */
   private static final long UNKNOWN = Long.MAX_VALUE;
@@ -134,7 +134,7 @@ public final class VaultKeysetStore implements KeysetStore {
       throw new ValueTooLargeException(
           "The document of %s is too large to be read again from %s"
               .formatted(location(keyset), connection),
-          "Destroy keys that nothing needs anymore.");
+          "Destroy keys that no data needs.");
     }
     return changes.save(keyset, content, () -> write(keyset, content, expectedGeneration));
   }
