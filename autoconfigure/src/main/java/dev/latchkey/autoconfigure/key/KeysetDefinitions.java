@@ -4,6 +4,7 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.autoconfigure.key.KeysetProperties.WhenCompromised;
 import dev.latchkey.autoconfigure.key.internal.ServedJwkSets;
 import dev.latchkey.imports.internal.ImportFrom;
+import dev.latchkey.imports.internal.jwt.KeyOptions;
 import dev.latchkey.internal.DurationText;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetTemplate;
@@ -73,6 +74,10 @@ final class KeysetDefinitions {
             (name, keyset) -> {
               if (keyset.importFrom() != null
                   || keyset.importKey() != null
+                  || keyset.importEncoding() != null
+                  || keyset.importPassword() != null
+                  || keyset.importAlias() != null
+                  || keyset.importKid() != null
                   || !keyset.imported().isEmpty()
                   || keyset.importAssociatedData() != null) {
                 ImportFrom.of(
@@ -81,6 +86,12 @@ final class KeysetDefinitions {
                         keyset.importKey(),
                         keyset.importAssociatedData(),
                         keyset.imported(),
+                        new KeyOptions(
+                            keyset.importEncoding(),
+                            keyset.importPassword(),
+                            keyset.importAlias(),
+                            keyset.importKid(),
+                            keyset.importShortSecret()),
                         keyset.access().owns())
                     .ifPresent(from -> imports.put(name, from));
               }

@@ -2,6 +2,7 @@ package dev.latchkey.autoconfigure.key;
 
 import dev.latchkey.autoconfigure.key.internal.ServedJwkSet;
 import dev.latchkey.autoconfigure.key.internal.ServedJwkSets;
+import dev.latchkey.imports.internal.jwt.SecretEncoding;
 import dev.latchkey.internal.Durations;
 import dev.latchkey.key.KeysetAccess;
 import java.time.Duration;
@@ -60,9 +61,18 @@ record KeysetProperties(
    * @param minimumGeneration Lowest generation of the keyset that startup accepts. Protects against
    *     an old copy of the keyset that was put back into the store. With a value of 2 or more, a
    *     missing keyset is not created.
-   * @param importFrom Keys that a new keyset starts with: an existing Tink keyset in JSON or binary
-   *     form ('file:' or 'classpath:'), or the keyset of another store: 'vault:', 'jdbc:', or
-   *     'file-store:' and the directory of an embedded store. Ignored once the keyset exists.
+   * @param importFrom Keys that a new keyset starts with. 'file:' or 'classpath:' and a path, or
+   *     'property:' and a name, specify a Tink keyset or, for tokens, a secret, a JWK, a JWK set, a
+   *     PEM private key or a PKCS#12 key store. 'vault:', 'jdbc:', or 'file-store:' and a directory
+   *     specify the keyset of another store. Ignored once the keyset exists.
+   * @param importEncoding How the application turns the text of the imported secret into bytes.
+   *     Required if the text could be Base64.
+   * @param importPassword Password of the imported key store or encrypted PEM file.
+   * @param importAlias Key that signs today, if the source has several: its alias in a key store,
+   *     or its 'kid' in a JWK set.
+   * @param importKid Header 'kid' of today's tokens, if they have one and the source is not a JWK.
+   * @param importShortSecret Whether to import a secret that is shorter than the hash of its
+   *     algorithm. Such a secret can be guessed, so rotate soon.
    * @param importKey Key that decrypts the imported Tink keyset: 'transit:' and the name of a
    *     Transit key, or the name of a bean of type com.google.crypto.tink.Aead. If not set, the
    *     imported keyset is expected in cleartext.
@@ -85,6 +95,11 @@ record KeysetProperties(
       @DefaultValue("if-absent") Create create,
       @Nullable Long minimumGeneration,
       @Nullable String importFrom,
+      @Nullable SecretEncoding importEncoding,
+      @Nullable String importPassword,
+      @Nullable String importAlias,
+      @Nullable String importKid,
+      @DefaultValue("false") boolean importShortSecret,
       @Nullable String importKey,
       @Nullable String importAssociatedData,
       @Name("import") @DefaultValue Map<String, String> imported,

@@ -1,6 +1,7 @@
 package dev.latchkey.imports.internal;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.imports.internal.jwt.KeyOptions;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.env.PropertyResolver;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.util.StringUtils;
 
@@ -23,6 +25,7 @@ import org.springframework.util.StringUtils;
  * @param key key that decrypts the keyset, or null if the keyset is in cleartext
  * @param associatedData associated data that the keyset was encrypted with
  * @param settings what describes a store and its KMS, such as {@code kms.type}
+ * @param options how to read a key for tokens
  */
 public record ImportFrom(
     String property,
@@ -30,13 +33,17 @@ public record ImportFrom(
     String location,
     @Nullable String key,
     String associatedData,
-    Map<String, String> settings) {
+    Map<String, String> settings,
+    KeyOptions options) {
 
-  private static final Pattern STORE = Pattern.compile("(?!file|classpath)[a-z][a-z0-9-]*:");
+  private static final Pattern STORE =
+      Pattern.compile("(?!file|classpath|property)[a-z][a-z0-9-]*:");
 
   enum Kind {
     FILE("file:"),
     CLASSPATH("classpath:"),
+    /** The value of a property, which may be a reference. */
+    PROPERTY("property:"),
     FILE_STORE("file-store:"),
     /** Any other store, by its type: it has no path, but properties. */
     STORE("");
@@ -61,8 +68,10 @@ public record ImportFrom(
       @Nullable String key,
       @Nullable String associatedData,
       Map<String, String> settings,
+      KeyOptions options,
       boolean owned) {
     if (value == null) {
+      options.firstSet().ifPresent(name -> refuseAlone(property + "." + name, "", property));
       refuseAlone(property + ".import", settings.isEmpty() ? null : "", property);
       refuseAlone(property + ".import-key", key, property);
       refuseAlone(property + ".import-associated-data", associatedData, property);
@@ -87,7 +96,8 @@ public record ImportFrom(
             value.substring(kind.prefix.length()),
             StringUtils.hasText(key) ? key : null,
             associatedData != null ? associatedData : "",
-            settings);
+            settings,
+            options);
     from.check(owned);
     return Optional.of(from);
   }
@@ -103,10 +113,11 @@ public record ImportFrom(
 
   private static LatchkeyException invalid(String property) {
     return new LatchkeyException(
-        "Invalid %s.import-from: expected 'file:', 'classpath:' or 'file-store:' and a path, 'vault:' or 'jdbc:'"
+        "Invalid %s.import-from: expected 'file:', 'classpath:', 'property:', 'file-store:', 'vault:' or 'jdbc:'"
             .formatted(property),
-        "Name a Tink keyset with 'file:' or 'classpath:', the directory of an embedded store with"
-            + " 'file-store:', or another store. Never set the property to a keyset itself.");
+        "Name a file of keys with 'file:' or 'classpath:', the directory of an embedded store with"
+            + " 'file-store:', or another store. For a secret in a property, write 'property:' and"
+            + " the name of that property. Never set the property to a keyset itself.");
   }
 
   private void check(boolean owned) {
@@ -136,7 +147,13 @@ public record ImportFrom(
   ImportFrom startedIn(Path directory) {
     return hasPath()
         ? new ImportFrom(
-            property, kind, directory.resolve(path()).toString(), key, associatedData, settings)
+            property,
+            kind,
+            directory.resolve(path()).toString(),
+            key,
+            associatedData,
+            settings,
+            options)
         : this;
   }
 
@@ -182,20 +199,22 @@ public record ImportFrom(
 
   /** Whether reading the source is enough to have the keys. */
   boolean inTheClear() {
-    return !isStore() && key == null;
+    return !isStore() && key == null && options.password() == null;
   }
 
   /** Whether the source may exist. Reads nothing of it. */
-  boolean exists() {
+  boolean exists(PropertyResolver properties) {
     return switch (kind) {
       case CLASSPATH -> new ClassPathResource(location).exists();
       case FILE, FILE_STORE -> Files.exists(path(), LinkOption.NOFOLLOW_LINKS);
+      case PROPERTY -> location.contains("@") || properties.containsProperty(location);
       case STORE -> true;
     };
   }
 
+  /** Omits the name of a property: written as a placeholder, it has become the secret. */
   @Override
   public String toString() {
-    return kind.prefix + location;
+    return kind == Kind.PROPERTY ? "the imported property" : kind.prefix + location;
   }
 }

@@ -37,7 +37,7 @@ public final class ImportRehearsal {
    * @throws LatchkeyException if startup would fail on this machine
    */
   public Optional<String> start(KeysetId keyset, KeysetTemplate template) {
-    if (from.hasPath() && !from.exists()) {
+    if (from.hasPath() && !from.exists(context.environment())) {
       throw new LatchkeyException(
           "%s.import-from: '%s' does not exist".formatted(from.property(), from),
           "Correct the property, or run the command where the application runs.");
@@ -49,7 +49,8 @@ public final class ImportRehearsal {
       Optional<String> obstacle = store == null ? Optional.empty() : store.whyUnreadable(keyset);
       if (obstacle.isEmpty()) {
         KeysetEditor ignored =
-            new KeysetImport(from, store, null).start(keyset, template, Duration.ZERO);
+            new KeysetImport(from, store, null, context.environment())
+                .start(keyset, template, Duration.ZERO);
       }
       return obstacle;
     }
@@ -61,7 +62,8 @@ public final class ImportRehearsal {
       return Optional.empty();
     }
     try (ImportedStore store = store()) {
-      return Optional.of(new KeysetImport(from, store, null).missingIn(held));
+      return Optional.of(
+          new KeysetImport(from, store, null, context.environment()).missingIn(held));
     } catch (LatchkeyException ex) {
       return Optional.empty(); // startup only warns, since the keyset exists
     }

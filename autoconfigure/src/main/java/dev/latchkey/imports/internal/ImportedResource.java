@@ -5,17 +5,19 @@ import dev.latchkey.internal.Shell;
 import dev.latchkey.key.internal.AccessesKeyMaterial;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
+import org.springframework.core.env.PropertyResolver;
 import org.springframework.core.io.ClassPathResource;
 
-/** The file or class path resource that contains an imported Tink keyset. */
+/** The file, class path resource or property that contains imported keys. */
 @AccessesKeyMaterial
-record ImportedResource(ImportFrom from) {
+record ImportedResource(ImportFrom from, PropertyResolver properties) {
 
   private static final int MAX_BYTES = 1 << 20;
 
@@ -26,6 +28,9 @@ record ImportedResource(ImportFrom from) {
   /** All bytes; the caller wipes them after use. */
   @AccessesKeyMaterial
   byte[] read() {
+    if (from.kind() == ImportFrom.Kind.PROPERTY) {
+      return property().getBytes(StandardCharsets.UTF_8);
+    }
     if (from.kind() == ImportFrom.Kind.FILE && Files.isDirectory(from.path())) {
       throw new LatchkeyException(
           "%s is a directory".formatted(from),
@@ -49,13 +54,31 @@ record ImportedResource(ImportFrom from) {
       }
     } catch (IOException ex) {
       throw new LatchkeyException(
-          ex instanceof NoSuchFileException || !from.exists()
+          ex instanceof NoSuchFileException || !from.exists(properties)
               ? "%s does not exist".formatted(from)
               : "%s cannot be read: %s".formatted(from, ex.getClass().getSimpleName()),
           "Put the keyset there, readable only by the application's user. To start with new keys"
               + " instead, remove the property.",
           ex);
     }
+  }
+
+  private String property() {
+    String value;
+    try {
+      value = properties.getProperty(from.location());
+    } catch (IllegalArgumentException ex) { // Spring's message quotes the value
+      throw new LatchkeyException(
+          "%s has a placeholder without a value".formatted(from),
+          "Set the variable or property that its value refers to.");
+    }
+    if (value == null || value.isEmpty()) {
+      throw new LatchkeyException(
+          "%s is not set".formatted(from),
+          "Write the name of a property after 'property:', without ${ and }, such as"
+              + " property:app.jwt.secret. To start with new keys instead, remove import-from.");
+    }
+    return value;
   }
 
   private InputStream open() throws IOException {

@@ -4,13 +4,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.crypto.tink.Aead;
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.imports.internal.jwt.ImportedJwtKeys;
+import dev.latchkey.imports.internal.jwt.KeySource;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.KeysetTemplate;
+import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.internal.AccessesKeyMaterial;
 import dev.latchkey.key.internal.KeysetEditor;
 import dev.latchkey.key.internal.KeysetSnapshot;
+import dev.latchkey.key.internal.tink.ExistingKeys;
 import dev.latchkey.key.internal.tink.TinkKeyset;
 import java.time.Duration;
 import java.util.Arrays;
@@ -22,6 +26,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.core.env.PropertyResolver;
 
 /** Starts a keyset with imported keys, and reports whether the keyset holds them. */
 @AccessesKeyMaterial
@@ -32,18 +37,24 @@ final class KeysetImport {
   private final ImportFrom from;
   private final @Nullable ImportedStore store;
   private final @Nullable Supplier<Aead> key;
+  private final PropertyResolver properties;
 
   /** IDs of the keys that the keyset was to start with; null if the keyset existed. */
   private volatile @Nullable Set<Long> keyIds;
 
   /**
-   * @param store the store that the keyset comes from; null if it is a Tink keyset
+   * @param store the store that the keyset comes from; null if it comes from a file or a property
    * @param key decrypts a Tink keyset; null if that is in cleartext
    */
-  KeysetImport(ImportFrom from, @Nullable ImportedStore store, @Nullable Supplier<Aead> key) {
+  KeysetImport(
+      ImportFrom from,
+      @Nullable ImportedStore store,
+      @Nullable Supplier<Aead> key,
+      PropertyResolver properties) {
     this.from = from;
     this.store = store;
     this.key = key;
+    this.properties = properties;
   }
 
   KeysetEditor start(KeysetId id, KeysetTemplate template, Duration propagation) {
@@ -54,10 +65,11 @@ final class KeysetImport {
         keyIds = keyIds(moved);
         return KeysetEditor.move(id, moved, propagation);
       }
-      return withTink(
-          tink -> {
-            keyIds = tink.keyIds();
-            return tink.start(id, template, propagation);
+      return withKeys(
+          template,
+          keys -> {
+            keyIds = keys.keyIds();
+            return keys.start(id, template, propagation);
           });
     } catch (LatchkeyException ex) {
       throw new LatchkeyException(
@@ -67,21 +79,30 @@ final class KeysetImport {
     }
   }
 
-  private <T> T withTink(Function<TinkKeyset, T> use) {
-    byte[] content = new ImportedResource(from).read();
+  private <T> T withKeys(KeysetTemplate template, Function<ExistingKeys, T> use) {
+    byte[] content = new ImportedResource(from, properties).read();
     try {
-      return use.apply(
-          key == null
-              ? TinkKeyset.inTheClear(from.toString(), content)
-              : TinkKeyset.encrypted(
-                  from.toString(), content, key.get(), from.associatedData().getBytes(UTF_8)));
+      return use.apply(keys(content, template.family()));
     } finally {
       Arrays.fill(content, (byte) 0);
     }
   }
 
-  private Set<Long> readKeyIds(KeysetId id) {
-    return store != null ? keyIds(store.load(id)) : withTink(TinkKeyset::keyIds);
+  private ExistingKeys keys(byte[] content, PrimitiveFamily family) {
+    String name = from.toString();
+    if (key != null) {
+      return TinkKeyset.encrypted(name, content, key.get(), from.associatedData().getBytes(UTF_8));
+    }
+    boolean exact = from.kind() == ImportFrom.Kind.PROPERTY;
+    return ImportedJwtKeys.read(
+            new KeySource(name, from.property(), from.options(), exact), content, family)
+        .orElseGet(() -> TinkKeyset.inTheClear(name, content));
+  }
+
+  private Set<Long> readKeyIds(KeysetMetadata held) {
+    return store != null
+        ? keyIds(store.load(new KeysetId(held.owner(), held.name())))
+        : withKeys(KeysetTemplate.of(held.active().template()), ExistingKeys::keyIds);
   }
 
   private static Set<Long> keyIds(KeysetSnapshot moved) {
@@ -91,9 +112,7 @@ final class KeysetImport {
   /** The IDs of the imported keys that a keyset does not hold, not even as destroyed ones. */
   Set<Long> missingIn(KeysetMetadata held) {
     Set<Long> started = keyIds;
-    Set<Long> missing =
-        new TreeSet<>(
-            started != null ? started : readKeyIds(new KeysetId(held.owner(), held.name())));
+    Set<Long> missing = new TreeSet<>(started != null ? started : readKeyIds(held));
     missing.removeIf(id -> held.state(id).isPresent());
     return missing;
   }
@@ -136,7 +155,11 @@ final class KeysetImport {
           from,
           from.property());
     }
-    if (from.inTheClear() && from.exists()) {
+    if (from.kind() == ImportFrom.Kind.PROPERTY) {
+      logger.info(
+          "Keyset {}: delete the imported secret once you can no longer return to the previous version",
+          held.name());
+    } else if (from.inTheClear() && from.exists(properties)) {
       logger.warn(
           "The keys of keyset {} are still in cleartext at {}. {}",
           held.name(),

@@ -120,6 +120,7 @@ public final class KeysetImports implements AutoCloseable {
     private final @Nullable ImportedStore store;
     private final @Nullable Supplier<Aead> key;
     private volatile @Nullable KeysetImport started;
+    private volatile boolean skipped;
 
     Origin(ImportFrom from, @Nullable ImportedStore store, @Nullable Supplier<Aead> key) {
       this.from = from;
@@ -130,19 +131,38 @@ public final class KeysetImports implements AutoCloseable {
     @Override
     public KeysetEditor start(KeysetId id, KeysetTemplate template, Duration propagation) {
       KeysetImport starting = open();
-      started = starting;
-      return starting.start(id, template, propagation);
+      try {
+        KeysetEditor imported = starting.start(id, template, propagation);
+        started = starting;
+        return imported;
+      } catch (LatchkeyException ex) {
+        if (from.kind() != ImportFrom.Kind.PROPERTY || !isTest()) {
+          throw ex;
+        }
+        logger.info("Keyset {} starts with new keys in this test: {}", id.name(), ex.getMessage());
+        skipped = true;
+        return KeysetEditor.create(id, template, propagation);
+      }
+    }
+
+    /** In a slice and with {@code @LatchkeyTest}, a secret may be missing or made up. */
+    private boolean isTest() {
+      return context.environment().getPropertySources().stream()
+          .anyMatch(source -> source.getName().startsWith(StoreContext.TEST));
     }
 
     private KeysetImport open() {
-      return new KeysetImport(from, store, key);
+      return new KeysetImport(from, store, key, context.environment());
     }
 
     void report(KeysetMetadata held, ImportProblems problems) {
+      if (skipped) {
+        return;
+      }
       KeysetImport done = started;
       if (done != null) {
         done.report(held, problems);
-      } else if (from.exists()) {
+      } else if (from.exists(context.environment())) {
         open().report(held, problems);
       } else {
         logger.info(

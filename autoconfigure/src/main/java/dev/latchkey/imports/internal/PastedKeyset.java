@@ -5,7 +5,9 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import java.util.Base64;
 import java.util.stream.IntStream;
 
-/** Recognizes a Tink keyset where its path belongs, so that no message shows it. */
+/**
+ * Recognizes a Tink keyset, a JWK or a PEM key where its path belongs, so that no message shows it.
+ */
 final class PastedKeyset {
 
   /** Part of the type of every key, in JSON and in binary format. */
@@ -17,6 +19,8 @@ final class PastedKeyset {
   static boolean isIn(String text) {
     String joined = text.replaceAll("[\\s\\\\]", "");
     return joined.contains(TYPE)
+        || joined.contains("\"kty\"")
+        || joined.contains("PRIVATEKEY-----")
         || IntStream.range(0, 3).mapToObj(PastedKeyset::inBase64).anyMatch(joined::contains);
   }
 

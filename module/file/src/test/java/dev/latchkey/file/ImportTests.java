@@ -459,7 +459,7 @@ class ImportTests {
   void failsWithoutShowingTheValueWhenTheSourceIsInvalid(String value) {
     assertThat(failure(inMemory(PROPERTY + "=" + value)))
         .hasMessage(
-            "Invalid %s: expected 'file:', 'classpath:' or 'file-store:' and a path, 'vault:' or 'jdbc:'"
+            "Invalid %s: expected 'file:', 'classpath:', 'property:', 'file-store:', 'vault:' or 'jdbc:'"
                 .formatted(PROPERTY))
         .asString()
         .contains("Never set the property to a keyset itself")

@@ -2,7 +2,9 @@ package dev.latchkey.security;
 
 import com.nimbusds.jose.jwk.source.JWKSource;
 import com.nimbusds.jose.proc.SecurityContext;
+import dev.latchkey.annotation.internal.ConfiguredKeysets;
 import dev.latchkey.key.KeysetAccess;
+import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import jakarta.servlet.Filter;
 import org.springframework.beans.factory.ObjectProvider;
@@ -68,11 +70,12 @@ public final class ApplicationTokensAutoConfiguration {
 
   @Bean
   @Conditional(HoldsPrivateKeys.class)
-  JwtEncoder latchkeyJwtEncoder(SecurityBeans beans) {
-    return beans.encoder(keyset);
+  JwtEncoder latchkeyJwtEncoder(SecurityBeans beans, Environment environment) {
+    return hasSharedSecrets(environment) ? beans.macEncoder(keyset) : beans.encoder(keyset);
   }
 
   @Bean
+  @Conditional(HasPublicKeys.class)
   JWKSource<SecurityContext> latchkeyJwkSource(SecurityBeans beans) {
     return beans.source(keyset);
   }
@@ -92,10 +95,18 @@ public final class ApplicationTokensAutoConfiguration {
       JwtProperties properties,
       Environment environment,
       ObjectProvider<OAuth2TokenValidator<Jwt>> validators) {
-    NimbusJwtDecoder decoder = beans.decoder(environment.getRequiredProperty(KEYSET));
+    String keyset = environment.getRequiredProperty(KEYSET);
+    NimbusJwtDecoder decoder =
+        hasSharedSecrets(environment) ? beans.macDecoder(keyset) : beans.decoder(keyset);
     decoder.setJwtValidator(
         TokenValidators.of(environment, properties.types(), validators.orderedStream().toList()));
     return decoder;
+  }
+
+  private static boolean hasSharedSecrets(Environment environment) {
+    ConfiguredKeysets.Keyset keyset =
+        ConfiguredKeysets.from(environment).keysets().get(environment.getProperty(KEYSET, ""));
+    return keyset != null && keyset.template().family() == PrimitiveFamily.JWT_MAC;
   }
 
   @Configuration(proxyBeanMethods = false)
@@ -124,6 +135,14 @@ public final class ApplicationTokensAutoConfiguration {
           http.addFilterBefore(
               new SigningAlgorithmFilter(String.valueOf(properties.keyset()), keysets),
               SecurityContextHolderFilter.class);
+    }
+  }
+
+  static final class HasPublicKeys implements Condition {
+
+    @Override
+    public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+      return !hasSharedSecrets(context.getEnvironment());
     }
   }
 

@@ -46,6 +46,16 @@ final class ApplicationTokensCheck implements BeanFactoryPostProcessor {
     String name = environment.getRequiredProperty(KEYSET);
     ConfiguredKeysets.Keyset keyset = keyset(name);
     requireOnly("latchkeyJwtEncoder", ENCODER, name, beans);
+    if (keyset.template().family() == PrimitiveFamily.JWT_MAC) {
+      if (isAuthorizationServer(beans)) {
+        throw new LatchkeyException(
+            "%s is '%s', but an authorization server cannot publish keys of %s"
+                .formatted(KEYSET, name, keyset.template().name()),
+            "Name a keyset with a template for JWT signatures, such as %s."
+                .formatted(PrimitiveFamily.JWT_SIGNATURE.example()));
+      }
+      return;
+    }
     requireOnly("latchkeyJwkSource", SOURCE, name, beans);
     beans.addBeanPostProcessor(new TokenGeneratorCheck());
     if (keyset.access() == KeysetAccess.PUBLIC && isAuthorizationServer(beans)) {
@@ -68,7 +78,8 @@ final class ApplicationTokensCheck implements BeanFactoryPostProcessor {
               .map("Did you mean '%s'?"::formatted)
               .orElse("Add latchkey.keysets.%s.template=%s.".formatted(name, example)));
     }
-    if (!JwkSets.canHold(keyset.template())) {
+    if (keyset.template().family() != PrimitiveFamily.JWT_MAC
+        && !JwkSets.canHold(keyset.template())) {
       throw new LatchkeyException(
           "%s is '%s', but a JWK set can't contain keys of %s"
               .formatted(KEYSET, name, keyset.template().name()),

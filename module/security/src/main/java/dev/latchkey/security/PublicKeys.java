@@ -42,11 +42,16 @@ final class PublicKeys implements JWKSource<SecurityContext>, JWSKeySelector<Sec
 
   /**
    * The keys that may have signed a token: of its algorithm, and of its {@code kid} if it has one.
+   * An unknown {@code kid} may be that of a key that was imported without it.
    */
   @Override
   public List<? extends Key> selectJWSKeys(JWSHeader header, @Nullable SecurityContext context)
       throws KeySourceException {
-    return current().selector.selectJWSKeys(header, context);
+    Parsed current = current();
+    List<? extends Key> named = current.selector.selectJWSKeys(header, context);
+    return named.isEmpty() && current.unnamed != null
+        ? current.unnamed.selectJWSKeys(new JWSHeader(header.getAlgorithm()), context)
+        : named;
   }
 
   private Parsed current() {
@@ -59,23 +64,32 @@ final class PublicKeys implements JWKSource<SecurityContext>, JWSKeySelector<Sec
     return last;
   }
 
+  /**
+   * @param unnamed selects among the keys that sign without a {@code kid}; null if there are none
+   */
   private record Parsed(
-      KeysetSnapshot snapshot, JWKSet keys, JWSKeySelector<SecurityContext> selector) {
+      KeysetSnapshot snapshot,
+      JWKSet keys,
+      JWSKeySelector<SecurityContext> selector,
+      @Nullable JWSKeySelector<SecurityContext> unnamed) {
 
     static Parsed of(KeysetSnapshot snapshot) {
       try {
         JWKSet keys = JWKSet.parse(JwkSets.of(snapshot));
+        JWKSet unnamed = JWKSet.parse(JwkSets.withoutKid(snapshot));
         return new Parsed(
-            snapshot,
-            keys,
-            new JWSVerificationKeySelector<>(
-                keys.getKeys().stream()
-                    .map(key -> JWSAlgorithm.parse(key.getAlgorithm().getName()))
-                    .collect(Collectors.toSet()),
-                new ImmutableJWKSet<>(keys)));
+            snapshot, keys, selector(keys), unnamed.isEmpty() ? null : selector(unnamed));
       } catch (ParseException ex) {
         throw new IllegalStateException(ex); // Tink wrote it
       }
+    }
+
+    private static JWSKeySelector<SecurityContext> selector(JWKSet keys) {
+      return new JWSVerificationKeySelector<>(
+          keys.getKeys().stream()
+              .map(key -> JWSAlgorithm.parse(key.getAlgorithm().getName()))
+              .collect(Collectors.toSet()),
+          new ImmutableJWKSet<>(keys));
     }
   }
 }

@@ -199,6 +199,18 @@ class ApplicationTokensTests {
   }
 
   @Test
+  void refusesASharedSecretForAnAuthorizationServer() {
+    runner
+        .withPropertyValues(OWN, "latchkey.keysets.tokens.template=JWT_HS256")
+        .withBean(RegisteredClientRepository.class, () -> null)
+        .run(
+            context ->
+                assertThat(context.getStartupFailure())
+                    .hasMessageContaining(
+                        "an authorization server cannot publish keys of JWT_HS256"));
+  }
+
+  @Test
   void refusesASecondEncoderOrSource() {
     runner
         .withPropertyValues(OWN)
@@ -224,12 +236,12 @@ class ApplicationTokensTests {
   @CsvSource({
     "token, there is no keyset of that name, Did you mean 'tokens'?",
     "Tokens, there is no keyset of that name, Did you mean 'tokens'?",
-    "sessions, a JWK set can't contain keys of JWT_HS256, such as JWT_ES256"
+    "sessions, a JWK set can't contain keys of AES256_GCM, such as JWT_ES256"
   })
   void refusesAKeysetThatCannotBeTheApplicationsOwn(String name, String problem, String action) {
     runner
         .withPropertyValues(
-            "latchkey.security.jwt.keyset=" + name, "latchkey.keysets.sessions.template=JWT_HS256")
+            "latchkey.security.jwt.keyset=" + name, "latchkey.keysets.sessions.template=AES256_GCM")
         .run(
             context ->
                 assertThat(context.getStartupFailure())

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * from, so that what its keys protected still decrypts and verifies.
  */
 @AccessesKeyMaterial
-public final class TinkKeyset {
+public final class TinkKeyset implements ExistingKeys {
 
   private final String source;
   private final byte[] serialized;
@@ -61,11 +61,12 @@ public final class TinkKeyset {
    * @throws LatchkeyException if this is not a keyset, does not open, or holds keys that cannot be
    *     used; messages only contain the id and the type of a key
    */
+  @Override
   public KeysetEditor start(KeysetId keyset, KeysetTemplate template, Duration propagation) {
     return new TinkKeysetImport(source, read(), template).start(keyset, propagation);
   }
 
-  /** The ids of its keys. */
+  @Override
   public Set<Long> keyIds() {
     return read().getKeyList().stream()
         .map(key -> Integer.toUnsignedLong(key.getKeyId()))
@@ -82,7 +83,8 @@ public final class TinkKeyset {
       // the parser's message may contain what it could not parse
       throw new LatchkeyException(
           "%s is not a Tink keyset".formatted(source),
-          "It must be an unchanged Tink keyset in JSON or binary format.");
+          "It must be an unchanged Tink keyset in JSON or binary format. A keyset for tokens also"
+              + " takes a JWK, a JWK set, a PEM private key or a PKCS#12 key store.");
     }
   }
 

@@ -34,7 +34,7 @@ public final class Table {
   public static String closing(Audit audit) {
     StringBuilder text = new StringBuilder();
     notes(audit.notes()).forEach(each -> text.append("Note: %s.%n".formatted(each)));
-    text.append(summary(audit));
+    text.append(summary(audit)).append(TokenSecrets.advice(audit.findings()));
     if (!audit.examples().isEmpty()) {
       text.append(
           "Left out: %s%s.%n"

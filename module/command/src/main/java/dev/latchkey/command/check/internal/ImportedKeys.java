@@ -7,6 +7,8 @@ import dev.latchkey.command.internal.Environments;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.imports.internal.ImportFrom;
 import dev.latchkey.imports.internal.ImportRehearsal;
+import dev.latchkey.imports.internal.jwt.KeyOptions;
+import dev.latchkey.imports.internal.jwt.SecretEncoding;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.KeysetTemplate;
@@ -20,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -107,7 +110,9 @@ final class ImportedKeys {
    */
   private Optional<ImportRehearsal> rehearsal() {
     Optional<String> source = text("import-from");
-    if (source.filter(it -> it.contains("${")).isPresent()) {
+    if (Stream.of(source, text("import-password"))
+        .flatMap(Optional::stream)
+        .anyMatch(it -> it.contains("${"))) {
       return Optional.empty();
     }
     ConfigurableEnvironment withoutServer =
@@ -119,6 +124,12 @@ final class ImportedKeys {
             text("import-key").orElse(null),
             text("import-associated-data").orElse(null),
             bind("import", Bindable.mapOf(String.class, String.class)).orElse(Map.of()),
+            new KeyOptions(
+                bind("import-encoding", Bindable.of(SecretEncoding.class)).orElse(null),
+                text("import-password").orElse(null),
+                text("import-alias").orElse(null),
+                text("import-kid").orElse(null),
+                bind("import-short-secret", Bindable.of(Boolean.class)).orElse(false)),
             keyset.access().owns())
         .map(from -> new ImportRehearsal(from, project.directory(), context));
   }

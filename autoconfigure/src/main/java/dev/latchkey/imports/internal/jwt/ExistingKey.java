@@ -1,0 +1,25 @@
+package dev.latchkey.imports.internal.jwt;
+
+import dev.latchkey.key.internal.AccessesKeyMaterial;
+import java.security.Key;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A key that signs tokens today.
+ *
+ * @param material a secret or a private key
+ * @param kid the header of its tokens, if that is known
+ * @param algorithm such as {@code RS256}, if the source names it
+ */
+@AccessesKeyMaterial
+record ExistingKey(Key material, @Nullable String kid, @Nullable String algorithm) {
+
+  static ExistingKey of(Key material) {
+    return new ExistingKey(material, null, null);
+  }
+
+  @Override
+  public String toString() {
+    return material.getAlgorithm() + " key";
+  }
+}

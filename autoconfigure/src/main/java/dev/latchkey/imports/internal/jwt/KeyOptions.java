@@ -1,0 +1,39 @@
+package dev.latchkey.imports.internal.jwt;
+
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The properties that say how to read a key for tokens.
+ *
+ * @param encoding how the text of a secret becomes its bytes
+ * @param password opens a key store or an encrypted PEM file
+ * @param alias selects the key that signs, by its alias in a key store or its kid in a JWK set
+ * @param kid the header of today's tokens, if the source does not contain it
+ * @param shortSecret whether a secret may be shorter than its algorithm requires
+ */
+public record KeyOptions(
+    @Nullable SecretEncoding encoding,
+    @Nullable String password,
+    @Nullable String alias,
+    @Nullable String kid,
+    boolean shortSecret) {
+
+  /** The name of the first property that is set, such as {@code import-kid}. */
+  public Optional<String> firstSet() {
+    return Stream.of(
+            encoding != null ? "import-encoding" : "",
+            password != null ? "import-password" : "",
+            alias != null ? "import-alias" : "",
+            kid != null ? "import-kid" : "",
+            shortSecret ? "import-short-secret" : "")
+        .filter(name -> !name.isEmpty())
+        .findFirst();
+  }
+
+  @Override
+  public String toString() {
+    return "KeyOptions";
+  }
+}

@@ -1,0 +1,41 @@
+package dev.latchkey.imports.internal.jwt;
+
+import dev.latchkey.LatchkeyException;
+import java.util.Collection;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where a key for tokens comes from, and how to read it.
+ *
+ * @param name describes the source in messages
+ * @param property prefix of the keyset's properties, such as {@code latchkey.keysets.tokens}
+ * @param exact whether the content is exactly the value; a file may end with an editor's line break
+ */
+public record KeySource(String name, String property, KeyOptions options, boolean exact) {
+
+  /**
+   * A problem of the source. It has no cause, since a parser's message may quote the key.
+   *
+   * @param problem follows the name of the source
+   * @param action in which {@code %1$s} is the prefix of the properties
+   */
+  LatchkeyException refuse(String problem, String action) {
+    return new LatchkeyException(name + " " + problem, action.replace("%1$s", property));
+  }
+
+  /** Which of the source's keys signs today. */
+  String choose(Collection<String> names) {
+    @Nullable String alias = options.alias();
+    if (alias == null && names.size() == 1) {
+      return names.iterator().next();
+    }
+    if (alias != null && names.contains(alias)) {
+      return alias;
+    }
+    throw names.isEmpty()
+        ? refuse("contains no private or secret key", "Name the file that signs the tokens.")
+        : refuse(
+            alias == null ? "contains several keys" : "contains no key named by import-alias",
+            "Set %1$s.import-alias to the key that signs today: " + String.join(", ", names) + ".");
+  }
+}

@@ -1,0 +1,47 @@
+package dev.latchkey.command.audit.internal;
+
+import dev.latchkey.command.internal.scan.Finding;
+import dev.latchkey.command.internal.scan.Printable;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** Advice for a secret that signs tokens: in Vault it would never rotate, in a keyset it does. */
+final class TokenSecrets {
+
+  private static final Pattern NAME =
+      Pattern.compile(
+          "(jw[stk].*(secret|key)|(secret|key).*jwt|token.?(secret|sign)|signing.?(key|secret))");
+
+  /** Credentials that another system issued, or that open a key store. */
+  private static final Pattern OTHER =
+      Pattern.compile("client.?secret|password|access.?token.?secret");
+
+  private TokenSecrets() {}
+
+  /** A paragraph for the first such finding, preferably in Spring's configuration; or nothing. */
+  static String advice(List<Finding> findings) {
+    return findings.stream()
+        .filter(TokenSecrets::signsTokens)
+        .min(Comparator.comparing(it -> !Row.isOfSpring(it.file())))
+        .map(TokenSecrets::advice)
+        .orElse("");
+  }
+
+  private static String advice(Finding finding) {
+    String name = Printable.of(finding.property());
+    return String.join(
+        System.lineSeparator(),
+        "If %s signs this application's tokens, import it into a keyset.".formatted(name),
+        "It then rotates, and today's tokens stay valid. See \"Take over a token key\" in the manual:",
+        "  latchkey.keysets.tokens.import-from=property:"
+            + (Row.isOfSpring(finding.file()) ? name : "NAME"),
+        "");
+  }
+
+  private static boolean signsTokens(Finding finding) {
+    String name = finding.property().toLowerCase(Locale.ROOT);
+    return NAME.matcher(name).find() && !OTHER.matcher(name).find();
+  }
+}
