@@ -80,7 +80,7 @@ record ArchitectureRules(String root) {
     house = room(house, "directory", "secret", "store", "internal");
     house = room(house, "vault", "key", "secret", "store", "autoconfigure", "internal", "property");
     house = room(house, "jdbc", "key", "store", "internal");
-    house = room(house, "aws", "store", "property");
+    house = room(house, "aws", "store", "internal", "property");
     house = room(house, "awskms", "key", "store", "aws", "internal", "property");
     house = room(house, "awsparameterstore", "secret", "store", "aws", "internal");
     house = room(house, "awssecretsmanager", "secret", "store", "aws", "internal", "property");

@@ -2,6 +2,7 @@ package dev.latchkey.aws.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
+import dev.latchkey.internal.Outage;
 import dev.latchkey.property.internal.AwsCredentialErrors;
 import java.io.IOException;
 import java.util.Objects;
@@ -130,6 +131,6 @@ public record AwsErrors(AwsService service, String region) {
 
   private StoreUnavailableException unavailable(String why, String action) {
     return new StoreUnavailableException(
-        "%s in %s is unavailable: %s".formatted(service.name(), region, why), action);
+        Outage.unavailable(service.name() + " in " + region, why).text(), action);
   }
 }

@@ -3,6 +3,7 @@ package dev.latchkey.jdbc.internal;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.ValueTooLargeException;
+import dev.latchkey.internal.Outage;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
 import java.sql.SQLRecoverableException;
@@ -175,7 +176,7 @@ record DatabaseErrors(
    */
   private static StoreUnavailableException unavailable(String why, @Nullable SQLException ex) {
     return new StoreUnavailableException(
-        "The database of the keysets is unavailable: " + why,
+        Outage.unavailable("The database of the keysets", why).text(),
         "If it persists, check the database and the DataSource.",
         ex);
   }

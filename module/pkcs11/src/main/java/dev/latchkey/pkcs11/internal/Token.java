@@ -2,6 +2,7 @@ package dev.latchkey.pkcs11.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
+import dev.latchkey.internal.Outage;
 import dev.latchkey.key.internal.AccessesKeyMaterial;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -171,7 +172,7 @@ final class Token {
     return ex instanceof LatchkeyException known
         ? known
         : new StoreUnavailableException(
-            "The HSM is unavailable: %s".formatted(Ckr.of(ex)),
+            Outage.unavailable("The HSM", Ckr.of(ex)).text(),
             "Check that the device is connected, that %s".formatted(settings)
                 + " is the right token (latchkey.kms.pkcs11.*), and that its keys have different"
                 + " labels.",

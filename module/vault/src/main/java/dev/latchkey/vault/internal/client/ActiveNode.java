@@ -1,6 +1,7 @@
 package dev.latchkey.vault.internal.client;
 
 import dev.latchkey.StoreUnavailableException;
+import dev.latchkey.internal.Outage;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -53,8 +54,10 @@ public record ActiveNode(VaultConnection connection) {
     }
     if (answer.status() == 400) {
       throw new StoreUnavailableException(
-          "%s is unavailable: it does not unwrap a response of its active node (%s)"
-              .formatted(connection, answer.words()),
+          Outage.unavailable(
+                  connection,
+                  "it does not unwrap a response of its active node (%s)".formatted(answer.words()))
+              .text(),
           "A standby lags. Try again.");
     }
     if (answer.status() != 200) {

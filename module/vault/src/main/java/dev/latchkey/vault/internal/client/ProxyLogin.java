@@ -1,6 +1,7 @@
 package dev.latchkey.vault.internal.client;
 
 import dev.latchkey.StoreUnavailableException;
+import dev.latchkey.internal.Outage;
 import java.net.Authenticator;
 import java.net.PasswordAuthentication;
 import java.util.List;
@@ -46,16 +47,18 @@ final class ProxyLogin extends Authenticator {
         response == null ? List.of() : response.getOrEmpty(HttpHeaders.PROXY_AUTHENTICATE);
     if (!accepted.isEmpty() && accepted.stream().noneMatch(ProxyLogin::isBasic)) {
       return new StoreUnavailableException(
-          "%s is not reachable: the proxy in front of it does not accept Basic authentication"
-              .formatted(address),
+          Outage.unreachable(
+                  address, "the proxy in front of it does not accept Basic authentication")
+              .text(),
           "Java's HTTP client supports no other kind. Configure the proxy to accept it, or exclude"
               + " the server from the proxy with -Dhttp.nonProxyHosts=…",
           cause);
     }
     String scheme = address.endpoint().getScheme();
     return new StoreUnavailableException(
-        "%s is not reachable: the proxy in front of it requires a valid username and password"
-            .formatted(address),
+        Outage.unreachable(
+                address, "the proxy in front of it requires a valid username and password")
+            .text(),
         "Start the JVM with -D%1$s.proxyUser=… and -D%1$s.proxyPassword=…%2$s, or exclude the server from the proxy with -Dhttp.nonProxyHosts=…"
             .formatted(
                 scheme,

@@ -1,6 +1,7 @@
 package dev.latchkey.vault.internal.client;
 
 import dev.latchkey.StoreUnavailableException;
+import dev.latchkey.internal.Outage;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
 import java.net.http.HttpConnectTimeoutException;
@@ -63,7 +64,6 @@ final class Unreachable {
 
   private static StoreUnavailableException unavailable(
       VaultAddress address, String why, String action, Throwable cause) {
-    return new StoreUnavailableException(
-        "%s is not reachable: %s".formatted(address, why), action, cause);
+    return new StoreUnavailableException(Outage.unreachable(address, why).text(), action, cause);
   }
 }

@@ -3,6 +3,7 @@ package dev.latchkey.vault.internal.client;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.ValueTooLargeException;
+import dev.latchkey.internal.Outage;
 
 /**
  * Turns an unexpected response into an error that names the fix.
@@ -93,7 +94,7 @@ public record VaultErrors(
 
   private StoreUnavailableException unavailable(String why, String action) {
     return new StoreUnavailableException(
-        "%s: %s is unavailable: %s".formatted(failure(), server, why), action);
+        failure() + ": " + Outage.unavailable(server, why).text(), action);
   }
 
   public String failure() {

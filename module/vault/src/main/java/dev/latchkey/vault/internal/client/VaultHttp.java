@@ -3,6 +3,7 @@ package dev.latchkey.vault.internal.client;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.internal.DaemonThreads;
+import dev.latchkey.internal.Outage;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -217,8 +218,9 @@ final class VaultHttp {
 
   private StoreUnavailableException standby(String active) {
     return new StoreUnavailableException(
-        "%s is unavailable: it is a standby and redirects to %s as the active node"
-            .formatted(address, active),
+        Outage.unavailable(
+                address, "it is a standby and redirects to %s as the active node".formatted(active))
+            .text(),
         "During a leader election, wait. Otherwise this standby cannot forward requests: check the"
             + " cluster addresses, or set latchkey.vault.uri to a load balancer that routes to the"
             + " active node. Latchkey sends the token nowhere else.");
