@@ -99,7 +99,7 @@ final class EncryptedProperties {
             row(path).getRequiredLeafEntity().getTableName().getReference(),
             path.getColumnInfo().name().getReference(),
             available);
-    if (!declared.boundTo().isEmpty() || !annotation.index().attribute().isEmpty()) {
+    if (!declared.boundTo().isEmpty() || DeclaredColumn.hasIndex(annotation)) {
       throw new LatchkeyException(
           "%s has a bindTo or an index, which Spring Data JDBC does not support"
               .formatted(name(property)),

@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds rows by an encrypted attribute: a column of its own contains a value that is equal for
- * equal plaintext. Inject it for a keyset such as HMAC_SHA256_PRF.
+ * equal plaintext. Queries of JPA use it by themselves. For SQL of your own, inject it for a keyset
+ * such as HMAC_SHA256_PRF.
  *
  * <pre class="code">
  * &#064;RotatingKey("customers-index")
@@ -70,6 +71,15 @@ public final class BlindIndex {
                   all.entrySet().stream()
                       .map(key -> value(key.getKey(), key.getValue(), input.array())))
           .toList();
+    } catch (GeneralSecurityException ex) {
+      throw new IllegalStateException("Cannot compute the index with keyset " + keyset, ex);
+    }
+  }
+
+  /** The most values that {@link #of} returns with the current keys. */
+  public int count() {
+    try {
+      return keys.getPrfs().size() * normalizations.get().size();
     } catch (GeneralSecurityException ex) {
       throw new IllegalStateException("Cannot compute the index with keyset " + keyset, ex);
     }

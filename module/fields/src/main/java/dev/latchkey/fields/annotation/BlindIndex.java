@@ -6,8 +6,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Makes an {@link Encrypted} attribute searchable by equality: another attribute of the same class
- * holds a value that is equal for equal plaintext.
+ * Makes an {@link Encrypted} attribute searchable by equality: another column holds a value that is
+ * equal for equal plaintext. Latchkey writes that column, and uses it for queries such as {@code
+ * findByEmail} and for unique constraints.
  *
  * @since 0.1
  */
@@ -16,8 +17,17 @@ import java.lang.annotation.Target;
 @Target({})
 public @interface BlindIndex {
 
-  /** Name of the attribute that holds the index, a {@code byte[]}. Latchkey sets it. */
-  String attribute();
+  /**
+   * Name of the column that holds the index: 21 bytes, and nullable. By default, it is the name of
+   * the encrypted column followed by {@code _index}.
+   */
+  String column() default "";
+
+  /**
+   * Name of a {@code byte[]} attribute of the same class that maps the column of the index.
+   * Latchkey sets it. By default, no attribute maps that column.
+   */
+  String attribute() default "";
 
   /** Name of the keyset that computes the index, with a template such as HMAC_SHA256_PRF. */
   String keyset();

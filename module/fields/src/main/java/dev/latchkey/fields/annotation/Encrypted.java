@@ -19,12 +19,8 @@ import org.hibernate.annotations.Type;
  * &#064;Encrypted("customers")
  * String iban;
  *
- * &#064;Encrypted(
- *     value = "customers",
- *     index = &#064;BlindIndex(attribute = "emailIndex", keyset = "customers-index"))
+ * &#064;Encrypted(value = "customers", index = &#064;BlindIndex(keyset = "customers-index"))
  * String email;
- *
- * byte[] emailIndex;
  * </pre>
  *
  * @since 0.1
@@ -66,5 +62,5 @@ public @interface Encrypted {
   Plaintext plaintext() default Plaintext.REFUSE;
 
   /** Makes the attribute searchable by equality. By default, it is not. */
-  BlindIndex index() default @BlindIndex(attribute = "", keyset = "");
+  BlindIndex index() default @BlindIndex(keyset = "");
 }

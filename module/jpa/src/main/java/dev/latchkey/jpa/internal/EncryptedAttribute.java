@@ -18,6 +18,7 @@ import dev.latchkey.fields.value.internal.ValueCipher;
 import dev.latchkey.jpa.column.internal.ColumnConverter;
 import dev.latchkey.jpa.column.internal.ColumnType;
 import dev.latchkey.jpa.column.internal.HibernateConventions;
+import dev.latchkey.jpa.index.internal.HiddenIndex;
 import jakarta.persistence.AttributeConverter;
 import jakarta.persistence.ElementCollection;
 import jakarta.persistence.EmbeddedId;
@@ -47,7 +48,9 @@ import org.hibernate.annotations.TenantId;
 import org.hibernate.bytecode.enhance.spi.LazyPropertyInitializer;
 import org.hibernate.engine.jdbc.spi.JdbcServices;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
+import org.hibernate.mapping.BasicValue;
 import org.hibernate.mapping.Column;
+import org.hibernate.mapping.PersistentClass;
 import org.hibernate.models.spi.MemberDetails;
 import org.hibernate.service.ServiceRegistry;
 import org.hibernate.type.descriptor.WrapperOptions;
@@ -91,6 +94,7 @@ public final class EncryptedAttribute implements UserType<Object> {
   private boolean isReadBack;
   private @Nullable DeclaredColumn declared;
   private @Nullable Column indexColumn;
+  private @Nullable HiddenIndex hiddenIndex;
   private @Nullable Long length;
   private @Nullable Casts casts;
 
@@ -134,8 +138,13 @@ public final class EncryptedAttribute implements UserType<Object> {
 
   private static @Nullable BlindIndex index(String name, Encrypted annotation, BlindIndexes all) {
     dev.latchkey.fields.annotation.BlindIndex index = annotation.index();
+    if (!index.attribute().isEmpty() && !index.column().isEmpty()) {
+      throw new LatchkeyException(
+          "%s cannot be indexed: @BlindIndex has both attribute and column".formatted(name),
+          "Remove column, and name it with @Column on %s.".formatted(index.attribute()));
+    }
     try {
-      return index.attribute().isEmpty()
+      return !DeclaredColumn.hasIndex(annotation)
           ? null
           : all.of(index.keyset(), index.normalization(), List.of(index.formerly()));
     } catch (LatchkeyException ex) {
@@ -157,8 +166,8 @@ public final class EncryptedAttribute implements UserType<Object> {
     return new LatchkeyException(
         "%s cannot be encrypted: it has a unique constraint".formatted(name),
         "Ciphertexts of equal values differ, so the constraint would notice no duplicate. Add"
-            + " index = @BlindIndex(...) to @Encrypted, and move the constraint to the attribute"
-            + " of the index.");
+            + " index = @BlindIndex(keyset = ...) to @Encrypted: the constraint then applies to"
+            + " the index.");
   }
 
   private static Type type(Member member) {
@@ -240,7 +249,7 @@ public final class EncryptedAttribute implements UserType<Object> {
   }
 
   /** The index of its values, if it is searchable. */
-  @Nullable BlindIndex index() {
+  public @Nullable BlindIndex index() {
     return index;
   }
 
@@ -286,13 +295,29 @@ public final class EncryptedAttribute implements UserType<Object> {
     indexColumn = other;
   }
 
-  @Nullable Column indexColumn() {
+  public @Nullable Column indexColumn() {
     return indexColumn;
   }
 
-  /** The attribute that stores the index. */
-  String indexAttribute() {
-    return attribute.annotation().index().attribute();
+  /** The attribute that stores the index; empty if the index is hidden, or there is none. */
+  public String indexAttribute() {
+    return annotation().index().attribute();
+  }
+
+  /** Gives the entity a column for the index, unless an attribute maps one. */
+  void addHiddenIndex(PersistentClass entity, BasicValue value) {
+    if (index != null && indexAttribute().isEmpty()) {
+      hiddenIndex = HiddenIndex.add(entity, value, toString(), annotation().index().column());
+      indexColumn = hiddenIndex.column();
+    }
+  }
+
+  @Nullable HiddenIndex hiddenIndex() {
+    return hiddenIndex;
+  }
+
+  public Encrypted annotation() {
+    return attribute.annotation();
   }
 
   private ValueCipher<Object> cipher() {

@@ -185,5 +185,6 @@ public final class EncryptedAttributes implements EncryptedTypes {
     Properties parameters = new Properties();
     parameters.setProperty(EncryptedType.COLUMN, name);
     value.setTypeParameters(parameters);
+    encrypted.addHiddenIndex(entity, value);
   }
 }

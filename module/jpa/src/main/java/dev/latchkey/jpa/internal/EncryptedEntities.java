@@ -45,6 +45,7 @@ public final class EncryptedEntities implements Integrator {
             entity -> {
               ignored.refuseIn(entity);
               refuseInId(entity);
+              IndexMapping.followHidden(entity.getProperties(), List.of());
               complete(
                   entity.getProperties(), null, new RowColumns(metadata, entity), shared, rows);
             });
@@ -61,6 +62,7 @@ public final class EncryptedEntities implements Integrator {
     SqlFragments.check(metadata, attributes);
     Collection<Table> tables = metadata.collectTableMappings();
     tables.forEach(table -> table.getForeignKeyCollection().forEach(EncryptedEntities::check));
+    tables.forEach(IndexMapping::moveConstraints);
     tables.stream().filter(Table::isPhysicalTable).forEach(EncryptedEntities::check);
     GeneratedColumns.makeRoom(tables, factory.getJdbcServices().getDialect());
     register(metadata, mapped, rows, attributes, factory);
@@ -149,8 +151,8 @@ public final class EncryptedEntities implements Integrator {
       } else if (attribute != null) {
         boolean isEmbedded = embeddable != null;
         Property index =
-            attribute.index() == null
-                ? null
+            attribute.indexAttribute().isEmpty()
+                ? attribute.hiddenIndex()
                 : IndexMapping.follow(property, attribute, properties, embeddable);
         GeneratedValues.map(property, attribute, index, isEmbedded);
         attribute.declare(property.getColumns().get(0).getLength());

@@ -82,6 +82,7 @@ final class IndexDirtiness extends DefaultFlushEntityEventListener {
         dirty.clear(each.position());
       }
     }
+    all.hidden().forEach(each -> dirty.set(each.index(), dirty.get(each.outermost())));
     boolean isNull = dirty.isEmpty() && !event.isDirtyCheckHandledByInterceptor(); // as Hibernate's
     event.setDirtyProperties(isNull ? null : dirty.stream().toArray());
   }

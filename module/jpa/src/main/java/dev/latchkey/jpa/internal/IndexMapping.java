@@ -1,9 +1,15 @@
 package dev.latchkey.jpa.internal;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.jpa.index.internal.HiddenIndex;
+import dev.latchkey.jpa.index.internal.IndexConstraints;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
+import org.hibernate.mapping.Column;
+import org.hibernate.mapping.Component;
 import org.hibernate.mapping.Property;
+import org.hibernate.mapping.Table;
 import org.hibernate.type.ComponentType;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +58,39 @@ final class IndexMapping {
     }
     attribute.indexedBy(index.getColumns().get(0));
     return index;
+  }
+
+  /**
+   * Does the same for the indexes that have no attribute.
+   *
+   * @param outer the embeddables that contain the properties
+   */
+  static void followHidden(List<Property> properties, List<Property> outer) {
+    for (Property each : properties) {
+      List<Property> path = Stream.concat(outer.stream(), Stream.of(each)).toList();
+      EncryptedAttribute attribute = EncryptedAttributes.find(each.getValue());
+      HiddenIndex index = attribute == null ? null : attribute.hiddenIndex();
+      if (index != null) {
+        index.follow(path);
+      } else if (each.getValue() instanceof Component embeddable) {
+        followHidden(embeddable.getProperties(), path);
+      }
+    }
+  }
+
+  /** Gives the indexes of a table what the mapping declares for their values. */
+  static void moveConstraints(Table table) {
+    for (Column value : table.getColumns()) {
+      EncryptedAttribute attribute = EncryptedAttributes.find(value.getValue());
+      Column declared = attribute == null ? null : attribute.indexColumn();
+      Column index = declared == null ? null : table.getColumn(declared);
+      if (attribute != null && index != null) {
+        IndexConstraints.move(table, value, index);
+        if (attribute.hiddenIndex() != null && table.isPhysicalTable()) {
+          IndexConstraints.addDatabaseIndex(table, index);
+        }
+      }
+    }
   }
 
   private static Property find(EncryptedAttribute attribute, List<Property> siblings) {

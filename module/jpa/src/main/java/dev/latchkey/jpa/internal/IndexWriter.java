@@ -52,12 +52,12 @@ final class IndexWriter implements PreInsertEventListener, PreUpdateEventListene
   public boolean onPreUpdate(PreUpdateEvent event) {
     EntityPersister persister = event.getPersister();
     if ((persister.isDynamicUpdate() || persister.hasLazyProperties())
-        && !of(persister).pairs().isEmpty()
+        && of(persister).anyOfEntity().isPresent()
         && event.getSession().isEventSource()
         && !dirtiness.isRegistered(persister.getFactory())) {
       throw new LatchkeyException(
           "%s cannot be indexed: the application replaced Hibernate's flush-entity listener"
-              .formatted(of(persister).pairs().get(0).attribute()),
+              .formatted(of(persister).anyOfEntity().orElseThrow()),
           "Append or prepend your listener instead, or remove @DynamicUpdate and lazy attributes.");
     }
     compute(persister, event.getEntity(), event.getState(), event.getSession());

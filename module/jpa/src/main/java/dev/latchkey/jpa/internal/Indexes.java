@@ -1,24 +1,57 @@
 package dev.latchkey.jpa.internal;
 
+import static java.util.Objects.requireNonNull;
 import static org.hibernate.bytecode.enhance.spi.LazyPropertyInitializer.UNFETCHED_PROPERTY;
 
 import dev.latchkey.fields.BlindIndex;
+import dev.latchkey.jpa.index.internal.HiddenIndex;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.hibernate.type.ComponentType;
 import org.hibernate.type.Type;
 import org.jspecify.annotations.Nullable;
 
 /** Where the blind indexes are in the state of an entity, or in that of an embeddable. */
-record Indexes(List<Pair> pairs, List<Embedded> embedded) {
+record Indexes(List<Pair> pairs, List<Embedded> embedded, List<Hidden> hidden) {
 
-  static final Indexes NONE = new Indexes(List.of(), List.of());
+  static final Indexes NONE = new Indexes(List.of(), List.of(), List.of());
 
   /** The positions of a value and of its index. */
   record Pair(EncryptedAttribute attribute, BlindIndex keys, int value, int index) {}
+
+  /**
+   * An index that has no attribute, and is in the state of the entity.
+   *
+   * @param path the position of the value, or of each embeddable that leads to it and of the value
+   * @param embeddables the types of those embeddables
+   */
+  record Hidden(
+      EncryptedAttribute attribute,
+      int index,
+      List<Integer> path,
+      List<ComponentType> embeddables) {
+
+    /** What changes with the value in the state of the entity. */
+    int outermost() {
+      return path.get(0);
+    }
+
+    private void compute(@Nullable Object[] state) {
+      Object value = RowValue.unwrap(state[outermost()]);
+      if (value == UNFETCHED_PROPERTY) {
+        return;
+      }
+      for (int i = 1; i < path.size() && value != null; i++) {
+        value = embeddables.get(i - 1).getPropertyValues(value)[path.get(i)];
+      }
+      state[index] = value == null ? null : requireNonNull(attribute.index()).toStore(value);
+    }
+  }
 
   /** An embeddable that contains indexes. */
   record Embedded(int position, ComponentType type, Indexes indexes) {
@@ -57,26 +90,63 @@ record Indexes(List<Pair> pairs, List<Embedded> embedded) {
     }
   }
 
+  /** The indexes of an entity. */
   static Indexes of(String[] names, Type[] types) {
+    List<Hidden> hidden = new ArrayList<>();
+    addHidden(List.of(names), types, List.of(), List.of(), hidden);
+    Indexes declared = declared(names, types);
+    return new Indexes(declared.pairs, declared.embedded, hidden);
+  }
+
+  private static void addHidden(
+      List<String> names,
+      Type[] types,
+      List<Integer> outer,
+      List<ComponentType> embeddables,
+      List<Hidden> found) {
+    for (int i = 0; i < types.length; i++) {
+      EncryptedAttribute attribute = EncryptedAttributes.find(types[i]);
+      HiddenIndex index = attribute == null ? null : attribute.hiddenIndex();
+      if (attribute != null && index != null) {
+        found.add(
+            new Hidden(attribute, names.indexOf(index.getName()), with(outer, i), embeddables));
+      } else if (types[i] instanceof ComponentType type) {
+        addHidden(names, type.getSubtypes(), with(outer, i), with(embeddables, type), found);
+      }
+    }
+  }
+
+  private static <T> List<T> with(List<T> list, T last) {
+    return Stream.concat(list.stream(), Stream.of(last)).toList();
+  }
+
+  private static Indexes declared(String[] names, Type[] types) {
     List<Pair> pairs = new ArrayList<>();
     List<Embedded> embedded = new ArrayList<>();
     for (int i = 0; i < types.length; i++) {
       EncryptedAttribute attribute = EncryptedAttributes.find(types[i]);
       BlindIndex keys = attribute == null ? null : attribute.index();
-      if (attribute != null && keys != null) {
+      if (attribute != null && keys != null && attribute.hiddenIndex() == null) {
         pairs.add(new Pair(attribute, keys, i, List.of(names).indexOf(attribute.indexAttribute())));
       } else if (types[i] instanceof ComponentType type) {
-        Indexes inner = of(type.getPropertyNames(), type.getSubtypes());
+        Indexes inner = declared(type.getPropertyNames(), type.getSubtypes());
         if (!inner.isEmpty()) {
           embedded.add(new Embedded(i, type, inner));
         }
       }
     }
-    return new Indexes(pairs, embedded);
+    return new Indexes(pairs, embedded, List.of());
   }
 
   boolean isEmpty() {
-    return pairs.isEmpty() && embedded.isEmpty();
+    return pairs.isEmpty() && embedded.isEmpty() && hidden.isEmpty();
+  }
+
+  /** An attribute whose index is a property of the entity itself. */
+  Optional<EncryptedAttribute> anyOfEntity() {
+    return Stream.concat(
+            pairs.stream().map(Pair::attribute), hidden.stream().map(Hidden::attribute))
+        .findFirst();
   }
 
   /** Sets the index of each value that is loaded, and returns whether that changed the state. */
@@ -95,6 +165,9 @@ record Indexes(List<Pair> pairs, List<Embedded> embedded) {
       Object before = state[each.position];
       state[each.position] = each.computed(before, session);
       hasChanged |= state[each.position] != before;
+    }
+    for (Hidden each : hidden) {
+      each.compute(state);
     }
     return hasChanged;
   }

@@ -71,6 +71,11 @@ public record DeclaredColumn(
         attribute.name, names.toString(), attribute.form, cipher, List.copyOf(bindings));
   }
 
+  /** Whether an annotation asks for a blind index. */
+  public static boolean hasIndex(Encrypted annotation) {
+    return !(annotation.index().keyset() + annotation.index().attribute()).isEmpty();
+  }
+
   /** The keys of a keyset that an attribute names. */
   public static ColumnKeys keys(String attribute, String keyset, ColumnCiphers ciphers) {
     try {

@@ -2,6 +2,7 @@ package dev.latchkey.jpa.query.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.annotation.Encrypted;
+import dev.latchkey.fields.table.internal.DeclaredColumn;
 import dev.latchkey.jpa.internal.EncryptedAttribute;
 import dev.latchkey.jpa.internal.EncryptedAttributes;
 import java.util.List;
@@ -26,7 +27,7 @@ record Assignments(List<SqmAssignment<?>> all) {
     String index = annotation.index().attribute();
     return isNull(assignment.getValue())
         && (value instanceof SqmEmbeddedValuedSimplePath // it contains its indexes
-            || index.isEmpty()
+            || !DeclaredColumn.hasIndex(annotation)
             || all.stream()
                 .filter(each -> isNull(each.getValue()))
                 .map(SqmAssignment::getTargetPath)
@@ -48,7 +49,7 @@ record Assignments(List<SqmAssignment<?>> all) {
   static boolean needsOnlyItsCiphertext(SqmAssignment<?> assignment, Encrypted annotation) {
     return assignment.getTargetPath() instanceof SqmBasicValuedSimplePath
         && assignment.getValue() instanceof SqmParameter
-        && annotation.index().attribute().isEmpty()
+        && !DeclaredColumn.hasIndex(annotation)
         && !EncryptedAttribute.isBound(annotation);
   }
 

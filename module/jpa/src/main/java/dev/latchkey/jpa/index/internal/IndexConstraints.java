@@ -1,0 +1,59 @@
+package dev.latchkey.jpa.index.internal;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.hibernate.boot.model.naming.Identifier;
+import org.hibernate.boot.model.naming.NamingHelper;
+import org.hibernate.mapping.Column;
+import org.hibernate.mapping.Index;
+import org.hibernate.mapping.Table;
+import org.hibernate.mapping.UniqueKey;
+
+/**
+ * The constraints and database indexes of a blind index in generated schemas. Ciphertexts of equal
+ * values differ, so what the mapping declares for the value is of use only on the index.
+ */
+public final class IndexConstraints {
+
+  private IndexConstraints() {}
+
+  /** Moves {@code unique}, {@code @UniqueConstraint} and {@code @Index} to the index. */
+  public static void move(Table table, Column value, Column index) {
+    if (value.isUnique()) {
+      value.setUnique(false);
+      index.setUnique(true);
+    }
+    for (UniqueKey key : table.getUniqueKeys().values()) {
+      if (key.containsColumn(index)) {
+        key.getColumns().remove(value);
+      }
+      key.getColumns().replaceAll(each -> each.equals(value) ? index : each);
+    }
+    for (Index each : table.getIndexes().values()) {
+      // the list cannot be changed, but its columns are copies that have only a name
+      each.getSelectables().stream()
+          .filter(value::equals)
+          .forEach(copy -> ((Column) copy).setName(index.getQuotedName()));
+    }
+  }
+
+  /** Adds a database index, unless another one begins with the column. */
+  public static void addDatabaseIndex(Table table, Column index) {
+    Stream<List<?>> declared =
+        Stream.concat(
+            table.getUniqueKeys().values().stream().map(UniqueKey::getColumns),
+            table.getIndexes().values().stream().map(Index::getSelectables));
+    if (!index.isUnique() && declared.noneMatch(columns -> columns.indexOf(index) == 0)) {
+      String name =
+          NamingHelper.INSTANCE.generateHashedConstraintName(
+              "IDX", table.getNameIdentifier(), Identifier.toIdentifier(index.getName()));
+      table.getOrCreateIndex(name).addColumn(index);
+    }
+  }
+
+  /** Whether the mapping declares the index unique, alone or with other columns. */
+  public static boolean isUnique(Table table, Column index) {
+    return index.isUnique()
+        || table.getUniqueKeys().values().stream().anyMatch(key -> key.containsColumn(index));
+  }
+}
