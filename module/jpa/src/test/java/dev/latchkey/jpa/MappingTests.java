@@ -541,21 +541,18 @@ class MappingTests {
   }
 
   @Test
-  void refusesToUpsertEncryptedEmbeddables() {
+  void upsertsEncryptedEmbeddables() {
     Entities.with(House.class)
         .run(
             context -> {
               House house = new House();
               house.id = 1L;
-              house.address.street = "secret";
-              assertThatExceptionOfType(LatchkeyException.class)
-                  .isThrownBy(
-                      () ->
-                          context
-                              .getBean(EntityManagerFactory.class)
-                              .unwrap(SessionFactory.class)
-                              .inStatelessTransaction(session -> session.upsert(house)))
-                  .withMessageContaining("street is encrypted: its entity cannot be upserted");
+              Application application = new Application(context);
+              for (String street : List.of("secret", "changed")) {
+                house.address.street = street;
+                application.factory().inStatelessTransaction(session -> session.upsert(house));
+                assertThat(application.find(House.class, 1L).address.street).isEqualTo(street);
+              }
             });
   }
 }

@@ -172,13 +172,25 @@ class RowBindingTests {
   }
 
   @Test
-  void refusesToReadInAStatelessSession() {
+  void readsAndUpsertsInAStatelessSession() {
     run(
         (factory, context) -> {
           factory.getCache().evictAllRegions();
-          assertFails(
-              () -> factory.inStatelessTransaction(session -> session.get(Account.class, 1L)),
-              "is bound to its row: a StatelessSession can write but not read it");
+          Account first = factory.fromStatelessTransaction(it -> it.get(Account.class, 1L));
+          assertThat(List.of(first.iban, first.owner, first.adviser))
+              .containsExactly("DE01", "Alice", "Bob");
+          factory.inTransaction(session -> assertAccount(1, session)); // from the cache
+
+          first.iban = "changed";
+          factory.inStatelessTransaction(session -> session.upsert(first));
+          factory.inStatelessTransaction(session -> session.upsert(new Account(3)));
+
+          factory.getCache().evictAllRegions();
+          factory.inTransaction(
+              session -> {
+                assertThat(session.find(Account.class, 1L).iban).isEqualTo("changed");
+                assertThat(session.find(Account.class, 3L).iban).isEqualTo("DE03");
+              });
         });
   }
 
@@ -246,12 +258,12 @@ class RowBindingTests {
   }
 
   @Test
-  void refusesUpsertsAndProjections() {
+  void refusesUpsertsOfAnotherRowAndProjections() {
     run(
         (factory, context) -> {
           assertFails(
               () -> factory.inStatelessTransaction(session -> session.upsert(new Account(1))),
-              "is encrypted: its entity cannot be upserted");
+              "is bound to publicId, which changed");
           assertFails(
               () ->
                   factory.inTransaction(

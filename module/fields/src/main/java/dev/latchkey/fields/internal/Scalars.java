@@ -91,7 +91,17 @@ final class Scalars {
     }
   }
 
-  /** What stands for a value whose {@code equals} is missing, too strict, or asks a name server. */
+  /** The text of a time of day has whole seconds, as its column has by default. */
+  static @Nullable Difference compare(Time saved, Time read) {
+    if (areEqual(saved, read)) {
+      return null;
+    }
+    return saved.toLocalTime().equals(read.toLocalTime()) ? Difference.HARMLESS : Difference.LOSS;
+  }
+
+  /**
+   * A substitute for a value whose {@code equals} is missing, too strict, or asks a name server.
+   */
   @SuppressWarnings("JavaUtilDate") // the type of the attribute
   private static Object essence(Object value) {
     if (value instanceof Time time) {

@@ -8,6 +8,7 @@ import static dev.latchkey.fields.internal.Difference.worse;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.sql.Time;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -92,6 +93,9 @@ final class ValueComparison {
     }
     if (isUntyped(read) && !read.getClass().isInstance(saved)) {
       return withoutType(saved, read);
+    }
+    if (saved instanceof Time one && read instanceof Time other) {
+      return Scalars.compare(one, other);
     }
     if (Scalars.is(saved)) {
       return Scalars.areEqual(saved, read) ? null : LOSS;

@@ -16,7 +16,11 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("removal") // Hibernate 7 has no other way to set an attribute
 record BoundAccess(Property original, RowBinding rows) implements PropertyAccessStrategy {
 
+  /** Maps an attribute with {@code bindTo}, or an attribute that it names. */
   static void map(Property attribute, RowBinding rows) {
+    if (attribute.getPropertyAccessStrategy() instanceof BoundAccess) {
+      return;
+    }
     Property original = attribute.copy();
     original.setPropertyAccessStrategy(attribute.getPropertyAccessStrategy());
     attribute.setPropertyAccessStrategy(new BoundAccess(original, rows));
@@ -40,11 +44,7 @@ record BoundAccess(Property original, RowBinding rows) implements PropertyAccess
 
     @Override
     public void set(Object entity, @Nullable Object value) {
-      setter.set(
-          entity,
-          value instanceof RowValue.Stored stored
-              ? rows.open(stored, entity, name)
-              : RowValue.unwrap(value));
+      rows.set(entity, name, value, plain -> setter.set(entity, plain));
     }
 
     @Override

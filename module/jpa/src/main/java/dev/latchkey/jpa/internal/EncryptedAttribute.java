@@ -8,6 +8,7 @@ import dev.latchkey.fields.BlindIndex;
 import dev.latchkey.fields.BlindIndexes;
 import dev.latchkey.fields.annotation.Encrypted;
 import dev.latchkey.fields.annotation.Formerly;
+import dev.latchkey.fields.annotation.Normalization;
 import dev.latchkey.fields.internal.FieldCodec;
 import dev.latchkey.fields.table.internal.DeclaredColumn;
 import dev.latchkey.fields.table.internal.DeclaredColumn.Attribute;
@@ -17,6 +18,7 @@ import dev.latchkey.fields.value.internal.StoredForm;
 import dev.latchkey.fields.value.internal.ValueCipher;
 import dev.latchkey.jpa.column.internal.ColumnConverter;
 import dev.latchkey.jpa.column.internal.ColumnType;
+import dev.latchkey.jpa.column.internal.DeclaredLimits;
 import dev.latchkey.jpa.column.internal.HibernateConventions;
 import dev.latchkey.jpa.index.internal.HiddenIndex;
 import jakarta.persistence.AttributeConverter;
@@ -85,6 +87,7 @@ public final class EncryptedAttribute implements UserType<Object> {
 
   private Attribute attribute;
   private final ColumnType column;
+  private final DeclaredLimits limits;
   private FieldCodec<Object> codec;
   private final boolean isMutable;
   private final boolean isBound;
@@ -97,8 +100,11 @@ public final class EncryptedAttribute implements UserType<Object> {
   private @Nullable HiddenIndex hiddenIndex;
   private @Nullable Long length;
   private @Nullable Casts casts;
+  private @Nullable RowBinding rows;
 
-  private EncryptedAttribute(Attribute attribute, ColumnType column, @Nullable BlindIndex index) {
+  private EncryptedAttribute(
+      Attribute attribute, ColumnType column, DeclaredLimits limits, @Nullable BlindIndex index) {
+    this.limits = limits;
     this.attribute = attribute;
     this.column = column;
     this.index = index;
@@ -133,6 +139,7 @@ public final class EncryptedAttribute implements UserType<Object> {
         new Attribute(
             name, annotation, type, column.form(), HibernateConventions.of(member, services)),
         column,
+        new DeclaredLimits(name, member),
         index(name, annotation, indexes));
   }
 
@@ -224,9 +231,21 @@ public final class EncryptedAttribute implements UserType<Object> {
     return column;
   }
 
-  /** Notes the length of its column before that becomes the length of a ciphertext. */
-  void declare(@Nullable Long plaintextLength) {
-    length = plaintextLength;
+  /** Notes the limits of its column before they become those of a ciphertext. */
+  void declare(Column plain) {
+    length = plain.getLength();
+    limits.declare(
+        plain,
+        index != null && attribute.annotation().index().normalization() != Normalization.NUMERIC);
+  }
+
+  /** What rounds its values. An index is computed from the rounded value. */
+  public DeclaredLimits limits() {
+    return limits;
+  }
+
+  void boundBy(RowBinding binding) {
+    rows = binding;
   }
 
   boolean declaresLength() {
@@ -344,21 +363,15 @@ public final class EncryptedAttribute implements UserType<Object> {
   /** A converter does not know the row. */
   @Override
   public @Nullable AttributeConverter<Object, ?> getValueConverter() {
-    return isBound() ? null : ColumnConverter.of(returnedClass(), isText(), this::cipher);
+    return isBound() ? null : ColumnConverter.of(returnedClass(), isText(), this::cipher, limits);
   }
 
   /** Reads a value that is bound to its row, which {@link RowBinding} then decrypts. */
   @Override
   public @Nullable Object nullSafeGet(ResultSet row, int position, WrapperOptions options)
       throws SQLException {
-    SharedSessionContractImplementor session = options.getSession();
-    if (!session.isEventSource()) {
-      throw new LatchkeyException(
-          "%s is bound to its row: a StatelessSession can write but not read it".formatted(this),
-          "Read the entity with a Session, or remove bindTo.");
-    }
     Object stored = isText() ? row.getString(position) : row.getBytes(position);
-    return stored == null ? null : new RowValue.Stored(stored, session);
+    return stored == null ? null : requireNonNull(rows).read(stored, options.getSession());
   }
 
   /** Encrypts a value that is bound to its row. */
@@ -372,10 +385,11 @@ public final class EncryptedAttribute implements UserType<Object> {
     }
     RowValue.Open open = (RowValue.Open) value;
     ValueCipher<Object> bound = open.row();
+    Object written = limits.write(open.value());
     if (isText()) {
-      statement.setString(position, bound.toText(open.value()));
+      statement.setString(position, bound.toText(written));
     } else {
-      statement.setBytes(position, bound.toBytes(open.value()));
+      statement.setBytes(position, bound.toBytes(written));
     }
   }
 
@@ -387,7 +401,7 @@ public final class EncryptedAttribute implements UserType<Object> {
       // without a copy to compare with, a change is refused by the write instead of being missed
       return x == null || !isMutable || !isValue(x) || codec.copy(x) != null;
     }
-    return isValue(x) && isValue(y) && codec.isSame(x, y);
+    return isValue(x) && isValue(y) && (limits.isSameNumber(x, y) || codec.isSame(x, y));
   }
 
   /** The state of an entity can also contain a ciphertext, or a mark for what is not loaded. */
@@ -421,12 +435,14 @@ public final class EncryptedAttribute implements UserType<Object> {
   @Override
   public @Nullable Serializable disassemble(@Nullable Object value) {
     Object plain = RowValue.unwrap(value);
-    return plain == null || !isBound() ? null : cached().toBytes(plain);
+    return plain == null || !isBound() ? null : cached().toBytes(limits.rounded(plain));
   }
 
   @Override
   public @Nullable Object assemble(@Nullable Serializable cached, @Nullable Object owner) {
-    return cached == null || !isBound() ? null : cached().read((byte[]) cached, StoredForm.BYTES);
+    return cached == null || !isBound()
+        ? null
+        : limits.read(cached().read((byte[]) cached, StoredForm.BYTES));
   }
 
   @Override

@@ -18,7 +18,6 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
-import org.hibernate.engine.OptimisticLockStyle;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.hibernate.mapping.BasicValue;
 import org.hibernate.mapping.Column;
@@ -173,11 +172,6 @@ public final class EncryptedAttributes implements EncryptedTypes {
               + " not know what the converter wrote.");
     }
 
-    OptimisticLockStyle locking = entity.getRootClass().getOptimisticLockStyle();
-    if (locking == OptimisticLockStyle.ALL || locking == OptimisticLockStyle.DIRTY) {
-      throw EncryptedAttribute.refused(
-          encrypted.toString(), "@OptimisticLocking(%s) compares it".formatted(locking));
-    }
     encrypted.castBy(Casts.of(column, encrypted));
     encrypted.bind(entity.getMappedClass(), value.getTable().getName(), column.getName(), ciphers);
     String name = value.getTable().getQualifiedTableName() + "." + column.getName();

@@ -1,5 +1,6 @@
 package dev.latchkey.jpa.internal;
 
+import dev.latchkey.LatchkeyException;
 import dev.latchkey.jpa.column.internal.Leaves;
 import java.util.Collection;
 import java.util.List;
@@ -9,6 +10,7 @@ import org.hibernate.SessionFactory;
 import org.hibernate.SessionFactoryObserver;
 import org.hibernate.boot.Metadata;
 import org.hibernate.boot.spi.BootstrapContext;
+import org.hibernate.engine.OptimisticLockStyle;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.event.service.spi.EventListenerRegistry;
 import org.hibernate.integrator.spi.Integrator;
@@ -45,6 +47,7 @@ public final class EncryptedEntities implements Integrator {
             entity -> {
               ignored.refuseIn(entity);
               refuseInId(entity);
+              refuseInLocks(entity);
               IndexMapping.followHidden(entity.getProperties(), List.of());
               complete(
                   entity.getProperties(), null, new RowColumns(metadata, entity), shared, rows);
@@ -76,13 +79,16 @@ public final class EncryptedEntities implements Integrator {
       SessionFactoryImplementor factory) {
     EventListenerRegistry listeners =
         factory.getServiceRegistry().requireService(EventListenerRegistry.class);
-    rows.register(listeners);
+    rows.opening().register(listeners);
+    BeforeWriting steps = new BeforeWriting();
     new GeneratedValues().register(listeners);
     if (mapped.readable().stream().anyMatch(column -> column.index() != null)) {
-      new IndexWriter().register(listeners);
+      new IndexWriter().register(steps, listeners);
     }
+    steps.add(rows);
     WriteGuard writes = new WriteGuard(metadata, mapped);
-    writes.register(listeners);
+    steps.add(writes);
+    steps.register(listeners);
     attributes.guardedBy(writes::require);
     for (PersistentClass entity : metadata.getEntityBindings()) {
       List<String> names = encrypted(entity.getPropertyClosure()).map(String::valueOf).toList();
@@ -107,6 +113,31 @@ public final class EncryptedEntities implements Integrator {
   private static Stream<EncryptedAttribute> encrypted(List<Property> properties) {
     return Leaves.of(properties)
         .flatMap(each -> Stream.ofNullable(EncryptedAttributes.find(each.getValue())));
+  }
+
+  private static void bind(
+      EncryptedAttribute attribute, Property property, PersistentClass entity, RowBinding rows) {
+    attribute.boundBy(rows);
+    BoundAccess.map(property, rows);
+    entity.getPropertyClosure().stream()
+        .filter(each -> attribute.declared().boundTo().contains(each.getName()))
+        .forEach(each -> BoundAccess.map(each, rows));
+  }
+
+  /** Without a version, Hibernate compares the columns with what it has loaded. */
+  private static void refuseInLocks(PersistentClass entity) {
+    OptimisticLockStyle locking = entity.getRootClass().getOptimisticLockStyle();
+    if (locking.isAllOrDirty()) {
+      encrypted(entity.getProperties().stream().filter(Property::isOptimisticLocked).toList())
+          .forEach(
+              attribute -> {
+                throw new LatchkeyException(
+                    "%s cannot be encrypted: @OptimisticLocking(%s) compares it"
+                        .formatted(attribute, locking),
+                    "Ciphertexts of equal values differ. Use @Version, or annotate the attribute"
+                        + " of the entity with @OptimisticLock(excluded = true).");
+              });
+    }
   }
 
   private static void refuseInId(PersistentClass entity) {
@@ -155,10 +186,10 @@ public final class EncryptedEntities implements Integrator {
                 ? attribute.hiddenIndex()
                 : IndexMapping.follow(property, attribute, properties, embeddable);
         GeneratedValues.map(property, attribute, index, isEmbedded);
-        attribute.declare(property.getColumns().get(0).getLength());
+        attribute.declare(property.getColumns().get(0));
         columns.map(attribute, property, isEmbedded);
         if (attribute.isBound()) {
-          BoundAccess.map(property, rows);
+          bind(attribute, property, columns.entity(), rows);
         }
       }
     }

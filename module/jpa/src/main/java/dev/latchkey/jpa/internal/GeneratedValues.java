@@ -1,7 +1,16 @@
 package dev.latchkey.jpa.internal;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.latchkey.LatchkeyException;
+import java.sql.Time;
+import java.time.LocalTime;
+import java.time.OffsetTime;
+import java.time.temporal.Temporal;
+import java.util.Calendar;
+import java.util.Date;
 import java.util.EnumSet;
+import java.util.stream.Stream;
 import org.hibernate.boot.model.relational.Database;
 import org.hibernate.dialect.Dialect;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
@@ -10,11 +19,14 @@ import org.hibernate.event.spi.PreInsertEvent;
 import org.hibernate.event.spi.PreInsertEventListener;
 import org.hibernate.event.spi.PreUpdateEvent;
 import org.hibernate.event.spi.PreUpdateEventListener;
+import org.hibernate.event.spi.PreUpsertEvent;
+import org.hibernate.event.spi.PreUpsertEventListener;
 import org.hibernate.generator.BeforeExecutionGenerator;
 import org.hibernate.generator.EventType;
 import org.hibernate.generator.Generator;
 import org.hibernate.generator.GeneratorCreationContext;
 import org.hibernate.generator.OnExecutionGenerator;
+import org.hibernate.mapping.Column;
 import org.hibernate.mapping.GeneratorCreator;
 import org.hibernate.mapping.PersistentClass;
 import org.hibernate.mapping.Property;
@@ -31,7 +43,8 @@ import org.jspecify.annotations.Nullable;
  * Hibernate can generate a value, but does so too late for its index and its row, so this listener
  * does it first.
  */
-final class GeneratedValues implements PreInsertEventListener, PreUpdateEventListener {
+final class GeneratedValues
+    implements PreInsertEventListener, PreUpdateEventListener, PreUpsertEventListener {
 
   /**
    * Examines the generator of an attribute when Hibernate creates it.
@@ -49,6 +62,7 @@ final class GeneratedValues implements PreInsertEventListener, PreUpdateEventLis
     }
     value.setValueGeneratorCreator(
         context -> {
+          keepPrecision(value, attribute, context.getDatabase().getDialect());
           Generator generator = creator.createGenerator(context);
           if (generator.generatedOnExecution()) {
             requireWritten(generator, attribute, context.getDatabase().getDialect());
@@ -64,7 +78,28 @@ final class GeneratedValues implements PreInsertEventListener, PreUpdateEventLis
         });
     if (index != null && !isEmbedded) {
       index.setValueGeneratorCreator(
-          context -> new Early(creator.createGenerator(new OfValue(context, value)), false));
+          context -> {
+            keepPrecision(value, attribute, context.getDatabase().getDialect());
+            return new Early(creator.createGenerator(new OfValue(context, value)), false);
+          });
+    }
+  }
+
+  /** Hibernate's clock ticks with the precision of the column, and a column of text has none. */
+  private static void keepPrecision(Property value, EncryptedAttribute attribute, Dialect dialect) {
+    Column column = value.getColumns().get(0);
+    Class<?> type = attribute.returnedClass();
+    if (Stream.of(Temporal.class, Date.class, Calendar.class)
+        .anyMatch(it -> it.isAssignableFrom(type))) {
+      boolean isTimeOfDay =
+          type == LocalTime.class || type == OffsetTime.class || type == Time.class;
+      int digits =
+          requireNonNullElse(
+              column.getTemporalPrecision(),
+              isTimeOfDay ? 0 : dialect.getDefaultTimestampPrecision());
+      column
+          .getColumnSize(dialect, ((SimpleValue) value.getValue()).getMetadata())
+          .setPrecision(digits);
     }
   }
 
@@ -91,6 +126,7 @@ final class GeneratedValues implements PreInsertEventListener, PreUpdateEventLis
   void register(EventListenerRegistry registry) {
     registry.prependListeners(org.hibernate.event.spi.EventType.PRE_INSERT, this);
     registry.prependListeners(org.hibernate.event.spi.EventType.PRE_UPDATE, this);
+    registry.prependListeners(org.hibernate.event.spi.EventType.PRE_UPSERT, this);
   }
 
   @Override
@@ -106,6 +142,17 @@ final class GeneratedValues implements PreInsertEventListener, PreUpdateEventLis
 
   @Override
   public boolean onPreUpdate(PreUpdateEvent event) {
+    generate(
+        EventType.UPDATE,
+        event.getPersister(),
+        event.getEntity(),
+        event.getState(),
+        event.getSession());
+    return false;
+  }
+
+  @Override
+  public boolean onPreUpsert(PreUpsertEvent event) {
     generate(
         EventType.UPDATE,
         event.getPersister(),

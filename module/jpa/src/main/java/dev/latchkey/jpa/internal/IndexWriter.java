@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.hibernate.event.service.spi.EventListenerRegistry;
-import org.hibernate.event.spi.EventType;
 import org.hibernate.event.spi.PreInsertEvent;
 import org.hibernate.event.spi.PreInsertEventListener;
 import org.hibernate.event.spi.PreUpdateEvent;
@@ -25,10 +24,8 @@ final class IndexWriter implements PreInsertEventListener, PreUpdateEventListene
   private final Map<String, Indexes> byEntity = new ConcurrentHashMap<>();
   private final IndexDirtiness dirtiness = new IndexDirtiness(this::of);
 
-  /** After other listeners, which may change the state. */
-  void register(EventListenerRegistry registry) {
-    registry.appendListeners(EventType.PRE_INSERT, this);
-    registry.appendListeners(EventType.PRE_UPDATE, this);
+  void register(BeforeWriting steps, EventListenerRegistry registry) {
+    steps.add(this);
     dirtiness.register(registry);
   }
 

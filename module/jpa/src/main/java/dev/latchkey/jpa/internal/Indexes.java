@@ -49,7 +49,10 @@ record Indexes(List<Pair> pairs, List<Embedded> embedded, List<Hidden> hidden) {
       for (int i = 1; i < path.size() && value != null; i++) {
         value = embeddables.get(i - 1).getPropertyValues(value)[path.get(i)];
       }
-      state[index] = value == null ? null : requireNonNull(attribute.index()).toStore(value);
+      state[index] =
+          value == null
+              ? null
+              : requireNonNull(attribute.index()).toStore(attribute.limits().rounded(value));
     }
   }
 
@@ -156,7 +159,8 @@ record Indexes(List<Pair> pairs, List<Embedded> embedded, List<Hidden> hidden) {
     for (Pair pair : pairs) {
       Object value = RowValue.unwrap(state[pair.value]);
       if (value != UNFETCHED_PROPERTY) {
-        byte[] index = value == null ? null : pair.keys.toStore(value);
+        byte[] index =
+            value == null ? null : pair.keys.toStore(pair.attribute.limits().rounded(value));
         hasChanged |= !Objects.deepEquals(index, state[pair.index]);
         state[pair.index] = index;
       }

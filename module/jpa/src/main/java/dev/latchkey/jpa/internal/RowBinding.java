@@ -8,26 +8,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.hibernate.FlushMode;
 import org.hibernate.Hibernate;
 import org.hibernate.engine.spi.EntityEntry;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
-import org.hibernate.event.service.spi.EventListenerRegistry;
-import org.hibernate.event.spi.EventType;
-import org.hibernate.event.spi.PostInsertEvent;
-import org.hibernate.event.spi.PostInsertEventListener;
-import org.hibernate.event.spi.PostUpdateEvent;
-import org.hibernate.event.spi.PostUpdateEventListener;
+import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.hibernate.event.spi.PreInsertEvent;
 import org.hibernate.event.spi.PreInsertEventListener;
-import org.hibernate.event.spi.PreLoadEvent;
-import org.hibernate.event.spi.PreLoadEventListener;
 import org.hibernate.event.spi.PreUpdateEvent;
 import org.hibernate.event.spi.PreUpdateEventListener;
-import org.hibernate.event.spi.PreUpsertEvent;
-import org.hibernate.event.spi.PreUpsertEventListener;
 import org.hibernate.jpa.HibernateHints;
 import org.hibernate.persister.entity.EntityPersister;
 import org.hibernate.type.Type;
@@ -35,17 +27,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Binds attributes with {@code bindTo} to their rows: wraps their values before they are written,
- * and opens them when an entity is loaded. It runs before other listeners, such as those of Envers,
- * so that they see values only.
+ * and opens them when an entity is loaded. {@link BeforeWriting} and {@link RowOpening} keep the
+ * wrapped values from other listeners, such as those of Envers.
  */
-@SuppressWarnings("serial") // Hibernate does not serialize listeners
-final class RowBinding
-    implements PreInsertEventListener,
-        PostInsertEventListener,
-        PreUpdateEventListener,
-        PostUpdateEventListener,
-        PreUpsertEventListener,
-        PreLoadEventListener {
+final class RowBinding implements PreInsertEventListener, PreUpdateEventListener {
 
   /**
    * An attribute with {@code bindTo}.
@@ -81,9 +66,12 @@ final class RowBinding
     }
 
     private Object open(Object stored, @Nullable Object id, @Nullable Object[] state) {
-      return stored instanceof byte[] bytes
-          ? in(id, state).read(bytes, StoredForm.BYTES)
-          : in(id, state).fromText((String) stored);
+      return attribute
+          .limits()
+          .read(
+              stored instanceof byte[] bytes
+                  ? in(id, state).read(bytes, StoredForm.BYTES)
+                  : in(id, state).fromText((String) stored));
     }
 
     /** Whether ciphertexts of one row decrypt in the other. A database may pad text. */
@@ -95,15 +83,12 @@ final class RowBinding
     }
   }
 
-  private final transient Map<String, List<Bound>> attributes = new ConcurrentHashMap<>();
+  private final Map<String, List<Bound>> attributes = new ConcurrentHashMap<>();
+  private final RowOpening opening = new RowOpening(this);
+  private final WaitingValues waiting = new WaitingValues();
 
-  void register(EventListenerRegistry registry) {
-    registry.prependListeners(EventType.PRE_INSERT, this);
-    registry.prependListeners(EventType.POST_INSERT, this);
-    registry.prependListeners(EventType.PRE_UPDATE, this);
-    registry.prependListeners(EventType.POST_UPDATE, this);
-    registry.prependListeners(EventType.PRE_UPSERT, this);
-    registry.prependListeners(EventType.PRE_LOAD, this);
+  RowOpening opening() {
+    return opening;
   }
 
   /** Refuses what is not known when a ciphertext is written or read. */
@@ -137,11 +122,6 @@ final class RowBinding
   public boolean onPreInsert(PreInsertEvent event) {
     wrap(event.getPersister(), event.getId(), event.getState());
     return false;
-  }
-
-  @Override
-  public void onPostInsert(PostInsertEvent event) {
-    unwrap(event.getPersister(), event.getId(), event.getState());
   }
 
   @Override
@@ -198,42 +178,66 @@ final class RowBinding
         .getResultList();
   }
 
-  @Override
-  public void onPostUpdate(PostUpdateEvent event) {
-    unwrap(event.getPersister(), event.getId(), event.getState());
+  /** What a column stores, until the rest of its row is known. */
+  RowValue.Stored read(Object stored, SharedSessionContractImplementor session) {
+    opening.stayFirst(session.getFactory());
+    return new RowValue.Stored(stored, session);
   }
 
-  @Override
-  public boolean requiresPostCommitHandling(EntityPersister persister) {
-    return false;
+  /** Sets an attribute that is bound, or that identifies the row. */
+  void set(
+      Object entity, String attribute, @Nullable Object value, Consumer<@Nullable Object> setter) {
+    if (value instanceof RowValue.Stored stored) {
+      EntityEntry entry = stored.session().getPersistenceContextInternal().getEntry(entity);
+      if (entry != null) {
+        setter.accept(reopen(stored, entity, attribute, entry));
+      } else {
+        setWithoutEvent(stored, entity, attribute, setter);
+      }
+    } else {
+      setter.accept(RowValue.unwrap(value));
+    }
+    waiting.wasSet(entity, attribute);
   }
 
-  /** An upsert compares columns, and would write plaintext of some databases. */
-  @Override
-  public boolean onPreUpsert(PreUpsertEvent event) {
-    EncryptedAttributes.of(event.getPersister().getPropertyTypes())
-        .findFirst()
-        .ifPresent(
-            attribute -> {
-              throw new LatchkeyException(
-                  "%s is encrypted: its entity cannot be upserted".formatted(attribute),
-                  "Insert or update the entity instead.");
-            });
-    return false;
+  /**
+   * Opens what a stateless session read. Hibernate also opens one to load a lazy collection outside
+   * a transaction.
+   */
+  private void setWithoutEvent(
+      RowValue.Stored stored, Object entity, String attribute, Consumer<@Nullable Object> setter) {
+    EntityPersister persister = stored.session().getEntityPersister(null, entity);
+    Bound bound = bound(persister, attribute);
+    Runnable open =
+        () -> {
+          @Nullable Object[] state = new Object[persister.getPropertyNames().length];
+          bound.rows.values().stream()
+              .filter(position -> position >= 0)
+              .forEach(position -> state[position] = persister.getValue(entity, position));
+          Object id = persister.getIdentifier(entity, stored.session());
+          Object value = open(bound, stored, persister, id, state);
+          stored.opened(value);
+          setter.accept(value);
+        };
+    int last = Collections.max(bound.rows.values());
+    if (last > bound.index) {
+      waiting.await(entity, persister.getPropertyNames()[last], open);
+    } else {
+      open.run();
+    }
   }
 
-  @Override
-  public void onPreLoad(PreLoadEvent event) {
-    unwrap(event.getPersister(), event.getId(), event.getState());
+  private Bound bound(EntityPersister persister, String attribute) {
+    int position = persister.getPropertyIndex(attribute);
+    return of(persister).stream().filter(each -> each.index == position).findFirst().orElseThrow();
   }
 
   /** Opens what Hibernate read for an entity that it had loaded before. */
-  Object open(RowValue.Stored stored, Object entity, String attribute) {
-    EntityEntry entry = stored.session().getPersistenceContextInternal().getEntry(entity);
+  private Object reopen(
+      RowValue.Stored stored, Object entity, String attribute, EntityEntry entry) {
     EntityPersister persister = entry.getPersister();
-    int position = persister.getPropertyIndex(attribute);
-    Bound bound =
-        of(persister).stream().filter(each -> each.index == position).findFirst().orElseThrow();
+    Bound bound = bound(persister, attribute);
+    int position = bound.index;
     @Nullable Object[] loaded = entry.getLoadedState();
     Object value =
         open(
@@ -276,12 +280,13 @@ final class RowBinding
             "%s is bound to %s, which is null".formatted(bound.attribute, bound.bindTo()),
             "Assign it before the entity is saved.");
       }
+      opening.stayFirst(persister.getFactory());
       state[bound.index] = new RowValue.Open(value, bound.in(id, state));
     }
   }
 
   /** Hibernate may have read a column again after writing it. */
-  private void unwrap(EntityPersister persister, @Nullable Object id, @Nullable Object[] state) {
+  void unwrap(EntityPersister persister, @Nullable Object id, @Nullable Object[] state) {
     for (Bound bound : of(persister)) {
       state[bound.index] =
           state[bound.index] instanceof RowValue.Stored stored

@@ -25,7 +25,29 @@ sealed interface RowValue {
   }
 
   /** What was read from the column, until the rest of the row is known. */
-  record Stored(Object stored, SharedSessionContractImplementor session) implements RowValue {
+  final class Stored implements RowValue {
+
+    private final Object stored;
+    private final SharedSessionContractImplementor session;
+    private @Nullable Object value;
+
+    Stored(Object stored, SharedSessionContractImplementor session) {
+      this.stored = stored;
+      this.session = session;
+    }
+
+    Object stored() {
+      return stored;
+    }
+
+    SharedSessionContractImplementor session() {
+      return session;
+    }
+
+    /** Notes its value, for a state that Latchkey cannot reach and that Hibernate may cache. */
+    void opened(Object plain) {
+      value = plain;
+    }
 
     @Override
     public String toString() {
@@ -35,6 +57,9 @@ sealed interface RowValue {
 
   /** The value itself. */
   static @Nullable Object unwrap(@Nullable Object value) {
+    if (value instanceof Stored read && read.value != null) {
+      return read.value;
+    }
     return value instanceof Open open ? open.value() : value;
   }
 }

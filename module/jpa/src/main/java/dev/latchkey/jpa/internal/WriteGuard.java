@@ -15,8 +15,6 @@ import java.util.function.BiConsumer;
 import org.hibernate.boot.Metadata;
 import org.hibernate.bytecode.enhance.spi.LazyPropertyInitializer;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
-import org.hibernate.event.service.spi.EventListenerRegistry;
-import org.hibernate.event.spi.EventType;
 import org.hibernate.event.spi.PreInsertEvent;
 import org.hibernate.event.spi.PreInsertEventListener;
 import org.hibernate.event.spi.PreUpdateEvent;
@@ -55,12 +53,6 @@ final class WriteGuard implements PreInsertEventListener, PreUpdateEventListener
             .add(shared.computeIfAbsent(column, ColumnRoom::new));
       }
     }
-  }
-
-  /** After other listeners, which may change the state. */
-  void register(EventListenerRegistry registry) {
-    registry.appendListeners(EventType.PRE_INSERT, this);
-    registry.appendListeners(EventType.PRE_UPDATE, this);
   }
 
   @Override

@@ -32,6 +32,10 @@ record Attribute(
     NOT_VERSIONED("@org.hibernate.annotations.OptimisticLock(excluded = true)"),
     /** {@code @PreUpdate} assigns it. */
     CALLBACK(""),
+    /** One of the {@link Listeners} changes it. */
+    LISTENED(""),
+    /** Its column has fewer digits after the point than its values. */
+    SCALED(""),
     GENERATED("@Derived"),
     CAST("@org.hibernate.annotations.ColumnTransformer(write = \"cast(? as %s)\")"),
     DATABASE_TIME(
@@ -66,17 +70,26 @@ record Attribute(
     }
     boolean isText =
         extra == Extra.CALLBACK
+            || extra == Extra.LISTENED
             || extra == Extra.GENERATED
             || extra == Extra.CAST
             || random.nextInt(5) == 0;
     Kind kind = isText ? Kind.TEXT : Kind.random(random);
+    if (extra == Extra.SCALED) {
+      kind = Kind.DECIMAL;
+    }
     if (kind == Kind.PRIMITIVE && place != Place.PARENT) {
       kind = Kind.INTEGER; // elsewhere, its column can be null
     }
     boolean isBindable = !place.isEmbedded() && extra != Extra.LAZY;
     String bindTo = isBindable && random.nextBoolean() ? shape.bindTo(place, random) : "";
     return new Attribute(
-        name, kind, place, bindTo, kind.isSearchable() && random.nextBoolean(), extra);
+        name,
+        kind,
+        place,
+        bindTo,
+        kind.isSearchable() && extra != Extra.SCALED && random.nextBoolean(),
+        extra);
   }
 
   /** A name that Hibernate sorts before that of the attribute, or after it. */

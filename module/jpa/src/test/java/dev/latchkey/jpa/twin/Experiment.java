@@ -78,6 +78,8 @@ final class Experiment {
                     .run(
                         plain -> {
                           assertThat(plain).hasNotFailed();
+                          new Listeners(models).register(plain, seed % 4 == 0);
+                          new Listeners(models).register(encrypted, seed % 4 == 0);
                           models.forEach(model -> compare(model, plain, encrypted));
                         });
               } else if (models.size() > 1) {

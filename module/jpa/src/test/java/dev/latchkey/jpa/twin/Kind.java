@@ -149,7 +149,7 @@ enum Kind {
       case BYTES -> new byte[] {(byte) n, 0, -1};
       case INTEGER, PRIMITIVE -> n - 1;
       case LONG -> n * 3_000_000_000L;
-      case DECIMAL -> BigDecimal.valueOf(1990L * n, 2);
+      case DECIMAL -> BigDecimal.valueOf(1995L * n, 2);
       case BOOLEAN -> n % 2 == 0;
       case ENUM -> DayOfWeek.of(n + 1);
       case UUID -> new java.util.UUID(7, n);

@@ -283,10 +283,6 @@ final class Operations {
     Object detached = reads ? null : detached();
     boolean upserts = random.nextInt(6) == 0;
     side.observe(upserts ? "upsert" : "update stateless");
-    side.mayBeRefused =
-        upserts
-            || (reads
-                && side.model.attributes().stream().anyMatch(each -> !each.bindTo().isEmpty()));
     side.factory.inStatelessTransaction(
         session -> {
           Object updated = reads ? session.get(side.type, id()) : detached;

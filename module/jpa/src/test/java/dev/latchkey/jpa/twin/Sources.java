@@ -179,7 +179,7 @@ record Sources(Model model, boolean isEncrypted, String text) {
             .formatted(
                 isEncrypted ? encrypted(attribute) : attribute.kind().isJson ? json : "",
                 attribute.extra().annotation.replace("%s", text),
-                table,
+                attribute.extra() == Extra.SCALED ? table + "precision = 9, scale = 1, " : table,
                 attribute.extra() != Extra.NOT_UPDATABLE,
                 attribute.kind().declared(),
                 attribute.name());

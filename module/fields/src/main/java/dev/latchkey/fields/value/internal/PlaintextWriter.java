@@ -10,8 +10,10 @@ import java.nio.ByteBuffer;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.NumberUtils;
@@ -52,8 +54,14 @@ record PlaintextWriter<T>(PlaintextReader<T> reader) {
       byte[] unused = reader.convert(stored); // fails if it could not be read again
       return stored;
     }
-    String bare = codec.unquoted(serialized);
-    return bare != null && readsAs(bare, serialized) ? bare.getBytes(UTF_8) : serialized;
+    // Hibernate writes a locale as de_DE, and Jackson as de-DE
+    return Stream.concat(
+            value instanceof Locale ? Stream.of(value.toString()) : Stream.<String>empty(),
+            Stream.ofNullable(codec.unquoted(serialized)))
+        .filter(bare -> readsAs(bare, serialized))
+        .findFirst()
+        .map(bare -> bare.getBytes(UTF_8))
+        .orElse(serialized);
   }
 
   private boolean readsAs(String text, byte[] serialized) {

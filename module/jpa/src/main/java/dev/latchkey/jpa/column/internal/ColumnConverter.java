@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 public abstract class ColumnConverter<T, S> implements AttributeConverter<T, S> {
 
   private @Nullable Supplier<ValueCipher<T>> column;
+  private @Nullable DeclaredLimits limits;
 
   /**
    * Hibernate reads the type of the values from the class of the converter, and needs it to pass
@@ -28,7 +29,7 @@ public abstract class ColumnConverter<T, S> implements AttributeConverter<T, S> 
    */
   @SuppressWarnings("unchecked")
   public static AttributeConverter<Object, ?> of(
-      Class<?> type, boolean isText, Supplier<ValueCipher<Object>> column) {
+      Class<?> type, boolean isText, Supplier<ValueCipher<Object>> column, DeclaredLimits limits) {
     Generic converter =
         Generic.Builder.parameterizedType(isText ? Text.class : Bytes.class, type).build();
     try {
@@ -47,6 +48,7 @@ public abstract class ColumnConverter<T, S> implements AttributeConverter<T, S> 
                   .getDeclaredConstructor()
                   .newInstance();
       created.column = column;
+      created.limits = limits;
       return created;
     } catch (ReflectiveOperationException ex) {
       throw new IllegalStateException("Cannot create a converter for " + type, ex);
@@ -55,12 +57,16 @@ public abstract class ColumnConverter<T, S> implements AttributeConverter<T, S> 
 
   @Override
   public @Nullable S convertToDatabaseColumn(@Nullable T value) {
-    return value == null || column == null ? null : encrypt(column.get(), value);
+    return value == null || column == null || limits == null
+        ? null
+        : encrypt(column.get(), limits.write(value));
   }
 
   @Override
   public @Nullable T convertToEntityAttribute(@Nullable S stored) {
-    return stored == null || column == null ? null : decrypt(column.get(), stored);
+    return stored == null || column == null || limits == null
+        ? null
+        : limits.read(decrypt(column.get(), stored));
   }
 
   abstract S encrypt(ValueCipher<T> column, T value);

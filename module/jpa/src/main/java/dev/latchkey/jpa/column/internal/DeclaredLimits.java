@@ -1,0 +1,113 @@
+package dev.latchkey.jpa.column.internal;
+
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.hibernate.Length;
+import org.hibernate.mapping.Column;
+import org.hibernate.models.spi.MemberDetails;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Does what the type of a plain column does with the length, precision and scale that a mapping
+ * declares. New values are rounded. A value that such a column would reject is saved with a
+ * warning.
+ */
+public final class DeclaredLimits {
+
+  private static final Logger logger = LoggerFactory.getLogger(DeclaredLimits.class);
+
+  private final String attribute;
+  private final MemberDetails member;
+  private final AtomicBoolean hasWarned = new AtomicBoolean();
+
+  /** Stored values with more digits. Hibernate writes them again with the rest of their row. */
+  private final WeakIdentities unrounded = new WeakIdentities();
+
+  private Rounding rounding = Rounding.NONE;
+  private long length = Long.MAX_VALUE;
+  private long integerDigits = Long.MAX_VALUE;
+
+  public DeclaredLimits(String attribute, MemberDetails member) {
+    this.attribute = attribute;
+    this.member = member;
+  }
+
+  /**
+   * Reads the limits before the column is sized for ciphertexts.
+   *
+   * @param isIndexedByText whether an index distinguishes {@code 7.5} from {@code 7.50}
+   */
+  public void declare(Column column, boolean isIndexedByText) {
+    rounding = Rounding.of(column, member, !isIndexedByText);
+    Long declared = column.getLength();
+    if (declared != null && declared != Length.DEFAULT) {
+      length = declared;
+    }
+    Integer precision = column.getPrecision();
+    if (precision != null) {
+      Integer scale = column.getScale();
+      integerDigits = precision - (scale == null ? 0L : scale);
+    }
+  }
+
+  /** Notes a value that was read from the column, and returns it. */
+  public <T> T read(T value) {
+    if (rounding.changes(value)) {
+      unrounded.add(value);
+    }
+    return value;
+  }
+
+  /** What the column stores for a value. */
+  @SuppressWarnings("unchecked") // rounding keeps the type
+  public <T> T rounded(T value) {
+    return rounding.changes(value) && !unrounded.contains(value)
+        ? (T) rounding.apply(value)
+        : value;
+  }
+
+  /** Whether two numbers differ only in zeros that the column does not keep. */
+  public boolean isSameNumber(@Nullable Object one, @Nullable Object other) {
+    return one instanceof BigDecimal x
+        && other instanceof BigDecimal y
+        && x.compareTo(y) == 0
+        && rounding.apply(x).equals(rounding.apply(y));
+  }
+
+  /** As {@link #rounded}, for a value that is about to be written. */
+  public <T> T write(T value) {
+    T rounded = rounded(value);
+    String limit = hasWarned.get() ? null : exceeded(rounded);
+    if (limit != null && hasWarned.compareAndSet(false, true)) {
+      logger.warn(
+          "{} was saved with a value beyond its declared {}, which a plain column would reject."
+              + " To reject such values, validate them with @Size or @Digits",
+          attribute,
+          limit);
+    }
+    return rounded;
+  }
+
+  private @Nullable String exceeded(Object value) {
+    long size = 0;
+    if (value instanceof String text && text.length() > length) {
+      size = text.codePointCount(0, text.length());
+    } else if (value instanceof char[] characters) {
+      size = Character.codePointCount(characters, 0, characters.length);
+    } else if (value instanceof byte[] bytes) {
+      size = bytes.length;
+    }
+    if (size > length) {
+      return "length of " + length;
+    }
+    Object number = value instanceof BigInteger integer ? new BigDecimal(integer) : value;
+    return number instanceof BigDecimal decimal
+            && decimal.signum() != 0
+            && (long) decimal.precision() - decimal.scale() > integerDigits
+        ? "precision"
+        : null;
+  }
+}

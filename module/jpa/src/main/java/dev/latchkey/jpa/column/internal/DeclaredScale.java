@@ -1,0 +1,97 @@
+package dev.latchkey.jpa.column.internal;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.reflect.Member;
+import org.hibernate.mapping.Column;
+import org.hibernate.models.spi.MemberDetails;
+import org.jspecify.annotations.Nullable;
+import org.springframework.asm.AnnotationVisitor;
+import org.springframework.asm.ClassReader;
+import org.springframework.asm.ClassVisitor;
+import org.springframework.asm.FieldVisitor;
+import org.springframework.asm.MethodVisitor;
+import org.springframework.asm.SpringAsmInfo;
+import org.springframework.asm.Type;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Finds the scale that a mapping declares. Zero is also the default of {@code @Column}, and only
+ * the class file shows whether it was written: rounding by mistake would drop every fraction.
+ */
+final class DeclaredScale extends ClassVisitor {
+
+  private static final String COLUMN = Type.getDescriptor(jakarta.persistence.Column.class);
+
+  private final String member;
+  private boolean isWritten;
+
+  private DeclaredScale(String member) {
+    super(SpringAsmInfo.ASM_VERSION);
+    this.member = member;
+  }
+
+  /** Null if there is none. */
+  static @Nullable Integer of(Column column, MemberDetails member) {
+    Integer scale = column.getScale();
+    jakarta.persistence.Column annotation =
+        member.getDirectAnnotationUsage(jakarta.persistence.Column.class);
+    if (scale == null) { // Hibernate keeps a scale only with a precision
+      return annotation == null || annotation.scale() == 0 ? null : annotation.scale();
+    }
+    return scale != 0 || isWritten(member.toJavaMember()) ? scale : null;
+  }
+
+  private static boolean isWritten(Member member) {
+    Class<?> owner = member.getDeclaringClass();
+    DeclaredScale visitor = new DeclaredScale(member.getName());
+    try (InputStream file = owner.getResourceAsStream(ClassUtils.getClassFileName(owner))) {
+      new ClassReader(file).accept(visitor, ClassReader.SKIP_CODE);
+    } catch (IOException ex) {
+      return false; // a native image has no class files
+    }
+    return visitor.isWritten;
+  }
+
+  @Override
+  public FieldVisitor visitField(
+      int access,
+      String name,
+      String descriptor,
+      @Nullable String signature,
+      @Nullable Object value) {
+    return new FieldVisitor(api) {
+      @Override
+      public @Nullable AnnotationVisitor visitAnnotation(String type, boolean isVisible) {
+        return annotation(name, type);
+      }
+    };
+  }
+
+  @Override
+  public MethodVisitor visitMethod(
+      int access,
+      String name,
+      String descriptor,
+      @Nullable String signature,
+      String @Nullable [] exceptions) {
+    return new MethodVisitor(api) {
+      @Override
+      public @Nullable AnnotationVisitor visitAnnotation(String type, boolean isVisible) {
+        return annotation(name, type);
+      }
+    };
+  }
+
+  private @Nullable AnnotationVisitor annotation(String name, String type) {
+    if (!name.equals(member) || !type.equals(COLUMN)) {
+      return null;
+    }
+    return new AnnotationVisitor(api) {
+      @Override
+      public void visit(String element, Object value) {
+        isWritten |= element.equals("scale");
+      }
+    };
+  }
+}
