@@ -3,14 +3,17 @@ package dev.latchkey.actuate;
 import dev.latchkey.actuate.RotationDescriptor.Keyset;
 import dev.latchkey.actuate.RotationDescriptor.Next;
 import dev.latchkey.key.KeyState;
+import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus.Data;
 import dev.latchkey.key.rotation.KeysetStatus.Reencryption;
+import dev.latchkey.key.rotation.KeysetStatus.Reencryption.Rows;
 import dev.latchkey.key.rotation.KeysetStatus.References;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -70,7 +73,9 @@ record KeysetBox(String name, Keyset keyset, PageText text) {
               all.isEmpty() ? "" : ", ",
               column(each.name()),
               each.acceptsPlaintext()
-                  ? Markup.of(" <span class=\"tag plaintext\">still accepts plaintext</span>")
+                  ? Markup.of(
+                      " <span class=\"tag plaintext\">%s plaintext</span>",
+                      each.writesPlaintext() ? "writes" : "still accepts")
                   : Markup.NONE));
     }
     return all.isEmpty() ? Markup.NONE : Markup.of("<p>Used for: %s</p>", Markup.join(all));
@@ -145,32 +150,52 @@ record KeysetBox(String name, Keyset keyset, PageText text) {
     }
     Markup title =
         Markup.of(
-            "Re-encryption%s, started %s",
-            run.key() == null ? "" : " to key " + run.key(), text.time(run.startedAt()));
+            "%s%s, started %s",
+            run.action().equals(KeyAction.DECRYPT.text()) ? "Decryption" : "Re-encryption",
+            run.key() == null ? "" : " to key " + run.key(),
+            text.time(run.startedAt()));
     if (run.outdated()) {
+      boolean hasRotated =
+          keyset.keys().stream()
+              .noneMatch(key -> key.state() == KeyState.ACTIVE && key.id().equals(run.key()));
       return Markup.of(
-          "<p>%s: <b>outdated</b>. The keyset has rotated since, and that key is no longer active.</p>",
-          title);
+          "<p>%s: <b>outdated</b>. %s</p>",
+          title,
+          (run.key() != null && !hasRotated) || run.action().equals(KeyAction.DECRYPT.text())
+              ? "It left plaintext in a column that is encrypted now."
+              : "The keyset has rotated since, and that key is no longer active.");
     }
-    Long remaining = run.complete() ? null : run.remaining();
+    Rows rows =
+        Objects.requireNonNullElse(
+            run.rows(),
+            new Rows(
+                run.read(), run.reencrypted(), run.failed(), run.remaining(), run.perSecond()));
+    Long remaining = run.complete() ? null : rows.remaining();
     Duration left =
-        remaining == null || remaining == 0 || run.perSecond() == 0
+        remaining == null || remaining == 0 || rows.perSecond() == 0
             ? null
-            : Duration.ofSeconds(Math.max(1, remaining / run.perSecond()));
+            : Duration.ofSeconds(Math.max(1, remaining / rows.perSecond()));
     double share =
-        remaining == null ? 0 : remaining == 0 ? 1 : (double) run.read() / (run.read() + remaining);
+        remaining == null
+            ? 0
+            : remaining == 0 ? 1 : (double) rows.read() / (rows.read() + remaining);
     return Markup.of(
-        "<div>%s: %s%s read, %s changed, %s failed%s%s%s%s</div>",
+        "<div>%s: %s%s read, %s changed, %s failed%s%s%s%s</div>%s",
         title,
         run.complete() ? "done, " : "",
-        run.read(),
-        run.reencrypted(),
-        run.failed(),
+        rows.read(),
+        rows.changed(),
+        rows.failed(),
         remaining == null ? "" : ", %s remaining".formatted(remaining),
         left == null
             ? ""
-            : ", %s per second, about %s left".formatted(run.perSecond(), PageText.of(left)),
+            : ", %s per second, about %s left".formatted(rows.perSecond(), PageText.of(left)),
         run.problem() == null ? "" : ". " + run.problem(),
-        run.complete() ? Markup.NONE : TimeLine.share(share, 1, left));
+        run.complete() ? Markup.NONE : TimeLine.share(share, 1, left),
+        run.triggers().isEmpty()
+            ? Markup.NONE
+            : Markup.of(
+                "<p>Its updates fire these triggers: %s. Rows that a trigger copies are neither encrypted nor counted.</p>",
+                String.join(", ", run.triggers())));
   }
 }

@@ -69,7 +69,8 @@ record Suggestion(String title, String effect, String request) {
               "Re-encrypt",
               "Moves all rows to the active key in the background, so that older keys can be destroyed."));
     }
-    return keyset.data().stream().anyMatch(Data::acceptsPlaintext) && !isReencrypted(keyset)
+    return keyset.data().stream().anyMatch(it -> it.acceptsPlaintext() && !it.writesPlaintext())
+            && !isReencrypted(keyset)
         ? Optional.of(
             of(
                 KeyAction.REENCRYPT,
@@ -114,7 +115,10 @@ record Suggestion(String title, String effect, String request) {
 
   private static boolean isReencrypted(Keyset keyset) {
     Reencryption run = keyset.reencryption();
-    return run != null && run.complete() && run.failed() == 0;
+    return run != null
+        && run.complete()
+        && run.failed() == 0
+        && run.action().equals(KeyAction.REENCRYPT.text());
   }
 
   private static Stream<RotationDescriptor.Key> older(Keyset keyset) {

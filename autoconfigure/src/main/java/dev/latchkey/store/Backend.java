@@ -79,6 +79,11 @@ public record Backend(
     connections.startupIsOver();
   }
 
+  /** Whether its keysets are lost when the process ends. */
+  public boolean isInMemory() {
+    return type.equals(MemoryStoreProvider.TYPE);
+  }
+
   @Override
   public void close() {
     connections.close();

@@ -22,7 +22,7 @@ import org.springframework.core.env.EnumerablePropertySource;
 @Order(Ordered.HIGHEST_PRECEDENCE)
 final class MemoryStoreProvider implements StoreProvider {
 
-  private static final String TYPE = "memory";
+  static final String TYPE = "memory";
 
   @Override
   public String type() {

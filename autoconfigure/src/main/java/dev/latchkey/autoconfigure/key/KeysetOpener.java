@@ -29,16 +29,23 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Opens keysets in a backend, as the properties configure them. */
+/**
+ * Opens keysets in a backend, as the properties configure them.
+ *
+ * @param checksRows whether a module looks at stored rows before a keyset is created
+ */
 record KeysetOpener(
     Backend backend,
     KeysetProperties properties,
     LatchkeyStoreProperties store,
     ApplicationTime time,
-    Consumer<Object> events) {
+    Consumer<Object> events,
+    boolean checksRows) {
 
   RotationService open(List<KeysetDefinition> definitions) {
     Map<String, PrimitiveFamily> families = new LinkedHashMap<>();
@@ -60,13 +67,31 @@ record KeysetOpener(
             definitions.stream().map(each -> rotator(each, documents, registry)).toList(),
             backend::type,
             documents::poll);
-    Parallel.withThreads(rotation::open);
-    rotation
-        .keysets()
-        .forEach(
-            (name, status) ->
-                requireMinimumGeneration(name, status, properties.keysets().get(name)));
+    Set<String> waiting =
+        definitions.stream()
+            .filter(this::waitsForRows)
+            .map(it -> it.id().name())
+            .collect(Collectors.toSet());
+    Parallel.withThreads(executor -> rotation.open(executor, waiting::contains));
+    for (String name : registry.names()) {
+      if (!registry.absent().contains(name)) {
+        requireMinimumGeneration(
+            name, rotation.keyset(name).orElseThrow(), properties.keysets().get(name));
+      }
+    }
+
     return rotation;
+  }
+
+  /** Keys in memory never fit earlier rows, and a ciphertext without a key ID shows nothing. */
+  private boolean waitsForRows(KeysetDefinition keyset) {
+    KeysetProperties.Keyset configured = properties.keysets().get(keyset.id().name());
+    return checksRows
+        && !backend.isInMemory()
+        && !keyset.template().isRawVariant()
+        && configured != null
+        && configured.importFrom() == null
+        && configured.create() == KeysetProperties.Create.IF_ABSENT;
   }
 
   private static void requireMinimumGeneration(

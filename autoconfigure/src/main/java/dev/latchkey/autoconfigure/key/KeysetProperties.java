@@ -57,7 +57,8 @@ record KeysetProperties(
    * @param access What this application may do with the keyset: own and rotate it, read it, or read
    *     its public half.
    * @param create Whether to create the keyset and its key-encryption key if the store confirms
-   *     that they have never existed.
+   *     that they have never existed. With 'despite-rows', startup also creates a keyset whose rows
+   *     were encrypted with other keys.
    * @param minimumGeneration Lowest generation of the keyset that startup accepts. Protects against
    *     an old copy of the keyset that was put back into the store. With a value of 2 or more, a
    *     missing keyset is not created.
@@ -109,7 +110,7 @@ record KeysetProperties(
       @DefaultValue Jwks jwks) {
 
     boolean mayBeCreated() {
-      return create == Create.IF_ABSENT && (minimumGeneration == null || minimumGeneration < 2);
+      return create != Create.NEVER && (minimumGeneration == null || minimumGeneration < 2);
     }
   }
 
@@ -143,6 +144,8 @@ record KeysetProperties(
   enum Create {
     /** If the store confirms that it has never existed. */
     IF_ABSENT,
+    /** The same, even if encrypted rows name keys that the new keyset lacks. */
+    DESPITE_ROWS,
     /** Never: an operator creates it beforehand. */
     NEVER
   }

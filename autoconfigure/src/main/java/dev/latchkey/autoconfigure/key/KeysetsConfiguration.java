@@ -2,6 +2,7 @@ package dev.latchkey.autoconfigure.key;
 
 import dev.latchkey.autoconfigure.internal.EventRelay;
 import dev.latchkey.autoconfigure.internal.RefreshProperties;
+import dev.latchkey.autoconfigure.key.internal.ChecksAbsentKeysets;
 import dev.latchkey.autoconfigure.key.internal.EveryBean;
 import dev.latchkey.autoconfigure.key.internal.ServedJwkSets;
 import dev.latchkey.follow.internal.Followers;
@@ -63,7 +64,14 @@ final class KeysetsConfiguration {
     opened.useBeans(beans);
     KeysetDefinitions definitions =
         new KeysetDefinitions(properties, refresh.interval(), applicationName, opened.shared());
-    KeysetOpener opener = new KeysetOpener(opened, properties, store, time, events);
+    KeysetOpener opener =
+        new KeysetOpener(
+            opened,
+            properties,
+            store,
+            time,
+            events,
+            beans.getBeanNamesForType(ChecksAbsentKeysets.class, false, false).length > 0);
     Map<String, ImportFrom> sources = definitions.imports();
     if (sources.isEmpty()) {
       return logged(opener.open(definitions.all()));
@@ -84,7 +92,8 @@ final class KeysetsConfiguration {
   /** A generation lower than at an earlier startup reveals that an old document was restored. */
   private static RotationService logged(RotationService opened) {
     KeysetRegistry registry = opened.registry();
-    for (String name : registry.names()) {
+    for (String name :
+        registry.names().stream().filter(it -> !registry.absent().contains(it)).toList()) {
       logger.info(
           "Keyset {}: loaded from the store (generation {})",
           name,

@@ -85,6 +85,7 @@ final class RefreshSchedule implements SmartLifecycle {
     if (isRunning()) {
       return;
     }
+    Parallel.withThreads(rotation::createAbsent);
     started = true;
     // all singletons exist, and no request has been served yet
     Parallel.withThreads(rotation::completeReferences);

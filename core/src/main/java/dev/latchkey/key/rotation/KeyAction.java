@@ -33,7 +33,9 @@ public enum KeyAction {
   /**
    * Remove the name of data that no longer needs the keyset, so that keys end without its count.
    */
-  FORGET(false);
+  FORGET(false),
+  /** Turn the columns that are written as plaintext back into plaintext; needs force. */
+  DECRYPT(false);
 
   private final boolean needsKey;
 

@@ -256,8 +256,19 @@ public record KeysetStatus(
    * @param name what it is, such as {@code rows of customer.iban}
    * @param reencryptable whether the action {@code reencrypt} moves it to the active key
    * @param acceptsPlaintext whether values that are not encrypted are still read from it
+   * @param writesPlaintext whether new values are stored without encryption
    */
-  public record Data(String name, boolean reencryptable, boolean acceptsPlaintext) {}
+  public record Data(
+      String name,
+      boolean reencryptable,
+      boolean acceptsPlaintext,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean writesPlaintext) {
+
+    /** Data whose new values are encrypted. */
+    public Data(String name, boolean reencryptable, boolean acceptsPlaintext) {
+      this(name, reencryptable, acceptsPlaintext, false);
+    }
+  }
 
   /**
    * How much stored data was encrypted with a key when it was last counted.
@@ -285,15 +296,20 @@ public record KeysetStatus(
    * @param data what is being re-encrypted, such as {@code rows of customer.iban}; null before the
    *     first row and once everything is done
    * @param complete whether everything is done, and no rotation has outdated that
-   * @param read how many rows were read
+   * @param read how many values were read; a row counts once for each of its columns
    * @param reencrypted how many of them were re-encrypted
-   * @param failed how many of them do not decrypt, and were left unchanged
-   * @param remaining how many rows are still to be read; null if unknown
-   * @param perSecond how many rows the instance reads per second
+   * @param failed how many of them could not be read or stored, and were left unchanged
+   * @param remaining how many values are still to be read; null if unknown
+   * @param perSecond how many values the instance reads per second
    * @param problem why it is interrupted, or null
    * @param key the id of the key that it encrypts with; null if the version that ran it did not
    *     store it
-   * @param outdated whether it has ended, and another key has become active since
+   * @param outdated whether it has ended, and since then another key has become active, or a column
+   *     is no longer written as plaintext
+   * @param action {@code reencrypt}, or {@code decrypt} if it turns columns back into plaintext
+   * @param rows the same figures for whole rows; null if the version that ran it did not store them
+   * @param failures the first rows that were left unchanged
+   * @param triggers the triggers that its updates fire, which may copy the old values elsewhere
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Reencryption(
@@ -309,7 +325,69 @@ public record KeysetStatus(
       long perSecond,
       @Nullable String problem,
       @Nullable String key,
-      boolean outdated) {
+      boolean outdated,
+      String action,
+      @Nullable Rows rows,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Failure> failures,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> triggers) {
+
+    public Reencryption {
+      action = action == null ? KeyAction.REENCRYPT.text() : action;
+      failures = failures == null ? List.of() : List.copyOf(failures);
+      triggers = triggers == null ? List.of() : List.copyOf(triggers);
+    }
+
+    /**
+     * The progress in rows. A table counts with the column that has the most rows.
+     *
+     * @param remaining null if unknown
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Rows(
+        long read, long changed, long failed, @Nullable Long remaining, long perSecond) {}
+
+    /**
+     * A row that was left unchanged.
+     *
+     * @param data its column and tenant, such as {@code rows of customer.iban}
+     * @param reason never contains the value
+     */
+    public record Failure(String data, String id, String reason) {}
+
+    /** A re-encryption about whose rows nothing more is known. */
+    public Reencryption(
+        String by,
+        Instant startedAt,
+        @Nullable String instance,
+        @Nullable String data,
+        boolean complete,
+        long read,
+        long reencrypted,
+        long failed,
+        @Nullable Long remaining,
+        long perSecond,
+        @Nullable String problem,
+        @Nullable String key,
+        boolean outdated) {
+      this(
+          by,
+          startedAt,
+          instance,
+          data,
+          complete,
+          read,
+          reencrypted,
+          failed,
+          remaining,
+          perSecond,
+          problem,
+          key,
+          outdated,
+          KeyAction.REENCRYPT.text(),
+          null,
+          List.of(),
+          List.of());
+    }
 
     /** A re-encryption whose key is unknown. */
     public Reencryption(

@@ -1,5 +1,6 @@
 package dev.latchkey.datajdbc;
 
+import dev.latchkey.autoconfigure.key.internal.ChecksAbsentKeysets;
 import dev.latchkey.fields.FieldCipherAutoConfiguration;
 import dev.latchkey.fields.table.internal.KnownColumns;
 import dev.latchkey.fields.value.internal.ColumnCiphers;
@@ -47,6 +48,11 @@ public final class EncryptedAggregatesAutoConfiguration {
   @Bean
   static PlainTemplates latchkeyPlainTemplates() {
     return new PlainTemplates();
+  }
+
+  @Bean
+  static ChecksAbsentKeysets latchkeyAggregateRowsCheck() {
+    return new ChecksAbsentKeysets();
   }
 
   /** Every encrypted attribute can be re-encrypted, and keeps keys in use. */

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.latchkey.fields.table.internal.ColumnChecks;
 import dev.latchkey.fields.table.internal.ColumnRoom;
 import dev.latchkey.fields.table.internal.DeclaredColumn;
+import dev.latchkey.fields.table.internal.ForeignRows;
 import dev.latchkey.fields.table.internal.KnownColumns;
 import dev.latchkey.fields.table.internal.TableColumn;
 import java.sql.Connection;
@@ -94,6 +95,7 @@ final class EncryptedTables {
             added.add(column);
           }
         });
+    ForeignRows.refuse(added, database);
     known.add(added, database);
     roots.stream().flatMap(EncryptedTables::types).forEach(used::add);
   }

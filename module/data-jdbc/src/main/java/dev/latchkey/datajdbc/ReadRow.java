@@ -1,6 +1,7 @@
 package dev.latchkey.datajdbc;
 
 import dev.latchkey.fields.table.internal.DeclaredColumn;
+import dev.latchkey.fields.table.internal.UnreadableRow;
 import dev.latchkey.fields.value.internal.StoredForm;
 import java.util.Collection;
 import java.util.List;
@@ -23,11 +24,18 @@ record ReadRow(RowDocument row, RelationalPersistentEntity<?> entity) {
 
   private void decrypt(String name, DeclaredColumn column) {
     Object stored = row.get(name);
-    if (stored instanceof byte[] bytes) {
-      row.put(name, column.cipher().read(bytes, StoredForm.of(bytes, column.form())));
-    } else if (stored != null) { // a driver has classes of its own for some types of text
-      row.put(name, column.cipher().fromText(stored.toString()));
+    if (stored != null) {
+      RelationalPersistentProperty key = entity.getIdProperty();
+      Object id =
+          key == null || key.isEntity() ? null : row.get(key.getColumnName().getReference());
+      row.put(name, UnreadableRow.read(stored, id, () -> decrypt(stored, column)));
     }
+  }
+
+  private static Object decrypt(Object stored, DeclaredColumn column) {
+    return stored instanceof byte[] bytes
+        ? column.cipher().read(bytes, StoredForm.of(bytes, column.form()))
+        : column.cipher().fromText(stored.toString()); // a driver has its own classes for some text
   }
 
   /** The same for the rows of its collections, which it contains with single query loading. */

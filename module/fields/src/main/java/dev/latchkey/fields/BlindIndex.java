@@ -98,6 +98,11 @@ public final class BlindIndex {
     }
   }
 
+  /** The name of its keyset. */
+  public String keyset() {
+    return keyset;
+  }
+
   private static byte[] normalized(Object plaintext, Normalization normalization) {
     return plaintext instanceof String
             || (plaintext instanceof Number && normalization == Normalization.NUMERIC)

@@ -1,5 +1,6 @@
 package dev.latchkey.fields;
 
+import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.value.internal.StoredForm;
 import dev.latchkey.key.internal.KeyIds;
 import dev.latchkey.key.live.Reencryptor;
@@ -51,7 +52,9 @@ record StoredIndexes(String keyset, KeysetRegistry keysets) implements Reencrypt
   @Override
   public byte[] reencrypt(byte[] index, byte[] computed) throws GeneralSecurityException {
     if (computed.length == 0) {
-      throw new GeneralSecurityException("The plaintext of the row cannot be read");
+      throw new GeneralSecurityException(
+          new LatchkeyException(
+              "the value of the row cannot be read, so it has no index", "Correct the value."));
     }
     return Arrays.equals(index, 0, index.length, computed, computed.length - SIZE, computed.length)
         ? index

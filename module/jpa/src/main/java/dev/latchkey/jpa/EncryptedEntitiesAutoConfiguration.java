@@ -1,5 +1,6 @@
 package dev.latchkey.jpa;
 
+import dev.latchkey.autoconfigure.key.internal.ChecksAbsentKeysets;
 import dev.latchkey.fields.BlindIndexes;
 import dev.latchkey.fields.FieldCipherAutoConfiguration;
 import dev.latchkey.fields.FieldCiphers;
@@ -69,6 +70,11 @@ public final class EncryptedEntitiesAutoConfiguration {
   @Bean
   SmartInitializingSingleton latchkeyEncryptedColumns() {
     return factories::check;
+  }
+
+  @Bean
+  static ChecksAbsentKeysets latchkeyEntityRowsCheck() {
+    return new ChecksAbsentKeysets();
   }
 
   /** Every encrypted attribute can be re-encrypted, and keeps keys in use. */

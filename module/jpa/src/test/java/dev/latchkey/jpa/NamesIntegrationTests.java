@@ -163,7 +163,10 @@ class NamesIntegrationTests {
 
   @Test
   void warnsOfATableThatWasWrittenWithOtherKeys(CapturedOutput output, @TempDir Path others) {
-    run(version(customers(2), others, Customer.class), application -> {});
+    run(
+        version(customers(2), others, Customer.class)
+            .withPropertyValues("latchkey.keysets.customers.create=despite-rows"),
+        application -> {});
 
     assertThat(output)
         .contains("customer.iban was written with other keys: none of 2 sampled rows decrypts");

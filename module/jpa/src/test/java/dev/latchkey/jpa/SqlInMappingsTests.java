@@ -277,9 +277,7 @@ class SqlInMappingsTests {
     @Formula("mail is null")
     boolean isAnonymous;
 
-    String phone;
-
-    @Formula("coalesce(mail, phone) is not null")
+    @Formula("coalesce(mail, concat(id, '')) is not null")
     boolean isReachable;
   }
 

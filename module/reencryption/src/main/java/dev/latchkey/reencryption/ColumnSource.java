@@ -31,7 +31,16 @@ record ColumnSource<I>(
 
   @Override
   public String what() {
-    return "rows of %s.%s".formatted(sql.table(), sql.column());
+    return what(sql.table(), sql.column());
+  }
+
+  static String what(String table, String column) {
+    return "rows of %s.%s".formatted(table, column);
+  }
+
+  @Override
+  public String table() {
+    return sql.table();
   }
 
   @Override

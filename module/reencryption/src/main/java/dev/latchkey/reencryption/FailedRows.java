@@ -1,6 +1,8 @@
 package dev.latchkey.reencryption;
 
 import dev.latchkey.LatchkeyException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -22,6 +24,8 @@ final class FailedRows<I> {
   private final Rows<I> rows;
   private final String keyset;
   private final Consumer<String> listener;
+  private final List<FailedRow> listed = new ArrayList<>();
+
   private long notDecrypted;
   private long notWritten;
 
@@ -33,6 +37,9 @@ final class FailedRows<I> {
 
   void notDecrypted(I id, Exception error) {
     String reason = reason(error);
+    list(
+        id,
+        reason == null ? "it does not decrypt with this keyset and its associated data" : reason);
     log(
         ++notDecrypted - LOGGED_NOT_DECRYPTED,
         "Cannot decrypt ID %s of the %s with keyset %s and its associated data%s"
@@ -41,6 +48,7 @@ final class FailedRows<I> {
 
   void withoutAssociatedData(I id, RuntimeException error) {
     String reason = reason(error);
+    list(id, reason == null ? "its associated data cannot be read" : reason);
     log(
         ++notDecrypted - LOGGED_NOT_DECRYPTED,
         "Cannot read the associated data of ID %s of the %s: %s"
@@ -49,9 +57,20 @@ final class FailedRows<I> {
   }
 
   void notWritten(I id, String reason) {
+    list(id, reason);
     log(
         ++notWritten - LOGGED_NOT_WRITTEN,
         "Cannot write ID %s of the %s: %s".formatted(rows.text(id), rows.what(), reason));
+  }
+
+  private void list(I id, String reason) {
+    if (listed.size() < DataProgress.LISTED) {
+      listed.add(new FailedRow(rows.position(rows.what(), id), rows.text(id), reason));
+    }
+  }
+
+  List<FailedRow> listed() {
+    return List.copyOf(listed);
   }
 
   private void log(long beyondLimit, String message) {

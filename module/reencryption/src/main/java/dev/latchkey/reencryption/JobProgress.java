@@ -2,6 +2,9 @@ package dev.latchkey.reencryption;
 
 import dev.latchkey.internal.DurationText;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param total how many rows there are; null if unknown
  * @param perSecond how many rows the instance reads per second
  * @param problem why it is interrupted, or null
+ * @param columns the same for each column; older versions do not store it
  */
 record JobProgress(
     @Nullable Position position,
@@ -20,12 +24,30 @@ record JobProgress(
     long failed,
     @Nullable Long total,
     long perSecond,
-    @Nullable String problem) {
+    @Nullable String problem,
+    List<DataProgress> columns) {
 
   static final JobProgress NONE = new JobProgress(null, false, 0, 0, 0, null, 0, null);
 
+  JobProgress {
+    columns = columns == null ? List.of() : List.copyOf(columns);
+  }
+
+  JobProgress(
+      @Nullable Position position,
+      boolean complete,
+      long read,
+      long reencrypted,
+      long failed,
+      @Nullable Long total,
+      long perSecond,
+      @Nullable String problem) {
+    this(position, complete, read, reencrypted, failed, total, perSecond, problem, List.of());
+  }
+
   JobProgress counted(@Nullable Long rows) {
-    return new JobProgress(position, false, read, reencrypted, failed, rows, perSecond, null);
+    return new JobProgress(
+        position, false, read, reencrypted, failed, rows, perSecond, null, columns);
   }
 
   JobProgress plus(Progress<?> more, Position reached, long rate) {
@@ -37,25 +59,52 @@ record JobProgress(
         failed + more.failed(),
         total,
         rate,
-        null);
+        null,
+        columns);
+  }
+
+  /** With more of one column. */
+  JobProgress plus(DataProgress more) {
+    Map<String, DataProgress> all = new LinkedHashMap<>();
+    columns.forEach(each -> all.put(each.name(), each));
+    all.merge(more.name(), more, DataProgress::plus);
+    return new JobProgress(
+        position,
+        complete,
+        read,
+        reencrypted,
+        failed,
+        total,
+        perSecond,
+        problem,
+        List.copyOf(all.values()));
   }
 
   /** For rows beyond the position, which are read again and counted then. */
   JobProgress plusReencrypted(Progress<?> more) {
     return new JobProgress(
-        position, false, read, reencrypted + more.reencrypted(), failed, total, perSecond, null);
+        position,
+        false,
+        read,
+        reencrypted + more.reencrypted(),
+        failed,
+        total,
+        perSecond,
+        null,
+        columns);
   }
 
   JobProgress at(Position reached) {
-    return new JobProgress(reached, false, read, reencrypted, failed, total, perSecond, null);
+    return new JobProgress(
+        reached, false, read, reencrypted, failed, total, perSecond, null, columns);
   }
 
   JobProgress completed() {
-    return new JobProgress(null, true, read, reencrypted, failed, read, perSecond, null);
+    return new JobProgress(null, true, read, reencrypted, failed, read, perSecond, null, columns);
   }
 
   JobProgress interrupted(String reason) {
-    return new JobProgress(position, false, read, reencrypted, failed, total, 0, reason);
+    return new JobProgress(position, false, read, reencrypted, failed, total, 0, reason, columns);
   }
 
   @Override

@@ -1,14 +1,19 @@
 package dev.latchkey.reencryption;
 
 import dev.latchkey.internal.JsonDocuments;
+import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus;
+import dev.latchkey.key.rotation.KeysetStatus.Reencryption.Failure;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -18,6 +23,8 @@ import tools.jackson.databind.json.JsonMapper;
  * @param instance the instance that has claimed it; null if any may
  * @param heartbeat how often that instance writes
  * @param scope what the progress refers to; null if a version that does not know it wrote last
+ * @param decrypts the names of the data that it decrypts; empty if it re-encrypts
+ * @param earlier the columns in which rows had failed when it was requested
  */
 record JobState(
     int format,
@@ -26,11 +33,16 @@ record JobState(
     @Nullable String instance,
     Duration heartbeat,
     JobProgress progress,
-    @Nullable Scope scope) {
+    @Nullable Scope scope,
+    List<String> decrypts,
+    List<DataProgress> earlier) {
 
   private static final JsonMapper JSON = new JsonMapper();
 
   private static final int FORMAT = 1;
+
+  /** That of an unfinished decryption, which an older version would resume by encrypting. */
+  private static final int DECRYPTING = 2;
 
   /** How many heartbeats may be missed until another instance takes over. */
   private static final int MISSED = 3;
@@ -43,21 +55,42 @@ record JobState(
     Objects.requireNonNull(startedAt);
     Objects.requireNonNull(heartbeat);
     Objects.requireNonNull(progress);
+    decrypts = decrypts == null ? List.of() : List.copyOf(decrypts);
+    earlier = earlier == null ? List.of() : List.copyOf(earlier);
+    format = decrypts.isEmpty() || progress.complete() ? FORMAT : DECRYPTING;
+  }
+
+  JobState(
+      int format,
+      String by,
+      Instant startedAt,
+      @Nullable String instance,
+      Duration heartbeat,
+      JobProgress progress,
+      @Nullable Scope scope) {
+    this(format, by, startedAt, instance, heartbeat, progress, scope, List.of(), List.of());
   }
 
   /**
    * What a re-encryption works on.
    *
-   * @param key the key that was active when it began
+   * @param key the key that was active when it began. A decryption keeps the key of the last
+   *     complete re-encryption, or has 0.
    * @param data a digest of the names of the data of the instance that began it
    * @param skipped the names of data that no instance has done for this request; null until an
    *     instance has done all of its own
+   * @param plain the names of the data that it leaves as plaintext
    */
-  record Scope(long key, String data, @Nullable List<String> skipped) {
+  record Scope(long key, String data, @Nullable List<String> skipped, List<String> plain) {
 
     Scope {
       Objects.requireNonNull(data);
       skipped = skipped == null ? null : List.copyOf(skipped);
+      plain = plain == null ? List.of() : List.copyOf(plain);
+    }
+
+    Scope(long key, String data, @Nullable List<String> skipped) {
+      this(key, data, skipped, List.of());
     }
   }
 
@@ -65,17 +98,52 @@ record JobState(
     return new JobState(FORMAT, by, now, null, Duration.ZERO, JobProgress.NONE, null);
   }
 
+  /** The same request, which remembers the failed rows of the previous one. */
+  JobState following(@Nullable JobState last) {
+    List<DataProgress> failed = last == null ? List.of() : last.failing();
+    return new JobState(
+        format, by, startedAt, instance, heartbeat, progress, scope, decrypts, failed);
+  }
+
+  /** The same request for a decryption, which does not change whether a re-encryption is due. */
+  JobState decrypting(List<String> names, @Nullable JobState last) {
+    Scope done =
+        last != null && last.progress.complete() && last.skipped().isEmpty() ? last.scope : null;
+    Scope own = new Scope(done == null ? 0 : done.key(), names.toString(), null, names);
+    return new JobState(format, by, startedAt, instance, heartbeat, progress, own, names, earlier);
+  }
+
+  boolean decryptsData() {
+    return !decrypts.isEmpty();
+  }
+
+  /** The columns with failed rows: those of this run, and those that it has not finished. */
+  List<DataProgress> failing() {
+    List<DataProgress> own =
+        progress.columns().stream()
+            .filter(each -> progress.complete() || each.failed() > 0)
+            .toList();
+    Set<String> judged = own.stream().map(DataProgress::name).collect(Collectors.toSet());
+    return Stream.concat(
+            own.stream(), earlier.stream().filter(each -> !judged.contains(each.name())))
+        .filter(each -> each.failed() > 0)
+        .toList();
+  }
+
   JobState claimedBy(@Nullable String claimant, Duration interval) {
-    return new JobState(format, by, startedAt, claimant, interval, progress, scope);
+    return new JobState(
+        format, by, startedAt, claimant, interval, progress, scope, decrypts, earlier);
   }
 
   JobState with(JobProgress reached) {
-    return new JobState(format, by, startedAt, instance, heartbeat, reached, scope);
+    return new JobState(
+        format, by, startedAt, instance, heartbeat, reached, scope, decrypts, earlier);
   }
 
   /** The same request, from the first row on. */
   JobState beginning(Scope next) {
-    return new JobState(format, by, startedAt, instance, heartbeat, JobProgress.NONE, next);
+    return new JobState(
+        format, by, startedAt, instance, heartbeat, JobProgress.NONE, next, decrypts, failing());
   }
 
   /** The same, after an instance that lacks some data has done all of its own. */
@@ -92,7 +160,9 @@ record JobState(
         instance,
         heartbeat,
         progress,
-        new Scope(scope.key(), scope.data(), still));
+        new Scope(scope.key(), scope.data(), still, scope.plain()),
+        decrypts,
+        earlier);
   }
 
   List<String> skipped() {
@@ -117,10 +187,10 @@ record JobState(
 
   /**
    * @param skipped the data that is still left out
-   * @param hasRotated whether another key has become active since it began
+   * @param hasChanged whether its key or the mode of a column has changed since it began
    */
-  KeysetStatus.Reencryption status(List<String> skipped, boolean hasRotated) {
-    boolean outdated = progress.complete() && hasRotated;
+  KeysetStatus.Reencryption status(List<String> skipped, boolean hasChanged) {
+    boolean outdated = progress.complete() && hasChanged;
     boolean waits = progress.complete() && !skipped.isEmpty();
     Position position = progress.position();
     Long total = progress.total();
@@ -136,8 +206,18 @@ record JobState(
         total == null || waits || outdated ? null : Math.max(0, total - progress.read()),
         progress.perSecond(),
         waits ? lacks(skipped) : progress.problem(),
-        scope == null ? null : Long.toString(scope.key()),
-        outdated);
+        scope == null || decryptsData() ? null : Long.toString(scope.key()),
+        outdated,
+        (decryptsData() ? KeyAction.DECRYPT : KeyAction.REENCRYPT).text(),
+        waits ? null : RowFigures.of(progress),
+        progress.columns().stream()
+            .flatMap(column -> column.failures().stream())
+            .map(row -> new Failure(row.place().data(), row.id(), row.reason()))
+            .toList(),
+        progress.columns().stream()
+            .flatMap(column -> column.triggers().stream())
+            .distinct()
+            .toList());
   }
 
   String write() {
@@ -155,6 +235,8 @@ record JobState(
 
   /** Whether it has a later format. Further fields alone change nothing that this version does. */
   static boolean isNewer(String content) {
-    return JSON.readTree(content).path("format").asInt(0) > FORMAT;
+    JsonNode stored = JSON.readTree(content);
+    return stored.path("format").asInt(0)
+        > (stored.path("decrypts").isEmpty() ? FORMAT : DECRYPTING);
   }
 }

@@ -108,21 +108,23 @@ final class JobTriggers {
   Optional<String> attention(@Nullable JobState last) {
     if (last != null && !last.progress().complete()) {
       return Optional.ofNullable(last.progress().problem())
-          .filter(problem -> automatic)
-          .map("the re-encryption is interrupted, and resumes later: %s"::formatted);
+          .filter(problem -> automatic || last.decryptsData())
+          .map(
+              problem ->
+                  "the %s is interrupted, and resumes later: %s"
+                      .formatted(last.decryptsData() ? "decryption" : "re-encryption", problem));
     }
     if (last != null && !skipped(last).isEmpty()) {
       return Optional.of(
           "the re-encryption is incomplete: %s.".formatted(JobState.lacks(skipped(last))));
     }
-    if (automatic) {
-      return last == null || last.progress().failed() == 0
-          ? Optional.empty()
-          : Optional.of(
-              "%s rows could not be re-encrypted. Repair the rows that the log of %s names, and send {\"action\": \"reencrypt\"}."
-                  .formatted(last.progress().failed(), last.instance()));
+    if (last != null && last.progress().failed() > 0 && last.failing().isEmpty()) {
+      return Optional.of( // of a version that stored no IDs
+          "%s rows could not be re-encrypted. Repair the rows that the log of %s names, and send {\"action\": \"reencrypt\"}."
+              .formatted(last.progress().failed(), last.instance()));
     }
-    return indexed && isNeeded(last)
+
+    return !automatic && indexed && isNeeded(last)
         ? Optional.of(
             "its index has not been computed again since key %s became active. Send {\"action\": \"reencrypt\"}."
                 .formatted(keyset.metadata().active().id()))

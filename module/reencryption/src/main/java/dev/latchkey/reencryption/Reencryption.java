@@ -212,6 +212,34 @@ public final class Reencryption<I> implements KeyReferences, KeyCensus {
     return reencryptor instanceof RoutedReencryptor values && values.acceptsPlaintext();
   }
 
+  boolean writesPlaintext() {
+    return reencryptor instanceof RoutedReencryptor values && values.writesPlaintext();
+  }
+
+  boolean decrypts() {
+    return reencryptor instanceof RoutedReencryptor values && values.decrypts();
+  }
+
+  /** The same rows, for a run that decrypts them. They must be {@link #writesPlaintext plain}. */
+  Reencryption<I> decrypting() {
+    return new Reencryption<>(
+        ((RoutedReencryptor) reencryptor).decrypting(), source, batch, null, progress -> {}, null);
+  }
+
+  String table() {
+    return source.table();
+  }
+
+  /** Whether a row is known to be deleted, or to need nothing from a run. */
+  @SuppressWarnings("unchecked") // stored with the same data
+  boolean isDone(Position row) {
+    I id = (I) row.id();
+    return id != null
+        && rows().stream()
+            .filter(rows -> rows.what().equals(row.data()))
+            .allMatch(rows -> start(rows, null).isDone(id));
+  }
+
   String keyset() {
     return reencryptor.keyset();
   }

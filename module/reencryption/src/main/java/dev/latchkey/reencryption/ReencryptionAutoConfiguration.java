@@ -5,6 +5,7 @@ import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import dev.latchkey.autoconfigure.key.internal.EveryBean;
 import dev.latchkey.follow.internal.Followers;
 import dev.latchkey.key.rotation.internal.RotationService;
+import dev.latchkey.reencryption.internal.UnfinishedRows;
 import dev.latchkey.store.Backend;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -54,6 +55,11 @@ public final class ReencryptionAutoConfiguration {
   ReencryptionRegistry latchkeyReencryptionRegistry(
       ReencryptionJobs jobs, ObjectProvider<Tenants> tenants) {
     return data -> jobs.add(data.withDefaultTenants(tenants::getIfAvailable));
+  }
+
+  @Bean
+  UnfinishedRows latchkeyUnfinishedRows(ReencryptionJobs jobs) {
+    return jobs::failedIn;
   }
 
   private static Map<String, Reencryption<?>> declared(ListableBeanFactory beans) {

@@ -16,11 +16,13 @@ import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.StoredDocument;
 import dev.latchkey.key.document.internal.CompanionDocuments;
 import dev.latchkey.key.rotation.KeysetStatus;
+import dev.latchkey.key.rotation.RotationRefusedException;
 import dev.latchkey.key.rotation.internal.data.DataReencryption;
 import dev.latchkey.key.rotation.internal.data.InstanceName;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -54,6 +56,8 @@ final class ReencryptionJob implements DataReencryption, Followed {
   private final Keyset keys;
   private final JobTriggers triggers;
   private final List<Reencryption<?>> data;
+  private final OpenFailures failures;
+
   private final KeysetStore keysets;
   private final KeysetStore documents;
   private final Duration interval;
@@ -85,6 +89,7 @@ final class ReencryptionJob implements DataReencryption, Followed {
     this.keys = keys;
     this.triggers = triggers;
     this.data = data;
+    this.failures = new OpenFailures(data);
     this.keysets = keysets;
     this.documents = new CompanionDocuments(keysets, ReencryptionDocument.KIND);
     this.interval = interval;
@@ -107,21 +112,96 @@ final class ReencryptionJob implements DataReencryption, Followed {
   }
 
   @Override
-  public synchronized void start(String by) {
-    if (work != null) {
-      return;
+  public void start(String by) {
+    request(by, List.of());
+  }
+
+  @Override
+  public void decrypt(String by) {
+    request(by, plain());
+  }
+
+  /**
+   * @param decrypts the data to decrypt; empty to re-encrypt
+   */
+  private synchronized void request(String by, List<String> decrypts) {
+    Stored found = work == null ? load() : stored;
+    if (found == null) {
+      claim(requested(by, decrypts, null), 0);
+    } else {
+      JobState last = found.state();
+      boolean isSame = !last.progress().complete() && last.decrypts().equals(decrypts);
+      if (isFree(found)) {
+        claim(isSame ? last : requested(by, decrypts, last), found.generation());
+      } else if (!isSame) {
+        throw new RotationRefusedException(
+            "Keyset %s: a %s is running"
+                .formatted(keyset.name(), last.decryptsData() ? "decryption" : "re-encryption"),
+            "Send the action again when that run is complete.",
+            null);
+      } // else an instance works on it
     }
-    Stored found = load();
-    if (found == null || found.state().progress().complete()) {
-      claim(JobState.requested(by, clock.instant()), found == null ? 0 : found.generation());
-    } else if (found.state().isClaimable(found.age())
-        || found.state().progress().problem() != null) { // the operator may have removed its cause
-      claim(found.state(), found.generation());
-    } // else another instance works on it
+
     Following engine = following;
     if (engine != null) {
       engine.start(heartbeat);
     }
+  }
+
+  /** After an interruption, the operator may have removed its cause. */
+  private boolean isFree(Stored found) {
+    JobProgress progress = found.state().progress();
+    return work == null
+        && (progress.complete()
+            || progress.problem() != null
+            || found.state().isClaimable(found.age()));
+  }
+
+  /** The first step comes a heartbeat after startup, and reports a failure of the store. */
+  private synchronized void lookEarly() {
+    try {
+      Stored ignored = looked || failure != null ? stored : load();
+    } catch (LatchkeyException ex) {
+      failure = ex;
+    }
+  }
+
+  private JobState requested(String by, List<String> decrypts, @Nullable JobState last) {
+    JobState next = JobState.requested(by, clock.instant()).following(last);
+    return decrypts.isEmpty() ? next : next.decrypting(decrypts, last);
+  }
+
+  /** The names of the data that this instance writes as plaintext. */
+  private List<String> plain() {
+    return data.stream()
+        .filter(Reencryption::writesPlaintext)
+        .map(Reencryption::what)
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  /** Whether this instance encrypts one of these columns. */
+  private boolean encryptsAnyOf(List<String> names) {
+    return data.stream().anyMatch(each -> names.contains(each.what()) && !each.writesPlaintext());
+  }
+
+  private boolean canWorkOn(JobState job) {
+    return plain().containsAll(job.decrypts());
+  }
+
+  /** How many rows of a column have failed, and are not known to be fixed. */
+  long failedIn(String name) {
+    if (!looked && names().contains(name)) {
+      lookEarly();
+    }
+    Stored known = stored;
+    return known == null
+        ? 0
+        : failures.of(known.state()).stream()
+            .filter(column -> column.name().equals(name))
+            .mapToLong(DataProgress::failed)
+            .sum();
   }
 
   @Override
@@ -135,15 +215,30 @@ final class ReencryptionJob implements DataReencryption, Followed {
     // only the report of the end establishes that nothing is left out
     JobState state =
         progress == null || progress.complete() ? known.state() : known.state().with(progress);
-    return state.status(triggers.skipped(state), triggers.precedesRotation(state));
+    JobState.Scope scope = state.scope();
+    return state.status(
+        triggers.skipped(state),
+        (!state.decryptsData() && triggers.precedesRotation(state))
+            || (scope != null && encryptsAnyOf(scope.plain())));
   }
 
   @Override
   public List<String> attention() {
     Stored known = stored;
-    return looked
-        ? triggers.attention(known == null ? null : known.state()).stream().toList()
-        : List.of();
+    JobState job = known == null ? null : known.state();
+    List<String> texts = new ArrayList<>();
+    if (job != null && !job.progress().complete() && !canWorkOn(job)) {
+      texts.add(
+          ("the decryption of the %s needs an instance with Plaintext.WRITE. To cancel it, stop"
+                  + " such instances and send {\"action\": \"reencrypt\"}.")
+              .formatted(String.join(", ", job.decrypts())));
+    } else if (looked) {
+      triggers.attention(job).ifPresent(texts::add);
+    }
+    if (job != null) {
+      failures.of(job).forEach(column -> texts.add(OpenFailures.attention(column)));
+    }
+    return texts;
   }
 
   @Override
@@ -170,6 +265,9 @@ final class ReencryptionJob implements DataReencryption, Followed {
     try {
       if (work == null) {
         resumeIfPossible();
+        if (work == null && stored != null) {
+          failures.check(stored.state());
+        }
       } else if (keys.isStoredIn(keysets)) {
         report(work);
       } else {
@@ -205,11 +303,13 @@ final class ReencryptionJob implements DataReencryption, Followed {
     }
     JobState last = found.state();
     if (!last.progress().complete()) {
-      return last.isClaimable(found.age()) ? Optional.of(last) : Optional.empty();
+      return last.isClaimable(found.age()) && canWorkOn(last)
+          ? Optional.of(last)
+          : Optional.empty();
     }
     return triggers
         .due(last, found.age())
-        .map(by -> JobState.requested(by, clock.instant()))
+        .map(by -> requested(by, List.of(), last))
         .or(() -> rest(last));
   }
 
@@ -224,7 +324,9 @@ final class ReencryptionJob implements DataReencryption, Followed {
   /** A position says that all before it is done, which holds only for the same data and key. */
   private JobState resumable(JobState state) {
     JobState.Scope scope = state.scope();
-    if (scope == null || !scope.data().equals(digest()) || triggers.precedesRotation(state)) {
+    if (scope == null
+        || (!state.decryptsData()
+            && (!scope.data().equals(digest()) || triggers.precedesRotation(state)))) {
       return state.beginning(scope(null));
     }
     Position position = state.progress().position();
@@ -238,11 +340,13 @@ final class ReencryptionJob implements DataReencryption, Followed {
   }
 
   private JobState.Scope scope(@Nullable List<String> skipped) {
-    return new JobState.Scope(keys.metadata().active().id(), digest(), skipped);
+    return new JobState.Scope(keys.metadata().active().id(), digest(), skipped, plain());
   }
 
   private String digest() {
-    return UUID.nameUUIDFromBytes((names() + " " + new TreeSet<>(keys.ownData())).getBytes(UTF_8))
+    String modes = plain().isEmpty() ? "" : " " + plain();
+    return UUID.nameUUIDFromBytes(
+            (names() + " " + new TreeSet<>(keys.ownData()) + modes).getBytes(UTF_8))
         .toString();
   }
 
@@ -259,16 +363,26 @@ final class ReencryptionJob implements DataReencryption, Followed {
     String instance = InstanceName.get();
     save(state.claimedBy(instance, heartbeat), generation);
     logger.info(
-        "{}: {} on {} (requested by {})",
+        "{}: {} on {} (requested by {}){}",
         description(),
         state.progress().read() == 0 ? "started" : "resumed after " + state.progress(),
         instance,
-        state.by());
-    ReencryptionWork next = new ReencryptionWork(data, state.progress());
+        state.by(),
+        state.decryptsData() ? ", to decrypt the " + String.join(", ", state.decrypts()) : "");
+    ReencryptionWork next =
+        new ReencryptionWork(
+            state.decryptsData() ? decrypting(state.decrypts()) : data, state.progress());
     Thread thread = DaemonThreads.named("latchkey-reencrypt").newThread(() -> run(next));
     work = next;
     worker = thread;
     thread.start();
+  }
+
+  private List<Reencryption<?>> decrypting(List<String> names) {
+    return data.stream()
+        .filter(each -> each.writesPlaintext() && names.contains(each.what()))
+        .<Reencryption<?>>map(Reencryption::decrypting)
+        .toList();
   }
 
   private void run(ReencryptionWork next) {
@@ -315,7 +429,7 @@ final class ReencryptionJob implements DataReencryption, Followed {
    * If the keyset has rotated meanwhile, the first rows need it again: any instance starts over.
    */
   private JobState reached(JobState state, JobProgress progress) {
-    if (!progress.complete()) {
+    if (!progress.complete() || state.decryptsData()) {
       return state.with(progress);
     }
     return triggers.precedesRotation(state)
@@ -383,8 +497,12 @@ final class ReencryptionJob implements DataReencryption, Followed {
 
   private void accept(Stored next) {
     if (isNewEnd(next)) {
+      failures.expire();
       triggers.completed();
       keys.reencrypted();
+      if (looked) {
+        keys.rowsRead();
+      }
     }
     stored = next;
     looked = true;

@@ -89,11 +89,23 @@ final class ReencryptionJobs implements SmartInitializingSingleton, SmartLifecyc
     }
   }
 
+  /** An index belongs to the runs of two keysets. */
+  long failedIn(String table, String column) {
+    String name = ColumnSource.what(table, column);
+    return jobs.stream().mapToLong(job -> job.failedIn(name)).max().orElse(0);
+  }
+
   private void count(Reencryption<?> data, @Nullable String bean) {
     rotation.addReferences(
         data.keyset(),
         new ReferenceSource(
-            data, bean, true, data::hasUniqueConstraint, data.acceptsPlaintext(), data.isColumn()));
+            data,
+            bean,
+            true,
+            data::hasUniqueConstraint,
+            data.acceptsPlaintext(),
+            data.writesPlaintext(),
+            data.isColumn()));
   }
 
   /** Data that is only named by {@link Reencryption#after} needs its keys, too. */

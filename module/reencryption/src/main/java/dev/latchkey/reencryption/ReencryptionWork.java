@@ -80,17 +80,37 @@ final class ReencryptionWork implements Runnable {
     progress = progress.interrupted(String.valueOf(reason));
   }
 
-  /** Null if it is unknown. */
-  private static @Nullable Long total(List<Part<?>> parts) {
-    long total = 0;
+  /** Lists all columns, with the numbers of their rows if those are known. */
+  private static JobProgress counted(JobProgress progress, List<Part<?>> parts) {
+    JobProgress all = progress;
+    boolean isNew = progress.columns().isEmpty();
+    Long total = 0L;
     for (Part<?> each : parts) {
-      OptionalLong rows = each.rows.totalIfKnown();
-      if (rows.isEmpty()) {
-        return null;
+      OptionalLong rows = total == null ? OptionalLong.empty() : each.rows.totalIfKnown();
+      total = total != null && rows.isPresent() ? Long.valueOf(total + rows.getAsLong()) : null;
+      if (isNew) {
+        all = all.plus(DataProgress.of(each.data, rows.isPresent() ? rows.getAsLong() : null));
       }
-      total += rows.getAsLong();
     }
-    return total;
+    return all.counted(total);
+  }
+
+  /** They are only reported, so a failure does not interrupt the run. */
+  private static List<String> triggers(Rows<?> rows) {
+    try {
+      List<String> names = rows.triggers();
+      if (!names.isEmpty()) {
+        logger.warn(
+            "Updates of the {} fire these triggers: {}. If a trigger copies rows, the copies keep"
+                + " plaintext or older keys, and are not counted",
+            rows.what(),
+            String.join(", ", names));
+      }
+      return names;
+    } catch (RuntimeException ex) {
+      logger.warn("The triggers of the {} are unknown: {}", rows.what(), ex.getClass().getName());
+      return List.of();
+    }
   }
 
   /**
@@ -133,7 +153,7 @@ final class ReencryptionWork implements Runnable {
       failed = new FailedParts(null);
     }
     if (progress.total() == null) {
-      progress = progress.counted(total(parts));
+      progress = counted(progress, parts);
     }
     for (int i = Math.max(0, last); i < parts.size(); i++) {
       if (!attempt(parts, i, i == last && reached != null ? reached.id() : null)) {
@@ -192,25 +212,25 @@ final class ReencryptionWork implements Runnable {
       progress = progress.at(FROM_THE_START);
     }
     JobProgress before = progress;
+    DataProgress column = DataProgress.of(part.data, 0L);
+    List<String> triggers = triggers(part.rows);
     return part.data
         .finish(
             run,
             more -> {
-              Position reached = hidden == null ? position(part, more.position()) : FROM_THE_START;
+              Position reached =
+                  hidden == null ? part.rows.position(part.name, more.position()) : FROM_THE_START;
               progress =
                   failed.first() == null
-                      ? before.plus(more, reached, rate(before.read() + more.read()))
+                      ? before
+                          .plus(more, reached, rate(before.read() + more.read()))
+                          .plus(column.reached(more, run.failures(), triggers))
                       : before.plusReencrypted(more);
               if (stopped) {
                 Thread.currentThread().interrupt();
               }
             })
         .complete();
-  }
-
-  /** An ID that is the column's own value may be plaintext, so it is not stored. */
-  private static <I> Position position(Part<I> part, @Nullable I id) {
-    return Position.of(part.name, id != null && id.equals(part.rows.printable(id)) ? id : null);
   }
 
   /**

@@ -19,6 +19,11 @@ interface RowSource<I> {
   /** Plural noun for messages. */
   String what();
 
+  /** The same for all columns of a table. */
+  default String table() {
+    return what();
+  }
+
   /** The rows of each tenant that exists now; without tenants, all of them. */
   List<? extends Rows<I>> rows();
 

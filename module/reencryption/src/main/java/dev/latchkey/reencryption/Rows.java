@@ -47,7 +47,7 @@ interface Rows<I> {
 
   OptionalLong total();
 
-  /** The same for a display of progress, which is no reason to interrupt a run. */
+  /** The same for a display of progress, whose failure must not interrupt a run. */
   default OptionalLong totalIfKnown() {
     try {
       return total();
@@ -55,6 +55,21 @@ interface Rows<I> {
       LoggerFactory.getLogger(Reencryption.class).debug("The number of {} is unknown", what(), ex);
       return OptionalLong.empty();
     }
+  }
+
+  /** The rows with an ID; empty if they cannot be looked up. */
+  default Optional<Iterator<StoredRow<I>>> withId(I id) {
+    return Optional.empty();
+  }
+
+  /** The names of the triggers that a replacement fires. */
+  default List<String> triggers() {
+    return List.of();
+  }
+
+  /** Where a row is. An ID that is the column's own value may be plaintext, so it is left out. */
+  default Position position(String name, @Nullable I id) {
+    return Position.of(name, id != null && id.equals(printable(id)) ? id : null);
   }
 
   /** The re-encryptor for these rows, if it depends on their database. */
@@ -118,6 +133,18 @@ interface Rows<I> {
     @Override
     public Object printable(I id) {
       return column.printable(id);
+    }
+
+    @Override
+    public Optional<Iterator<StoredRow<I>>> withId(I id) {
+      return Optional.of(Pages.withId(column, id, associatedData));
+    }
+
+    @Override
+    public List<String> triggers() {
+      return column.updateTriggers().stream()
+          .map(name -> name + " on " + column.sql().table())
+          .toList();
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.latchkey.reencryption;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.live.Reencryptor;
+import dev.latchkey.reencryption.internal.RoutedReencryptor;
 import dev.latchkey.reencryption.internal.sql.StoredRow;
 import dev.latchkey.reencryption.internal.sql.StoredRow.Change;
 import java.security.GeneralSecurityException;
@@ -54,6 +55,32 @@ final class Run<I> {
   /** Why there may be more rows than this run reaches, or null. */
   @Nullable LatchkeyException hidden() {
     return hidden;
+  }
+
+  /** The first rows that have failed so far. */
+  List<FailedRow> failures() {
+    return failed.listed();
+  }
+
+  /** Whether a row is known to be deleted or to need nothing. Writes nothing. */
+  boolean isDone(I id) {
+    Iterator<StoredRow<I>> found = rows.withId(id).orElse(null);
+    if (found == null) {
+      return false;
+    }
+    if (!found.hasNext()) {
+      return hidden == null;
+    }
+    StoredRow<I> row = found.next();
+    try {
+      return !row.isObsolete()
+          && (!reencryptor.needsReencryption(row.bytes())
+              || (row.failure() == null
+                  && Arrays.equals(
+                      row.bytes(), reencryptor.reencrypt(row.bytes(), row.associatedData()))));
+    } catch (GeneralSecurityException ex) {
+      return false;
+    }
   }
 
   /** Goes through the visible rows, until they end or the thread is interrupted. */
@@ -142,14 +169,16 @@ final class Run<I> {
   }
 
   private void log(String how, String rest) {
+    boolean decrypts = reencryptor instanceof RoutedReencryptor values && values.decrypts();
     logger.info(
-        "Re-encryption of the {} with keyset {}, {}: {} read, {} re-encrypted, {} changed in the"
-            + " meantime, {}{}",
+        "{} of the {} with keyset {}, {}: {} read, {} {}, {} changed in the meantime, {}{}",
+        decrypts ? "Decryption" : "Re-encryption",
         rows.what(),
         reencryptor.keyset(),
         how,
         read,
         reencrypted,
+        decrypts ? "decrypted" : "re-encrypted",
         overtaken,
         failed,
         rest);

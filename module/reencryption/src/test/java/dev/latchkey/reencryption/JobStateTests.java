@@ -37,4 +37,16 @@ class JobStateTests {
       assertThatThrownBy(() -> JobState.read(each)).isInstanceOf(JacksonException.class);
     }
   }
+
+  /** Released versions refuse a format above 1, and resume any other unfinished job. */
+  @Test
+  void hasANewerFormatOnlyWhileItDecrypts() {
+    JobState running = JobState.requested("alice", Instant.EPOCH).decrypting(List.of("rows"), null);
+    JobState done = running.with(JobProgress.NONE.completed());
+
+    assertThat(running.write()).contains("\"format\":2");
+    assertThat(JobState.isNewer(running.write())).isFalse();
+    assertThat(JobState.read(running.write())).isEqualTo(running);
+    assertThat(done.write()).contains("\"format\":1", "\"key\":0");
+  }
 }

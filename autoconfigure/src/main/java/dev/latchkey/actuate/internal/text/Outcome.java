@@ -44,6 +44,9 @@ public final class Outcome {
       case REENCRYPT ->
           "The data of keyset %s is being re-encrypted with key %s, in the background."
               .formatted(keyset, active);
+      case DECRYPT ->
+          "The columns of keyset %s that are written as plaintext are being decrypted, in the background."
+              .formatted(keyset);
       case FORGET -> "Keyset %s no longer waits for a count of %s.".formatted(keyset, subject);
       case REWRAP ->
           "Keyset %s is encrypted with the newest version of its key-encryption key."

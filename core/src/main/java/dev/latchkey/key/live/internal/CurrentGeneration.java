@@ -24,6 +24,9 @@ final class CurrentGeneration {
 
   Generation get() {
     Generation generation = current;
+    if (generation == null && unknownKey.getAsBoolean()) {
+      generation = current; // its creation has waited for this first use
+    }
     if (generation == null) {
       throw new IllegalStateException(
           "This keyset is not loaded yet: use it after the application context has started");

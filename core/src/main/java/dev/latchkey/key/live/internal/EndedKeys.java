@@ -80,6 +80,23 @@ final class EndedKeys {
             .formatted(keyId, state == null ? "this keyset does not have" : "is DESTROYED"));
   }
 
+  /** A search that misses rows does not fail, so such a finding does not expire. */
+  Map<Long, String> lostIndexes(KeysetMetadata metadata) {
+    Loss last = loss;
+    return last == null || lossOf(metadata, last.key()).isEmpty()
+        ? Map.of()
+        : Map.of(
+            last.key(),
+            ("stored indexes name key %s, which this keyset does not have. A search misses their"
+                    + " rows, and a unique constraint accepts their values again. Send"
+                    + " \"reencrypt\" to compute them again")
+                .formatted(last.key()));
+  }
+
+  void forgetLoss() {
+    loss = null;
+  }
+
   /** The recent failures that an action would end, by key. */
   Map<Long, String> recent(KeysetMetadata metadata) {
     long now = nanoTime.getAsLong();

@@ -24,7 +24,6 @@ final class KeysetReencryptor implements Reencryptor {
     this.keyset = keyset;
     this.live = live;
     this.reencryption = reencryption(keyset, live);
-    long ignored = primaryKeyId(); // fails early if its ciphertexts carry no id
   }
 
   private static Reencryption reencryption(String keyset, LiveKeyset live) {

@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 public final class KeysetRegistry {
 
   private final Map<String, Entry> entries;
+  private final AbsentKeysets absent = new AbsentKeysets();
+
   private volatile Predicate<String> unknownKey = name -> false;
 
   public KeysetRegistry(Map<String, PrimitiveFamily> families) {
@@ -44,7 +46,7 @@ public final class KeysetRegistry {
                     new LiveKeyset(
                         family,
                         access.getOrDefault(name, KeysetAccess.OWN).interfaces(family),
-                        () -> unknownKey.test(name),
+                        () -> absent.create(name) || unknownKey.test(name),
                         keyId -> failed(name, keyId)),
                     new EndedKeys(name, System::nanoTime))));
     this.entries = Collections.unmodifiableMap(named);
@@ -77,7 +79,16 @@ public final class KeysetRegistry {
    * @throws IllegalStateException if it has not been loaded yet
    */
   public Reencryptor reencryptor(String name) {
-    return new KeysetReencryptor(name, entry(name).live);
+    Reencryptor reencryptor = new KeysetReencryptor(name, entry(name).live);
+    if (!absent.contains(name)) {
+      long ignored = reencryptor.primaryKeyId(); // fails early if its ciphertexts carry no id
+    }
+    return reencryptor;
+  }
+
+  /** The keysets whose creation waits until they are used, or until startup ends. */
+  public AbsentKeysets absent() {
+    return absent;
   }
 
   /**
@@ -88,6 +99,10 @@ public final class KeysetRegistry {
    */
   public KeysetSnapshot snapshot(String name) {
     KeysetSnapshot snapshot = entry(name).snapshot;
+    if (snapshot == null) {
+      absent.create(name);
+      snapshot = entry(name).snapshot;
+    }
     if (snapshot == null) {
       throw new IllegalStateException("Keyset %s is not loaded".formatted(name));
     }
@@ -143,7 +158,16 @@ public final class KeysetRegistry {
    * the remedy, by key. To reject old signatures and tokens is what those states are for.
    */
   public Map<Long, String> rejections(String name) {
-    return encrypts(name) ? entry(name).ended.recent(snapshot(name).metadata()) : Map.of();
+    return encrypts(name)
+        ? entry(name).ended.recent(snapshot(name).metadata())
+        : entry(name).ended.lostIndexes(snapshot(name).metadata());
+  }
+
+  /** Notes that a run has computed all stored indexes of a keyset again. */
+  public void indexesComputed(String name) {
+    if (!encrypts(name)) {
+      entry(name).ended.forgetLoss();
+    }
   }
 
   public boolean encrypts(String name) {
@@ -152,8 +176,9 @@ public final class KeysetRegistry {
   }
 
   /**
-   * Notes that a ciphertext from the application's own storage did not decrypt. Unlike one that a
-   * client may have sent, it is among the {@link #rejections} if its key is destroyed or unknown.
+   * Notes an index, or a ciphertext that did not decrypt, in the application's own storage. Unlike
+   * one that a client may have sent, it is among the {@link #rejections} if its key is destroyed or
+   * unknown.
    */
   public void storedDataFailed(String name, byte[] ciphertext) {
     long id = KeyIds.ofPrefix(ciphertext);

@@ -87,11 +87,17 @@ final class FollowedKeyset {
 
   /** What is held; available from startup on. */
   Held held() {
+    if (held == null) {
+      registry.absent().create(name());
+    }
     return Objects.requireNonNull(held, "open() comes first");
   }
 
   /** What is held, except that no key comes back that this instance knew as destroyed. */
   KeysetSnapshot inUse() {
+    if (inUse == null) {
+      registry.absent().create(name());
+    }
     return Objects.requireNonNull(inUse, "open() comes first");
   }
 

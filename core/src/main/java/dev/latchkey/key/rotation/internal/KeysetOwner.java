@@ -103,6 +103,7 @@ public final class KeysetOwner implements Rotator {
             () -> keyset.held().snapshot(),
             documents,
             clock);
+    data.onRowsRead(() -> registry.indexesComputed(definition.id().name()));
     destroyer = new KeyDestroyer(keyset, writer, erasure, events, clock);
     oldGenerations = new OldGenerations(keyset, writer, erasure);
     rewrapper = new Rewrapper(keyset, writer, repository, keyEncryptionKeys, events, clock);
@@ -279,6 +280,10 @@ public final class KeysetOwner implements Rotator {
           case REENCRYPT -> {
             keyset.follow(); // refuses after a rollback
             data.reencrypt(by);
+          }
+          case DECRYPT -> {
+            keyset.follow();
+            note = Optional.of(data.decrypt(force, by));
           }
           case RESTORE -> {
             note = restorer.restore(force);

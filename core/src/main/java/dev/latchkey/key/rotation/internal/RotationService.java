@@ -23,6 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -77,6 +78,14 @@ public final class RotationService implements RotationStatus {
    *     that an operator can fix it in one go
    */
   public void open(Executor executor) {
+    open(executor, name -> false);
+  }
+
+  /**
+   * The same, but leaves some keysets that never existed to {@link #createAbsent}, or to their
+   * first use.
+   */
+  public void open(Executor executor, Predicate<String> waits) {
     Set<Rotator> absent = ConcurrentHashMap.newKeySet();
     inParallel(
         executor,
@@ -86,8 +95,21 @@ public final class RotationService implements RotationStatus {
             absent.add(rotator);
           }
         });
-    inParallel(executor, owners().stream().filter(absent::contains).toList(), KeysetOwner::open);
-    inParallel(executor, owners(), KeysetOwner::publish);
+    List<KeysetOwner> now = new ArrayList<>(owners());
+    for (KeysetOwner each : owners()) {
+      if (absent.contains(each) && waits.test(each.name())) {
+        registry.absent().add(each.name(), each::openExisting, each::open);
+        now.remove(each);
+      }
+    }
+    inParallel(executor, now.stream().filter(absent::contains).toList(), KeysetOwner::open);
+    inParallel(executor, now, KeysetOwner::publish);
+  }
+
+  /** Creates the keysets whose creation has waited. */
+  public void createAbsent(Executor executor) {
+    List<String> names = rotators.keySet().stream().filter(registry.absent()::contains).toList();
+    inParallel(executor, names, registry.absent()::create);
   }
 
   private static <T> void inParallel(Executor executor, Collection<T> rotators, Consumer<T> task) {

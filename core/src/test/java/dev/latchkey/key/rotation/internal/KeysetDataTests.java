@@ -349,7 +349,7 @@ class KeysetDataTests {
   }
 
   private static ReferenceSource column(Rows rows) {
-    return new ReferenceSource(rows, null, true, () -> false, false, true);
+    return new ReferenceSource(rows, null, true, () -> false, false, false, true);
   }
 
   private void register(String name) {

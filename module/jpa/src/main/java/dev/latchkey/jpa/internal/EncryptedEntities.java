@@ -95,6 +95,7 @@ public final class EncryptedEntities implements Integrator {
       attributes.bulk().add(entity.getEntityName(), names, mapped.writtenBy(entity));
     }
     EncryptedFactory encrypted = new EncryptedFactory(factory, mapped.stored(), mapped.readable());
+    encrypted.checkAbsentKeysets();
     new TriggerGuard(metadata, mapped).register(listeners);
     if (ActionGrouping.interpret(factory.getProperties()).databaseAction() == Action.VALIDATE) {
       encrypted

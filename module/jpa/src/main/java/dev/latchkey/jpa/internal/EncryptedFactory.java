@@ -3,9 +3,12 @@ package dev.latchkey.jpa.internal;
 import static java.util.Objects.requireNonNull;
 
 import dev.latchkey.fields.table.internal.ColumnChecks;
+import dev.latchkey.fields.table.internal.ForeignRows;
 import dev.latchkey.fields.table.internal.TableColumn;
 import java.util.List;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
+import org.hibernate.tool.schema.Action;
+import org.hibernate.tool.schema.spi.SchemaManagementToolCoordinator.ActionGrouping;
 
 /**
  * A session factory with encrypted attributes.
@@ -20,6 +23,14 @@ record EncryptedFactory(
     requireNonNull(EncryptedAttributes.of(factory))
         .bulk()
         .observe(ColumnChecks.checkDefinitions(stored, FactoryDataSource.of(factory)));
+  }
+
+  /** Before anything uses a key. Rows that Hibernate is about to drop need none. */
+  void checkAbsentKeysets() {
+    Action action = ActionGrouping.interpret(factory.getProperties()).databaseAction();
+    if (action != Action.CREATE && action != Action.CREATE_DROP) {
+      ForeignRows.refuse(readable, FactoryDataSource.of(factory));
+    }
   }
 
   void checkRows() {

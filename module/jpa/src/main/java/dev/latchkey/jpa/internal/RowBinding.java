@@ -1,6 +1,7 @@
 package dev.latchkey.jpa.internal;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.fields.table.internal.UnreadableRow;
 import dev.latchkey.fields.value.internal.StoredForm;
 import dev.latchkey.fields.value.internal.ValueCipher;
 import java.util.Collections;
@@ -253,6 +254,16 @@ final class RowBinding implements PreInsertEventListener, PreUpdateEventListener
   }
 
   private static Object open(
+      Bound bound,
+      RowValue.Stored read,
+      EntityPersister persister,
+      @Nullable Object id,
+      @Nullable Object[] state) {
+    return UnreadableRow.read(
+        read.stored(), id, () -> openAsStored(bound, read, persister, id, state));
+  }
+
+  private static Object openAsStored(
       Bound bound,
       RowValue.Stored read,
       EntityPersister persister,

@@ -12,4 +12,17 @@ public interface RoutedReencryptor extends Reencryptor {
   default boolean acceptsPlaintext() {
     return false;
   }
+
+  /** Whether the application stores new values without encrypting them. */
+  default boolean writesPlaintext() {
+    return false;
+  }
+
+  /** Replaces ciphertexts with their plaintext. Only for values that are written as plaintext. */
+  RoutedReencryptor decrypting();
+
+  /** Whether this is the {@link #decrypting} variant. */
+  default boolean decrypts() {
+    return false;
+  }
 }

@@ -19,6 +19,15 @@ public interface DataReencryption {
    */
   void start(String by);
 
+  /**
+   * The same for a run that decrypts the data which is written as plaintext.
+   *
+   * @throws LatchkeyException also if a re-encryption is running
+   */
+  default void decrypt(String by) {
+    throw new LatchkeyException("This data cannot be decrypted", "Decrypt it with your own code.");
+  }
+
   /** The progress, as far as this instance knows; null if it was never requested. */
   KeysetStatus.@Nullable Reencryption status();
 
@@ -65,6 +74,9 @@ public interface DataReencryption {
 
     /** Called when an instance has completed a re-encryption, so that keys are counted again. */
     void reencrypted();
+
+    /** Called when a run that this instance has followed has read all rows. */
+    default void rowsRead() {}
 
     /** Counts the data in the background, so that the status shows what each key has. */
     default void countSoon() {}

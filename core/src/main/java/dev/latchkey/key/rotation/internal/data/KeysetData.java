@@ -49,6 +49,8 @@ public final class KeysetData implements DataReencryption.Keyset {
   private volatile @Nullable DataReencryption reencryption;
   private volatile Runnable counter = () -> {};
 
+  private volatile Runnable afterRun = () -> {};
+
   /**
    * Creates it without any data.
    *
@@ -111,7 +113,10 @@ public final class KeysetData implements DataReencryption.Keyset {
   /** The data of this instance, for the status. */
   public List<KeysetStatus.Data> status() {
     return references.listed().values().stream()
-        .map(it -> new KeysetStatus.Data(it.name(), it.unique() != null, it.acceptsPlaintext()))
+        .map(
+            it ->
+                new KeysetStatus.Data(
+                    it.name(), it.unique() != null, it.acceptsPlaintext(), it.writesPlaintext()))
         .toList();
   }
 
@@ -198,6 +203,39 @@ public final class KeysetData implements DataReencryption.Keyset {
     job.start(by);
   }
 
+  /**
+   * Starts to decrypt the data that is written as plaintext, and no other data.
+   *
+   * @return the risk of doing so
+   */
+  public String decrypt(boolean force, String by) {
+    DataReencryption job = reencryption;
+    String names = String.join(", ", writtenAsPlaintext());
+    if (job == null || names.isEmpty()) {
+      throw new Block(
+              "no column is written as plaintext on this instance",
+              "Deploy the column with Plaintext.WRITE on all instances first.")
+          .refusal(keyset);
+    }
+    if (!force) {
+      throw new Block(
+              "this would store the %s as plaintext".formatted(names),
+              "If all instances run with Plaintext.WRITE, send \"force\": true.")
+          .refusal(keyset);
+    }
+    job.decrypt(by);
+    return ("Keyset %s: the database, its logs and its backups get the %s as plaintext. An"
+            + " instance without Plaintext.WRITE still encrypts the rows that it saves")
+        .formatted(keyset.name(), names);
+  }
+
+  private List<String> writtenAsPlaintext() {
+    return references.listed().values().stream()
+        .filter(ReferenceSource::writesPlaintext)
+        .map(ReferenceSource::name)
+        .toList();
+  }
+
   private void referencesRemain(long key) {
     DataReencryption job = reencryption;
     if (job != null) {
@@ -236,6 +274,12 @@ public final class KeysetData implements DataReencryption.Keyset {
     List<String> texts = new ArrayList<>();
     registered.attention().ifPresent(texts::add);
     uniqueness.attention().ifPresent(texts::add);
+    for (String name : writtenAsPlaintext()) {
+      texts.add(
+          ("the %s are written as plaintext. When all instances run with Plaintext.WRITE, continue"
+                  + " with Plaintext.ACCEPT, or send \"decrypt\" to stop encrypting them.")
+              .formatted(name));
+    }
     for (KeyMetadata key : metadata().keys()) {
       references.last(key.id()).flatMap(found -> attention(key, found)).ifPresent(texts::add);
     }
@@ -308,5 +352,15 @@ public final class KeysetData implements DataReencryption.Keyset {
   @Override
   public void reencrypted() {
     references.expire();
+  }
+
+  /** Sets what {@link #rowsRead()} does. */
+  public void onRowsRead(Runnable listener) {
+    afterRun = listener;
+  }
+
+  @Override
+  public void rowsRead() {
+    afterRun.run();
   }
 }

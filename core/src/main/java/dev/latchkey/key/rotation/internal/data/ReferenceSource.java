@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param unique asks the database whether the data has a unique constraint; null for data that
  *     Latchkey does not re-encrypt
  * @param acceptsPlaintext whether values that are not encrypted are read from it
+ * @param writesPlaintext whether new values are stored in it without encryption
  * @param isColumn whether a database counts it, so that a count for the status alone is affordable
  */
 public record ReferenceSource(
@@ -20,6 +21,7 @@ public record ReferenceSource(
     boolean listed,
     @Nullable BooleanSupplier unique,
     boolean acceptsPlaintext,
+    boolean writesPlaintext,
     boolean isColumn) {
 
   /** Data that is not a column, and holds no plaintext. */
@@ -28,7 +30,7 @@ public record ReferenceSource(
       @Nullable String bean,
       boolean listed,
       @Nullable BooleanSupplier unique) {
-    this(counter, bean, listed, unique, false, false);
+    this(counter, bean, listed, unique, false, false, false);
   }
 
   /** The same after every restart. The bean tells lambdas apart, which all say "references". */

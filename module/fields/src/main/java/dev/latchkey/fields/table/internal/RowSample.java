@@ -6,6 +6,9 @@ import static java.util.stream.Collectors.joining;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.value.internal.StoredForm;
 import dev.latchkey.fields.value.internal.ValueCipher;
+import dev.latchkey.key.KeyState;
+import dev.latchkey.key.internal.KeyIds;
+import dev.latchkey.key.live.internal.KeysetRegistry;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -34,6 +37,7 @@ final class RowSample {
   private int unopened;
   private int unreadable;
   private int unindexed;
+  private int indexedWithUnknownKeys;
   private int ofUnknownKeys;
   private @Nullable String problem;
 
@@ -78,14 +82,25 @@ final class RowSample {
           column,
           first.problem);
     }
-    if (first.unindexed > 0) {
+    TableColumn.Index index = column.index();
+    if (index != null && first.indexedWithUnknownKeys > 0) {
+      logger.warn(
+          "{} of {} sampled rows of {} have a blind index of a key that keyset {} does not have. A"
+              + " search misses them, and a unique constraint accepts their values again. Send"
+              + " \"reencrypt\" to that keyset",
+          first.indexedWithUnknownKeys,
+          first.read,
+          column,
+          index.index().keyset());
+    }
+    if (index != null && first.unindexed > 0 && !column.declared().cipher().writesPlaintext()) {
       logger.warn(
           "{} of {} sampled rows of {} have no blind index yet. A search misses them, and a unique"
               + " constraint on the index does not see them. Send \"reencrypt\" to keyset {}",
           first.unindexed,
           first.read,
           column,
-          column.declared().keysets().get(0).keyset());
+          index.index().keyset());
     }
   }
 
@@ -99,22 +114,53 @@ final class RowSample {
     String sql =
         "select %s from %s where %s %s"
             .formatted(selected, column.table(), column.name(), condition);
+    read(
+        sql,
+        rows,
+        connection,
+        row -> {
+          if (index != null) {
+            sample.takeIndex(row.getBytes(1), index.index().keyset());
+          }
+          sample.take(requireNonNull(column.stored(row)), column.cipher(row));
+        });
+    return sample;
+  }
+
+  interface Visitor {
+    void visit(ResultSet row) throws SQLException;
+  }
+
+  /** Reads the first rows of a query, for a short time at most. */
+  static void read(String sql, int rows, Connection connection, Visitor visitor)
+      throws SQLException {
     try (Statement query = connection.createStatement()) {
       int timeout = query.getQueryTimeout();
       query.setMaxRows(rows);
       query.setQueryTimeout(TIMEOUT_SECONDS);
       try (ResultSet row = query.executeQuery(sql)) {
         while (row.next()) {
-          if (index != null && row.getObject(1) == null) {
-            sample.unindexed++;
-          }
-          sample.take(requireNonNull(column.stored(row)), column.cipher(row));
+          visitor.visit(row);
         }
       } finally {
         query.setQueryTimeout(timeout); // a driver may keep it for the session
       }
     }
-    return sample;
+  }
+
+  private void takeIndex(byte @Nullable [] index, String keyset) {
+    if (index == null) {
+      unindexed++;
+      return;
+    }
+    KeysetRegistry registry = column.declared().keysets().get(0).registry();
+    long key = KeyIds.ofPrefix(index);
+    if (key != KeyIds.NONE
+        && registry.snapshot(keyset).metadata().state(key).orElse(KeyState.DESTROYED)
+            == KeyState.DESTROYED) {
+      indexedWithUnknownKeys++;
+      registry.storedDataFailed(keyset, index);
+    }
   }
 
   private void take(byte[] stored, ValueCipher<Object> cipher) {

@@ -46,6 +46,11 @@ public final class ColumnKeys {
     return isUse ? aead : uncounted;
   }
 
+  /** All keysets of the application. */
+  public KeysetRegistry registry() {
+    return keysets;
+  }
+
   Reencryptor ids() {
     return ids;
   }

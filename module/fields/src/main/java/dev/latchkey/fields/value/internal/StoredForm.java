@@ -2,6 +2,7 @@ package dev.latchkey.fields.value.internal;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.latchkey.key.internal.KeyIds;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Base64;
@@ -84,6 +85,11 @@ public enum StoredForm {
     return decoded.remaining() == decoded.capacity()
         ? decoded.array()
         : Arrays.copyOf(decoded.array(), decoded.remaining());
+  }
+
+  /** The key that a stored value names; {@link KeyIds#NONE} if it is not a ciphertext. */
+  public long keyId(byte[] stored) {
+    return isCiphertext(stored) ? KeyIds.ofPrefix(prefix(stored)) : KeyIds.NONE;
   }
 
   /** The first bytes of the ciphertext, which name its key even if the rest is damaged. */

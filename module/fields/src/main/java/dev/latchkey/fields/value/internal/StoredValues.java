@@ -19,12 +19,14 @@ import java.util.function.Function;
  *
  * @param keys the keyset whose ciphertexts are counted
  * @param inRow the cipher of a row, from the associated data that the column read for it
+ * @param decrypts whether it replaces ciphertexts with their plaintext
  */
 public record StoredValues(
     Reencryptor keys,
     StoredForm form,
     Function<byte[], ValueCipher<?>> inRow,
-    Guard beforeReplacing)
+    Guard beforeReplacing,
+    boolean decrypts)
     implements RoutedReencryptor {
 
   /** Sees each plaintext before it is replaced, and throws if it must remain. */
@@ -47,7 +49,8 @@ public record StoredValues(
         context.keys().ids(),
         form,
         data -> data.length == 0 ? job : job.in(List.of(context.with(data))),
-        plaintext -> {});
+        plaintext -> {},
+        false);
   }
 
   /** The values of a column that provides the {@link #contextsOf contexts} of each row, or none. */
@@ -55,7 +58,7 @@ public record StoredValues(
       ValueCipher<?> cipher, ColumnKeys keys, StoredForm form, Guard beforeReplacing) {
     ValueCipher<?> job = cipher.uncounted();
     return new StoredValues(
-        keys.ids(), form, data -> data.length == 0 ? job : in(job, data), beforeReplacing);
+        keys.ids(), form, data -> data.length == 0 ? job : in(job, data), beforeReplacing, false);
   }
 
   /** All contexts of a row as one array, which is what a job passes from a row to its value. */
@@ -91,7 +94,23 @@ public record StoredValues(
 
   @Override
   public Reencryptor on(Route route) {
-    return new StoredValues(keys, form, inRow, beforeReplacing.on(route));
+    return new StoredValues(keys, form, inRow, beforeReplacing.on(route), decrypts);
+  }
+
+  @Override
+  public boolean writesPlaintext() {
+    return inRow.apply(new byte[0]).writesPlaintext();
+  }
+
+  @Override
+  public StoredValues decrypting() {
+    if (!writesPlaintext()) {
+      throw new LatchkeyException(
+          "%s cannot be decrypted: it is not written as plaintext"
+              .formatted(inRow.apply(new byte[0])),
+          "Deploy the column with Plaintext.WRITE on all instances first.");
+    }
+    return new StoredValues(keys, form, inRow, beforeReplacing, true);
   }
 
   @Override
@@ -133,7 +152,12 @@ public record StoredValues(
   public byte[] reencrypt(byte[] stored, byte[] associatedData) throws GeneralSecurityException {
     try {
       ValueCipher<?> cipher = inRow.apply(associatedData);
-      if (cipher.acceptsPlaintext() && cipher.isPlaintext(stored, form)) {
+      if (decrypts) {
+        return cipher.decrypt(stored, form);
+      }
+      if (cipher.acceptsPlaintext()
+          && !cipher.writesPlaintext()
+          && cipher.isPlaintext(stored, form)) {
         beforeReplacing.check(stored);
       }
       return cipher.reencrypt(stored, form);

@@ -1,5 +1,6 @@
 package dev.latchkey.jpa.column.internal;
 
+import dev.latchkey.fields.table.internal.UnreadableRow;
 import dev.latchkey.fields.value.internal.StoredForm;
 import dev.latchkey.fields.value.internal.ValueCipher;
 import jakarta.persistence.AttributeConverter;
@@ -82,7 +83,7 @@ public abstract class ColumnConverter<T, S> implements AttributeConverter<T, S> 
 
     @Override
     T decrypt(ValueCipher<T> column, String stored) {
-      return column.fromText(stored);
+      return UnreadableRow.read(stored, null, () -> column.fromText(stored));
     }
   }
 

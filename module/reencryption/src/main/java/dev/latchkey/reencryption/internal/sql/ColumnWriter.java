@@ -71,7 +71,7 @@ public final class ColumnWriter<I> {
       if (writes.size() == 1) {
         throw column.failed("written", ex);
       }
-      return inHalves(writes, failed); // each row of a batch may be the one that others write
+      return inHalves(writes, failed); // the application may write only a few of these rows
     } catch (RowErrors.Refusal ex) {
       return narrow(writes, String.valueOf(ex.getMessage()), failed);
     } catch (SQLException ex) {

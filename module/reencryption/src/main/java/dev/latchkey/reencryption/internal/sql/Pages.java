@@ -67,6 +67,12 @@ public final class Pages<I> implements Iterator<StoredRow<I>> {
     this.filter = filter;
   }
 
+  /** Reads only the row with an ID. */
+  public static <I> Pages<I> withId(Column<I> column, I id, AssociatedData associatedData) {
+    IdColumns<I> ids = column.sql().id();
+    return new Pages<>(column, null, 1, associatedData, Filter.of(ids.equal(), ids.values(id)));
+  }
+
   @Override
   public boolean hasNext() {
     if (!page.hasNext() && !ended) {

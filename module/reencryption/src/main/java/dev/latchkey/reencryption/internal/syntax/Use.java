@@ -20,7 +20,7 @@ public enum Use {
     return this == PASSES ? treatment : this;
   }
 
-  /** The same inside of SQL that is not recognized, where nothing is certain. */
+  /** The same inside of SQL that is not recognized, in which no use is certain. */
   Use uncertain() {
     return this == NONE ? NONE : UNRECOGNIZED;
   }

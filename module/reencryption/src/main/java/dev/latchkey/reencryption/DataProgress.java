@@ -1,0 +1,77 @@
+package dev.latchkey.reencryption;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How far a run has come in one column, for all tenants together.
+ *
+ * @param name such as {@code rows of customer.iban}
+ * @param table the same for all columns of a table
+ * @param decrypts whether the run decrypts it
+ * @param total how many rows it has; null if unknown
+ * @param failures the first of the failed rows
+ * @param triggers the triggers that its updates fire
+ */
+record DataProgress(
+    String name,
+    String table,
+    boolean decrypts,
+    @Nullable Long total,
+    long read,
+    long changed,
+    long failed,
+    List<FailedRow> failures,
+    List<String> triggers) {
+
+  /** How many failed rows are stored. The log has more. */
+  static final int LISTED = 10;
+
+  DataProgress {
+    Objects.requireNonNull(name);
+    Objects.requireNonNull(table);
+    failures = List.copyOf(failures);
+    triggers = List.copyOf(triggers);
+  }
+
+  /** Before any of its rows is read. */
+  static DataProgress of(Reencryption<?> data, @Nullable Long total) {
+    return new DataProgress(
+        data.what(), data.table(), data.decrypts(), total, 0, 0, 0, List.of(), List.of());
+  }
+
+  DataProgress reached(Progress<?> rows, List<FailedRow> failedRows, List<String> fired) {
+    return new DataProgress(
+        name,
+        table,
+        decrypts,
+        total,
+        rows.read(),
+        rows.reencrypted(),
+        rows.failed(),
+        failedRows,
+        fired);
+  }
+
+  DataProgress plus(DataProgress more) {
+    return new DataProgress(
+        name,
+        table,
+        decrypts,
+        total == null || more.total == null ? null : total + more.total,
+        read + more.read,
+        changed + more.changed,
+        failed + more.failed,
+        Stream.concat(failures.stream(), more.failures.stream()).limit(LISTED).toList(),
+        Stream.concat(triggers.stream(), more.triggers.stream()).distinct().toList());
+  }
+
+  /** The same without failures that are over. */
+  DataProgress failing(List<FailedRow> still) {
+    int fixed = failures.size() - still.size();
+    return new DataProgress(
+        name, table, decrypts, total, read, changed, failed - fixed, still, triggers);
+  }
+}

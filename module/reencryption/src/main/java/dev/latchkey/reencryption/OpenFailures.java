@@ -1,0 +1,111 @@
+package dev.latchkey.reencryption;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.mapping;
+
+import dev.latchkey.internal.DaemonThreads;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The rows that runs have left unchanged, until a run or a look at the row finds them fixed. */
+final class OpenFailures {
+
+  private static final Logger logger = LoggerFactory.getLogger(OpenFailures.class);
+
+  private final List<Reencryption<?>> data;
+
+  private final AtomicBoolean isChecking = new AtomicBoolean();
+
+  private volatile Set<Position> fixed = ConcurrentHashMap.newKeySet();
+
+  OpenFailures(List<Reencryption<?>> data) {
+    this.data = data;
+  }
+
+  /** The columns of this instance in which rows still fail. */
+  List<DataProgress> of(JobState job) {
+    return job.failing().stream()
+        .filter(column -> sources(column).findAny().isPresent())
+        .map(
+            column ->
+                column.failing(
+                    column.failures().stream()
+                        .filter(row -> !fixed.contains(row.place()))
+                        .toList()))
+        .filter(column -> column.failed() > 0)
+        .toList();
+  }
+
+  private Stream<Reencryption<?>> sources(DataProgress column) {
+    return data.stream()
+        .flatMap(Reencryption::inOrder)
+        .filter(each -> each.what().equals(column.name()))
+        .filter(each -> !column.decrypts() || each.writesPlaintext())
+        .map(each -> column.decrypts() ? each.decrypting() : each);
+  }
+
+  /** A run has judged the rows again. */
+  void expire() {
+    fixed = ConcurrentHashMap.newKeySet();
+  }
+
+  /** Reads the listed rows again, on a thread of its own, since a database may be slow. */
+  void check(JobState job) {
+    List<DataProgress> open = of(job);
+    Set<Position> found = fixed;
+    if (!open.isEmpty() && isChecking.compareAndSet(false, true)) {
+      DaemonThreads.named("latchkey-failed-rows").newThread(() -> check(open, found)).start();
+    }
+  }
+
+  private void check(List<DataProgress> open, Set<Position> found) {
+    try {
+      for (DataProgress column : open) {
+        for (FailedRow row : column.failures()) {
+          if (sources(column).allMatch(each -> each.isDone(row.place()))) {
+            found.add(row.place());
+          }
+        }
+      }
+    } catch (RuntimeException ex) {
+      logger.debug("Failed rows cannot be read again: {}", ex.getClass().getName());
+    } finally {
+      isChecking.set(false);
+    }
+  }
+
+  /** What an operator has to do about one column. */
+  static String attention(DataProgress column) {
+    String listed =
+        column.failures().stream()
+            .collect(
+                groupingBy(
+                    FailedRow::reason,
+                    LinkedHashMap::new,
+                    mapping(row -> name(row, column), joining(", "))))
+            .entrySet()
+            .stream()
+            .map(each -> "%s: %s. ".formatted(each.getValue(), each.getKey()))
+            .collect(joining());
+    return "%s of the %s could not be %s. %s%sFix the cause, and send {\"action\": %s}."
+        .formatted(
+            column.failed(),
+            column.name(),
+            column.decrypts() ? "decrypted" : "re-encrypted",
+            listed,
+            column.failed() > column.failures().size() ? "The log of the run names more. " : "",
+            column.decrypts() ? "\"decrypt\", \"force\": true" : "\"reencrypt\"");
+  }
+
+  private static String name(FailedRow row, DataProgress column) {
+    String rows = row.place().data();
+    return "ID " + row.id() + (rows.equals(column.name()) ? "" : " (" + rows + ")");
+  }
+}
