@@ -1,5 +1,6 @@
 package dev.latchkey.actuate;
 
+import dev.latchkey.key.rotation.KeysetStatus.Signing;
 import dev.latchkey.actuate.RotationDescriptor.Keyset;
 import dev.latchkey.actuate.RotationDescriptor.Next;
 import dev.latchkey.key.KeyState;
@@ -36,8 +37,7 @@ record KeysetBox(String name, Keyset keyset, PageText text) {
         keyset.template(),
         keyset.policy() == null ? ", owned by " + keyset.owner() : "",
         next(keyset.next()),
-        data(),
-        reencryption(keyset.reencryption()),
+        Markup.of("%s%s", data(), signing()), reencryption(keyset.reencryption()),
         Markup.join(newestFirst.stream().map(key -> key(key, line)).toList()),
         line.axis(text),
         Markup.join(Suggestion.of(keyset).stream().map(it -> text.suggestion(name, it)).toList()));
@@ -108,8 +108,7 @@ record KeysetBox(String name, Keyset keyset, PageText text) {
         key.compromised() && key.state() != KeyState.COMPROMISED
             ? Markup.of(" <span class=\"tag compromised\">compromised</span>")
             : Markup.NONE,
-        rows(key),
-        line.draw(key, changes ? next.at() : null),
+        Markup.of("%s%s", privateKey(key), rows(key)), line.draw(key, changes ? next.at() : null),
         Markup.join(times));
   }
 
@@ -197,5 +196,20 @@ record KeysetBox(String name, Keyset keyset, PageText text) {
             : Markup.of(
                 "<p>Its updates fire these triggers: %s. Rows that a trigger copies are neither encrypted nor counted.</p>",
                 String.join(", ", run.triggers())));
+  }
+
+  private Markup signing() {
+    Signing signing = keyset.signing();
+    return signing == null || signing.unused().isEmpty()
+        ? Markup.NONE
+        : Markup.of("<p>Unused keys in the KMS: %s</p>", String.join(", ", signing.unused()));
+  }
+
+  private Markup privateKey(RotationDescriptor.Key key) {
+    Signing signing = keyset.signing();
+    String location = signing == null ? null : signing.privateKeys().get(Long.valueOf(key.id()));
+    return location == null
+        ? Markup.NONE
+        : Markup.of("<div class=\"soft\">Private key: %s</div>", location);
   }
 }

@@ -1,5 +1,6 @@
 package dev.latchkey.autoconfigure;
 
+import dev.latchkey.key.document.SigningKeys;
 import com.google.crypto.tink.Aead;
 import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.KeysetStore;
@@ -41,7 +42,7 @@ final class LatchkeyRuntimeHints implements RuntimeHintsRegistrar {
         .forEach(type -> hints.reflection().registerType(type));
     // their calls are observed, and Spring resolves the beans lazily, through proxies
     for (Class<?> type :
-        List.of(KeysetStore.class, KeyEncryptionKeys.class, Aead.class, SecretSource.class)) {
+        List.of(KeysetStore.class, KeyEncryptionKeys.class, SigningKeys.class, Aead.class, SecretSource.class)) {
       hints.proxies().registerJdkProxy(type);
       hints.reflection().registerType(type, MemberCategory.INVOKE_PUBLIC_METHODS);
     }

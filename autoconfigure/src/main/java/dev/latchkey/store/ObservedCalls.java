@@ -1,5 +1,7 @@
 package dev.latchkey.store;
 
+import dev.latchkey.key.document.SigningKeys;
+import java.util.Optional;
 import com.google.crypto.tink.Aead;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.WriteConflictException;
@@ -31,7 +33,7 @@ final class ObservedCalls {
           "newestVersion",
           "fence",
           "end",
-          "closing",
+          "closing", "create", "sign", "list", "destroy", "discard",
           "read",
           "readNewest",
           "readInstead",
@@ -59,6 +61,9 @@ final class ObservedCalls {
                   registry.isNoop() || !OPERATIONS.contains(method.getName())
                       ? invoke(target, method, arguments)
                       : observe(type, target, method, arguments);
+              if (result instanceof Optional<?> found && found.orElse(null) instanceof SigningKeys keys) {
+                return Optional.of(observe(SigningKeys.class, type, keys));
+              }
               return result instanceof Aead key ? observe(Aead.class, type, key) : result;
             }));
   }

@@ -1,5 +1,7 @@
 package dev.latchkey.store;
 
+import org.jspecify.annotations.Nullable;
+import dev.latchkey.key.SigningAlgorithm;
 import dev.latchkey.key.KeysetAccess;
 import dev.latchkey.key.KeysetId;
 import java.util.LinkedHashMap;
@@ -57,13 +59,24 @@ public interface StorePolicies {
    * @param publicKeys whether the keyset has a public half, which its owner publishes
    * @param createIfAbsent whether the application creates the keyset if it never existed
    * @param documents the kinds of further documents that the application stores next to it
-   */
+   * @param signsInKms how its new keys sign in the KMS; null if they are local
+ */
   record Keyset(
       KeysetId id,
       KeysetAccess access,
       boolean publicKeys,
       boolean createIfAbsent,
+      List<String> documents,
+@Nullable SigningAlgorithm signsInKms) {
+
+/** A keyset whose keys are local. */
+public Keyset(      KeysetId id,
+      KeysetAccess access,
+      boolean publicKeys,
+      boolean createIfAbsent,
       List<String> documents) {
+this(id, access, publicKeys, createIfAbsent, documents, null);
+}
 
     public Keyset {
       documents = List.copyOf(documents);

@@ -113,7 +113,7 @@ class RotationEndpointEndOfLifeTests {
     KeysetId orders = rotation.keyset("orders").orElseThrow().id();
     KeysetStore store = application.getBean(Backend.class).keysets();
     byte[] document = Base64.getDecoder().decode(store.load(orders).orElseThrow().content());
-    document[8]++; // the format
+    document[8] = 4; // the format
     store.save(orders, Base64.getEncoder().encodeToString(document), 1);
 
     rotation.refresh();
@@ -121,7 +121,7 @@ class RotationEndpointEndOfLifeTests {
     assertThat(application.getBean(RotationEndpoint.class).rotation().attention())
         .singleElement()
         .asString()
-        .contains("Keyset orders", "has format 3", "Upgrade Latchkey", "DO NOT RESTART");
+        .contains("Keyset orders", "has format 4", "Upgrade Latchkey", "DO NOT RESTART");
     JsonNode health =
         json.valueToTree(application.getBean(RotationHealthIndicator.class).health().getDetails());
     assertThat(health.at("/orders/frozen").asBoolean()).isTrue();

@@ -1,5 +1,6 @@
 package dev.latchkey.store;
 
+import dev.latchkey.key.document.SigningKeys;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.ArgumentMatchers.any;
@@ -77,7 +78,7 @@ class ObservedCallsTests {
   void observesEveryMethodThatMayUseTheNetwork() throws Exception {
     Set<String> all = new TreeSet<>();
     for (Class<?> port :
-        List.of(KeysetStore.class, KeyEncryptionKeys.class, Aead.class, SecretSource.class)) {
+        List.of(KeysetStore.class, KeyEncryptionKeys.class, SigningKeys.class, Aead.class, SecretSource.class)) {
       Object observed = observed(port);
       for (Method method : port.getMethods()) {
         all.add(method.getName());
@@ -111,7 +112,9 @@ class ObservedCallsTests {
             "prefix",
             "problem",
             "requireUsableAfterRestart",
+            "signingKeys",
             "stored",
+            "supports",
             "versionOf");
   }
 

@@ -1,5 +1,6 @@
 package dev.latchkey.key;
 
+import java.util.Optional;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.NearestName;
 import java.util.Arrays;
@@ -55,5 +56,16 @@ public record KeysetTemplate(String name, PrimitiveFamily family) {
   /** Whether the JDK alone cannot use its keys. */
   public boolean needsProvider() {
     return name.contains("_GCM_SIV") || name.contains("_ML_DSA_");
+  }
+
+  /**
+   * How a KMS signs with keys of this template. Initializes no cryptography.
+   *
+   * @return empty if the keys do not sign, or only locally
+   */
+  public Optional<SigningAlgorithm> signingAlgorithm() {
+    return Arrays.stream(SigningAlgorithm.values())
+        .filter(algorithm -> TemplateNames.beginningsOf(algorithm).anyMatch(name::startsWith))
+        .findFirst();
   }
 }

@@ -1,5 +1,6 @@
 package dev.latchkey.key;
 
+import java.util.stream.Stream;
 import java.util.List;
 
 /**
@@ -141,6 +142,25 @@ final class TemplateNames {
           JWT_RS384_3072_F4 JWT_RS384_3072_F4_RAW
           JWT_RS512_4096_F4 JWT_RS512_4096_F4_RAW
           """);
+
+  /** How the names of an algorithm's templates begin. The first algorithm that matches applies. */
+  static Stream<String> beginningsOf(SigningAlgorithm algorithm) {
+    return switch (algorithm) {
+      case ECDSA_P256_SHA256 -> Stream.of("ECDSA_P256", "JWT_ES256");
+      case ECDSA_P384_SHA384 -> Stream.of("ECDSA_P384_SHA384", "JWT_ES384");
+      case ECDSA_P384_SHA512 -> Stream.of("ECDSA_P384");
+      case ECDSA_P521_SHA512 -> Stream.of("ECDSA_P521", "JWT_ES512");
+      case RSA_PKCS1_2048_SHA256 -> Stream.of("JWT_RS256_2048");
+      case RSA_PKCS1_3072_SHA256 -> Stream.of("RSA_SSA_PKCS1_3072", "JWT_RS256_3072");
+      case RSA_PKCS1_3072_SHA384 -> Stream.of("JWT_RS384_3072");
+      case RSA_PKCS1_4096_SHA512 -> Stream.of("RSA_SSA_PKCS1_4096", "JWT_RS512_4096");
+      case RSA_PSS_2048_SHA256 -> Stream.of("JWT_PS256_2048");
+      case RSA_PSS_3072_SHA256 -> Stream.of("RSA_SSA_PSS_3072", "JWT_PS256_3072");
+      case RSA_PSS_3072_SHA384 -> Stream.of("JWT_PS384_3072");
+      case RSA_PSS_4096_SHA512 -> Stream.of("RSA_SSA_PSS_4096", "JWT_PS512_4096");
+      case ED25519 -> Stream.of("ED25519");
+    };
+  }
 
   private static List<String> of(String names) {
     return List.of(names.strip().split("\\s+"));

@@ -59,6 +59,10 @@ public final class RotationHealthIndicator extends AbstractHealthIndicator {
     if (status.frozen()) {
       detail.put("frozen", true);
     }
+    KeysetStatus.Signing signing = status.signing();
+    if (signing != null) {
+      detail.put("signing", signing.failing() ? "failing" : "ok");
+    }
     if (status.problem() != null) {
       detail.put("problem", status.problem());
     }

@@ -1,5 +1,6 @@
 package dev.latchkey.actuate.internal;
 
+import dev.latchkey.key.rotation.KeysetStatus.Signing;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeyUsage;
 import dev.latchkey.key.rotation.KeysetStatus;
@@ -39,6 +40,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code latchkey.destructions.waiting}: destructions of keys that wait for an operator
  *   <li>{@code latchkey.rewraps}: number of times that a newer version of the key-encryption key
  *       wrapped the keyset, on any instance
+ *   <li>{@code latchkey.signatures}: number of signatures by the KMS, by {@code outcome}
+ *   <li>{@code latchkey.signing.failing}: 1 if signing in the KMS fails
+ *   <li>{@code latchkey.signing.unused}: number of keys in the KMS that the keyset does not contain
  * </ul>
  */
 public final class RotationMetrics implements MeterBinder {
@@ -98,6 +102,27 @@ public final class RotationMetrics implements MeterBinder {
     meters.count(
         "latchkey.operations", it -> sum(it, KeyUsage::processedCount), "operation", "process");
     meters.count("latchkey.rewraps", it -> it.counts().rewraps());
+    if (rotation.keyset(name).map(KeysetStatus::signing).isPresent()) {
+      bindSigning(meters);
+    }
+  }
+
+  private static void bindSigning(StatusMeters<KeysetStatus> meters) {
+    meters.count("latchkey.signatures", it -> of(it, Signing::signatures), "outcome", "success");
+    meters.count("latchkey.signatures", it -> of(it, Signing::failures), "outcome", "failure");
+    meters.number(
+        "latchkey.signing.failing",
+        "1 if signing in the KMS fails",
+        status -> (double) of(status, it -> it.failing() ? 1 : 0));
+    meters.number(
+        "latchkey.signing.unused",
+        "Keys in the KMS that the keyset does not contain",
+        status -> (double) of(status, it -> it.unused().size()));
+  }
+
+  private static long of(KeysetStatus status, ToLongFunction<Signing> number) {
+    Signing signing = status.signing();
+    return signing == null ? 0 : number.applyAsLong(signing);
   }
 
   private static void reencryption(

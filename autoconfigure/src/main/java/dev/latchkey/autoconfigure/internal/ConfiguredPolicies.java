@@ -95,7 +95,8 @@ public final class ConfiguredPolicies {
                         keyset.access(),
                         keyset.template().family().hasPublicKeys(),
                         mayBeCreated(name, environment),
-                        keyset.documents())));
+                        keyset.documents(),
+ signsInKms(name, environment) ? keyset.template().signingAlgorithm().orElse(null) : null)));
     List<Secret> secrets = new ArrayList<>();
     Set<SecretReference> lookups = new LinkedHashSet<>(references.lookups());
     lookups.addAll(resolved);
@@ -122,6 +123,13 @@ public final class ConfiguredPolicies {
       }
     }
     return UnnamedApplication.owner(isShared);
+  }
+
+  private static boolean signsInKms(String keyset, Environment environment) {
+    return environment
+        .getProperty("latchkey.keysets.%s.private-keys".formatted(keyset), "")
+        .strip()
+        .equalsIgnoreCase("kms");
   }
 
   private static boolean mayBeCreated(String keyset, Environment environment) {

@@ -112,8 +112,11 @@ final class KeysetDefinitions {
     KeysetTemplate template = template(name, keyset);
     KeysetId id = new KeysetId(owner(name, keyset), name);
     PropagationRule rule = rule().withJwksMaxAge(keyset.jwks().maxAge());
-    return keyset.access().owns()
-        ? own(id, template, keyset, rule)
+    if (keyset.privateKeys() == KeysetProperties.PrivateKeys.KMS) {
+      KeysInKms.requirePossible(id, template, keyset.access());
+      return own(id, template, keyset, rule).creatingKeysInKms();
+    }
+    return keyset.access().owns() ? own(id, template, keyset, rule)
         : foreign(id, template, keyset, rule);
   }
 

@@ -56,6 +56,7 @@ record KeysetProperties(
    *     this application.
    * @param access What this application may do with the keyset: own and rotate it, read it, or read
    *     its public half.
+   * @param privateKeys Where the private halves of new signing keys are. With 'kms', the KMS creates them and signs, and they are never in the application's memory. Only for signatures and JWT signatures.
    * @param create Whether to create the keyset and its key-encryption key if the store confirms
    *     that they have never existed. With 'despite-rows', startup also creates a keyset whose rows
    *     were encrypted with other keys.
@@ -93,6 +94,7 @@ record KeysetProperties(
       @Nullable String template,
       @Nullable String owner,
       @DefaultValue("own") KeysetAccess access,
+      @DefaultValue("local") PrivateKeys privateKeys,
       @DefaultValue("if-absent") Create create,
       @Nullable Long minimumGeneration,
       @Nullable String importFrom,
@@ -138,6 +140,14 @@ record KeysetProperties(
     ON_REQUEST,
     /** Also after each rotation, on one instance. */
     AFTER_ROTATION
+  }
+
+  /** Where the private halves of new signing keys are. */
+  enum PrivateKeys {
+    /** In the keyset's document, and in the memory of each instance. */
+    LOCAL,
+    /** Only in the KMS, which receives a request for each signature. */
+    KMS
   }
 
   /** Whether a keyset may be created. */

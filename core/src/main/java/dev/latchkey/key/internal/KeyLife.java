@@ -95,6 +95,14 @@ public final class KeyLife {
     return with(key, key.state(), times);
   }
 
+  /** A spare whose propagation is no longer than a limit. Never written. */
+  public static KeyMetadata waitingAtMost(KeyMetadata spare, Duration limit) {
+    return spare.propagation().compareTo(limit) <= 0
+        ? spare
+        : new KeyMetadata(
+            spare.id(), spare.state(), spare.template(), limit, spare.firstGeneration(), spare.times());
+  }
+
   /** A key without the times of its use, if it is no longer used to encrypt or sign. */
   static KeyMetadata withoutHistory(KeyMetadata key) {
     Map<KeyState, Instant> times = times(key);

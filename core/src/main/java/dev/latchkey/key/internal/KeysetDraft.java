@@ -1,5 +1,7 @@
 package dev.latchkey.key.internal;
 
+import dev.latchkey.key.SigningKey;
+import java.util.Map;
 import com.google.crypto.tink.KeysetHandle;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
@@ -17,12 +19,22 @@ import org.jspecify.annotations.Nullable;
  *
  * @param metadata the metadata of all keys; a state entered here has no time yet
  * @param handle the Tink keyset of all keys that are not destroyed
+ * @param destroyedInKms see {@link KeysetSnapshot#destroyedInKms()}
  */
 @AccessesKeyMaterial
-public record KeysetDraft(KeysetMetadata metadata, KeysetHandle handle) {
+public record KeysetDraft(KeysetMetadata metadata, KeysetHandle handle, Map<Long, SigningKey> destroyedInKms) {
 
   /** Documents keep times in milliseconds. Sums of such times and durations do not overflow. */
   private static final Duration LONGEST = Duration.ofMillis(Long.MAX_VALUE);
+
+  public KeysetDraft(KeysetMetadata metadata, KeysetHandle handle) {
+    this(metadata, handle, Map.of());
+  }
+
+  /** Whether any of its keys is in a KMS, or is being destroyed there. */
+  public boolean hasRemoteKeys() {
+    return !destroyedInKms.isEmpty() || !TinkKeys.remoteKeys(handle).isEmpty();
+  }
 
   /**
    * Finds what proves that this is not a keyset as it was written.

@@ -1,5 +1,10 @@
 package dev.latchkey.key.internal;
 
+import dev.latchkey.key.SigningKey;
+import java.util.function.BiFunction;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.LinkedHashMap;
 import com.google.crypto.tink.KeyStatus;
 import com.google.crypto.tink.KeysetHandle;
 import dev.latchkey.key.DestroyedKeys;
@@ -34,6 +39,9 @@ public final class KeysetEditor {
 
   private static final SecureRandom RANDOM = new SecureRandom();
 
+  /** Of how many erased keys of a KMS the document keeps the public key: four years by default. */
+  private static final int REMEMBERED = 16;
+
   private final KeysetId keyset;
   private final long generation;
   private final long restores;
@@ -44,6 +52,12 @@ public final class KeysetEditor {
   private final List<Long> handleIds = new ArrayList<>();
 
   private final KeysetHandle.Builder handle;
+
+  /** The keys that this editor has added, and that Tink generates unless a KMS does. */
+  private final Map<Long, KeysetTemplate> added = new LinkedHashMap<>();
+
+  /** The keys that are or were in a KMS; those that were destroyed last come last. */
+  private final Map<Long, SigningKey> inKms = new LinkedHashMap<>();
 
   private KeysetEditor(
       KeysetId keyset, long generation, long restores, KeysetHandle.Builder handle) {
@@ -90,6 +104,7 @@ public final class KeysetEditor {
             .toList();
     KeysetEditor editor = adopt(keyset, moved.handle(), keys);
     editor.destroyed = moved.metadata().destroyed();
+    editor.rememberKeysInKms(moved);
     return editor;
   }
 
@@ -130,6 +145,7 @@ public final class KeysetEditor {
                 .filter(id -> !editor.isKey(id)));
     if (stored != null) {
       editor.takeBytesFrom(stored.handle());
+      editor.rememberKeysInKms(stored);
     }
     editor.dropBytesOfDestroyed();
     return editor;
@@ -147,7 +163,13 @@ public final class KeysetEditor {
     for (int i = 0; i < held.handle().size(); i++) {
       editor.handleIds.add(id(held.handle(), i));
     }
+    editor.rememberKeysInKms(held);
     return editor;
+  }
+
+  private void rememberKeysInKms(KeysetSnapshot snapshot) {
+    inKms.putAll(snapshot.destroyedInKms());
+    snapshot.remoteKeys().forEach((id, key) -> inKms.put(id, key.inKms()));
   }
 
   private static long id(KeysetHandle handle, int index) {
@@ -194,6 +216,43 @@ public final class KeysetEditor {
 
   public KeysetEditor addSpare(KeysetTemplate template, Duration propagation) {
     return add(KeyState.PENDING, template, propagation);
+  }
+
+  /** Retires the spare, which must not be promoted, and adds another one. */
+  public KeysetEditor replaceSpare(KeysetTemplate template, Duration propagation) {
+    keys.replaceAll(
+        key -> key.state() == KeyState.PENDING ? KeyLife.enter(key, KeyState.RETIRED) : key);
+    return addSpare(template, propagation);
+  }
+
+  /** The key in a state that only one key can be in, if that key is in a KMS. */
+  public Optional<SigningKey> inKms(KeyState state) {
+    return keys.stream()
+        .filter(key -> key.state() == state)
+        .findFirst()
+        .map(key -> inKms.get(key.id()));
+  }
+
+  /** The keys that are in a KMS, and the newest ones that were. */
+  public List<SigningKey> inKms() {
+    return List.copyOf(inKms.values());
+  }
+
+  /**
+   * Lets a KMS create the keys that this editor has added so far.
+   *
+   * @param kms returns a key for an id and a template
+   */
+  public KeysetEditor createInKms(BiFunction<Long, KeysetTemplate, RemoteKey> kms) {
+    for (long id : List.copyOf(added.keySet())) {
+      RemoteKey key = kms.apply(id, Objects.requireNonNull(added.get(id)));
+      dropBytes(id);
+      handle.addEntry(KeysetHandle.importKey(key).withFixedId((int) id));
+      handleIds.add(id);
+      inKms.put(id, key.inKms());
+      added.remove(id);
+    }
+    return this;
   }
 
   public KeysetEditor bring(long id, KeyState state) {
@@ -284,6 +343,7 @@ public final class KeysetEditor {
     handle.addEntry(
         KeysetHandle.generateEntryFromParameters(TinkKeys.parameters(template)).withFixedId(id));
     handleIds.add(Integer.toUnsignedLong(id));
+    added.put(Integer.toUnsignedLong(id), template);
     keys.add(
         new KeyMetadata(
             Integer.toUnsignedLong(id), state, template.name(), propagation, generation, Map.of()));
@@ -321,10 +381,22 @@ public final class KeysetEditor {
       }
     }
     try {
-      return new KeysetDraft(metadata, handle.build());
+      return new KeysetDraft(metadata, handle.build(), destroyedInKms(metadata));
     } catch (GeneralSecurityException ex) {
       throw new IllegalStateException("Tink could not create the keys of " + keyset, ex);
     }
+  }
+
+  /** None once nothing else is in a KMS, so that older versions can read the keyset again. */
+  private Map<Long, SigningKey> destroyedInKms(KeysetMetadata metadata) {
+    List<Long> erased = inKms.keySet().stream().filter(metadata::isErased).toList();
+    if (erased.size() == inKms.size()) {
+      return Map.of();
+    }
+    Map<Long, SigningKey> destroyedKeys = new LinkedHashMap<>(inKms);
+    handleIds.forEach(destroyedKeys::remove);
+    erased.subList(0, Math.max(0, erased.size() - REMEMBERED)).forEach(destroyedKeys::remove);
+    return Collections.unmodifiableMap(destroyedKeys);
   }
 
   private KeyState state(long id) {

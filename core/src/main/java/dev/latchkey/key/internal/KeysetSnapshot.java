@@ -1,5 +1,6 @@
 package dev.latchkey.key.internal;
 
+import dev.latchkey.key.SigningKey;
 import com.google.crypto.tink.Key;
 import com.google.crypto.tink.KeyStatus;
 import com.google.crypto.tink.KeysetHandle;
@@ -26,22 +27,26 @@ import java.util.stream.Stream;
  * @param handle the Tink keyset of all keys that are not destroyed; its primary is the active key
  * @param generation the store's version of the document; the first is 1
  * @param createdAt when the store accepted this generation, by the store's clock
+ * @param destroyedInKms the newest destroyed keys that were in a KMS, by id, oldest first: a
+ *     destruction needs them to proceed, and a restore of the KMS can make them exist again
  */
 @AccessesKeyMaterial
 public record KeysetSnapshot(
-    KeysetMetadata metadata, KeysetHandle handle, long generation, Instant createdAt) {
+    KeysetMetadata metadata, KeysetHandle handle, long generation, Instant createdAt, Map<Long, SigningKey> destroyedInKms) {
+
+  public KeysetSnapshot(KeysetMetadata metadata, KeysetHandle handle, long generation, Instant createdAt) {
+    this(metadata, handle, generation, createdAt, Map.of());
+  }
 
   /** A draft that the store accepted as {@code generation}, with its times completed. */
   public static KeysetSnapshot of(KeysetDraft draft, long generation, Instant createdAt) {
     return new KeysetSnapshot(
         draft.metadata().with(key -> KeyLife.complete(key, createdAt)),
-        draft.handle(),
-        generation,
-        createdAt);
+        draft.handle(), generation, createdAt, draft.destroyedInKms());
   }
 
   public KeysetSnapshot with(UnaryOperator<KeysetMetadata> change) {
-    return new KeysetSnapshot(change.apply(metadata), handle, generation, createdAt);
+    return new KeysetSnapshot(change.apply(metadata), handle, generation, createdAt, destroyedInKms);
   }
 
   /**
@@ -69,6 +74,11 @@ public record KeysetSnapshot(
   /** The algorithm and sizes of the active key, which reveal nothing about its bytes. */
   public Parameters activeParameters() {
     return handle.getPrimary().getKey().getParameters();
+  }
+
+  /** The keys that are in a KMS and not destroyed, by id. They hold nothing secret. */
+  public Map<Long, RemoteKey> remoteKeys() {
+    return TinkKeys.remoteKeys(handle);
   }
 
   /** Whether a key decrypts or verifies. */
@@ -119,7 +129,7 @@ public record KeysetSnapshot(
 
   private KeysetSnapshot with(KeysetMetadata described, KeysetHandle.Builder keys) {
     try {
-      return new KeysetSnapshot(described, keys.build(), generation, createdAt);
+      return new KeysetSnapshot(described, keys.build(), generation, createdAt, destroyedInKms);
     } catch (GeneralSecurityException ex) {
       throw new IllegalStateException("Tink could not change the keys", ex);
     }

@@ -1,5 +1,7 @@
 package dev.latchkey.key.internal;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
 import com.google.crypto.tink.Aead;
 import com.google.crypto.tink.KeyTemplates;
 import com.google.crypto.tink.KeysetHandle;
@@ -125,8 +127,30 @@ public final class TinkKeys {
   }
 
   public static <P> P primitive(KeysetHandle keys, Class<P> type) throws GeneralSecurityException {
-    return (PrimitiveFamily.needsPublicKeysOnly(type) ? publicHalf(keys) : keys)
+    return (PrimitiveFamily.needsPublicKeysOnly(type) ? publicHalf(keys) : localKeys(keys))
         .getPrimitive(RegistryConfiguration.get(), type);
+  }
+
+  /** Tink has no primitive for a key in a KMS. Those only sign, and only as the primary key. */
+  private static KeysetHandle localKeys(KeysetHandle keys) throws GeneralSecurityException {
+    return remoteKeys(keys).isEmpty() ? keys : alone(keys.getPrimary());
+  }
+
+  /** A keyset whose only and primary key is that of an entry. */
+  public static KeysetHandle alone(KeysetHandle.Entry entry) throws GeneralSecurityException {
+    return KeysetHandle.newBuilder()
+        .addEntry(KeysetHandle.importKey(entry.getKey()).withFixedId(entry.getId()).makePrimary())
+        .build();
+  }
+
+  static Map<Long, RemoteKey> remoteKeys(KeysetHandle keys) {
+    Map<Long, RemoteKey> remote = new LinkedHashMap<>();
+    for (int i = 0; i < keys.size(); i++) {
+      if (keys.getAt(i).getKey() instanceof RemoteKey key) {
+        remote.put(Integer.toUnsignedLong(keys.getAt(i).getId()), key);
+      }
+    }
+    return remote;
   }
 
   /** The public keys of a keyset, whether it holds the private ones or not. */

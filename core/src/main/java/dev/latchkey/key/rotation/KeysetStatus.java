@@ -1,5 +1,7 @@
 package dev.latchkey.key.rotation;
 
+import java.util.LinkedHashMap;
+import java.util.Collections;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.latchkey.key.KeyUsage;
 import dev.latchkey.key.KeysetAccess;
@@ -42,6 +44,7 @@ import org.jspecify.annotations.Nullable;
  * @param dataProblems what an operator has to do about the data that is encrypted with the keyset
  * @param data the stored data of this instance that is encrypted with the keyset
  * @param references the last count of that data on this instance, by key id
+ * @param signing the keys that are in a KMS; null if all keys are local
  * @since 0.1
  */
 public record KeysetStatus(
@@ -65,7 +68,33 @@ public record KeysetStatus(
     @Nullable Reencryption reencryption,
     List<String> dataProblems,
     List<Data> data,
+    Map<Long, References> references,
+@Nullable Signing signing) {
+
+/** The status of a keyset whose keys are all local. */
+public KeysetStatus(    KeysetId id,
+    KeysetAccess access,
+    KeysetTemplate template,
+    RotationPolicy policy,
+    boolean createIfAbsent,
+    long generation,
+    KeysetMetadata metadata,
+    NextStep next,
+    Freshness freshness,
+    boolean frozen,
+    @Nullable String problem,
+    Counts counts,
+    Map<Long, KeyUsage> usage,
+    OptionalLong activeKeyTotal,
+    Map<Long, OpenDestruction> openDestructions,
+    List<String> closingCommands,
+    @Nullable Wrapping wrapping,
+    @Nullable Reencryption reencryption,
+    List<String> dataProblems,
+    List<Data> data,
     Map<Long, References> references) {
+this(id, access, template, policy, createIfAbsent, generation, metadata, next, freshness, frozen, problem, counts, usage, activeKeyTotal, openDestructions, closingCommands, wrapping, reencryption, dataProblems, data, references, null);
+}
 
   public KeysetStatus {
     dataProblems = List.copyOf(dataProblems);
@@ -430,6 +459,33 @@ public record KeysetStatus(
 
     public OpenDestruction {
       commands = List.copyOf(commands);
+    }
+  }
+
+  /**
+   * A keyset whose private keys are in a KMS, or are moving there.
+   *
+   * @param privateKeys where the private half of each key is, by key id: its reference in the KMS,
+   *     or {@link #LOCAL}
+   * @param unused the references of keys that the KMS has for the keyset and that the keyset does
+   *     not contain, such as those of a write that failed
+   * @param failing whether the active key is lost, or a signature has failed since the last check
+   * @param signatures how many signatures the KMS has created for this instance
+   * @param failures how many signatures have failed on this instance
+   */
+  public record Signing(
+      Map<Long, String> privateKeys,
+      List<String> unused,
+      boolean failing,
+      long signatures,
+      long failures) {
+
+    /** The location of a key that is in the keyset's document, and in the memory of instances. */
+    public static final String LOCAL = "local";
+
+    public Signing {
+      privateKeys = Collections.unmodifiableMap(new LinkedHashMap<>(privateKeys));
+      unused = List.copyOf(unused);
     }
   }
 }

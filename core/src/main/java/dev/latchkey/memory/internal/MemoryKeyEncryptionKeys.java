@@ -6,7 +6,7 @@ import com.google.crypto.tink.subtle.Random;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.SigningKeys;
-import dev.latchkey.key.document.internal.StandInSigningKeys;
+import dev.latchkey.key.document.internal.SubstituteSigningKeys;
 import dev.latchkey.key.internal.AccessesKeyMaterial;
 import java.security.GeneralSecurityException;
 import java.time.Clock;
@@ -37,7 +37,7 @@ public final class MemoryKeyEncryptionKeys implements KeyEncryptionKeys {
   @Override
   public synchronized Optional<SigningKeys> signingKeys() {
     if (signingKeys == null) {
-      signingKeys = StandInSigningKeys.in(new MemoryKeysetStore(Clock.systemUTC()), this);
+      signingKeys = SubstituteSigningKeys.in(new MemoryKeysetStore(Clock.systemUTC()), this);
     }
     return Optional.of(signingKeys);
   }

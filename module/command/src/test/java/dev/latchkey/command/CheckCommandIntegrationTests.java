@@ -237,6 +237,22 @@ class CheckCommandIntegrationTests {
   }
 
   @Test
+  void reportsThatAKeysetInTheKmsMayNotRotateItsTransitKey() throws IOException {
+    configure("latchkey.keysets.tokens: {template: JWT_ES256, private-keys: kms}");
+    String key = transit + "/keys/latchkey.shop.tokens.ecdsa-p256";
+    assertThat(policy())
+        .contains(key + "/rotate", "/sign/latchkey.shop.tokens.ecdsa-p256", "allowed_parameters")
+        .doesNotContain("/config", "/export/", "/backup/", "/trim", "*");
+    login(policy().replaceAll(".*/rotate.*\\n", ""), "");
+    assertThat(Run.in(project, "check").out())
+        .contains("PROBLEM  keyset tokens: permission denied", key + "/rotate");
+
+    login(policy(), "");
+    assertThat(Run.in(project, "check").out()).contains("ok       keyset tokens");
+    assertThat(SERVER.exchange(SERVER.rootToken(), "GET", key, null).statusCode()).isEqualTo(404);
+  }
+
+  @Test
   void missingAddressOfTheServerIsReported() {
     Run check = Run.in(project, "check");
 

@@ -63,6 +63,25 @@ class EmbeddedStoreTests {
   }
 
   @Test
+  void signsWithTheSameKeyOfTheSubstituteWhenRestarted() {
+    ApplicationContextRunner signing =
+        application("home")
+            .withPropertyValues(
+                "latchkey.keysets.receipts.template=ED25519",
+                "latchkey.keysets.receipts.private-keys=kms");
+    byte[][] signature = new byte[1][];
+    signing.run(
+        context ->
+            signature[0] =
+                registry(context).primitive("receipts", PublicKeySign.class).sign(PLAINTEXT));
+
+    signing.run(
+        context ->
+            assertThat(registry(context).primitive("receipts", PublicKeySign.class).sign(PLAINTEXT))
+                .isEqualTo(signature[0]));
+  }
+
+  @Test
   void saysDoNotRestartAndWritesNothingWhileTheKeyFileIsGone() {
     application("home")
         .run(

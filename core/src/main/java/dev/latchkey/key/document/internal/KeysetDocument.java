@@ -41,6 +41,9 @@ import tools.jackson.core.JacksonException;
  * The associated data binds format, owner, name, location in the store, generation and metadata, so
  * that a document that was changed, moved, renamed or rolled back does not open.
  *
+ * <p>Format 3 is written only while a key is in a KMS. It encrypts {@link MixedKeys} instead of a
+ * Tink keyset.
+ *
  * <p>Format 1 is read, but no longer written. It repeats length and metadata in front of the Tink
  * keyset instead of binding them, and its metadata has long names.
  */
@@ -49,7 +52,8 @@ final class KeysetDocument {
 
   private static final byte[] MAGIC = "LATCHKEY".getBytes(StandardCharsets.US_ASCII);
 
-  private static final byte FORMAT = 2;
+  private static final byte LOCAL_KEYS = 2;
+  private static final byte MIXED_KEYS = 3;
 
   private final KeysetId keyset;
 
@@ -66,17 +70,17 @@ final class KeysetDocument {
   String seal(KeysetDraft draft, long generation) {
     byte[] metadata = DocumentJson.COMPACT.writeValueAsBytes(draft.metadata());
     byte[] keys = new byte[0];
+    byte format = draft.hasRemoteKeys() ? MIXED_KEYS : LOCAL_KEYS;
     try {
-      keys =
-          TinkProtoKeysetFormat.serializeKeyset(
+      keys = format == MIXED_KEYS ? MixedKeys.serialize(draft) : TinkProtoKeysetFormat.serializeKeyset(
               draft.handle(), InsecureSecretKeyAccess.get(), RegistryConfiguration.get());
       byte[] ciphertext =
-          keyEncryptionKey.encrypt(keys, associatedData(FORMAT, generation, metadata));
+          keyEncryptionKey.encrypt(keys, associatedData(format, generation, metadata));
       return Base64.getEncoder()
           .encodeToString(
               ByteBuffer.allocate(MAGIC.length + 1 + 4 + metadata.length + ciphertext.length)
                   .put(MAGIC)
-                  .put(FORMAT)
+                  .put(format)
                   .putInt(metadata.length)
                   .put(metadata)
                   .put(ciphertext)
@@ -110,6 +114,9 @@ final class KeysetDocument {
       KeysetMetadata described = metadata(envelope);
       TinkKeys.register(described);
       keys = take(inner, inner.remaining());
+      if (envelope.format() == MIXED_KEYS) {
+        return snapshot(MixedKeys.parse(keys, described), stored);
+      }
       KeysetHandle handle =
           TinkProtoKeysetFormat.parseKeyset(
               keys, InsecureSecretKeyAccess.get(), RegistryConfiguration.get());
@@ -157,10 +164,10 @@ final class KeysetDocument {
       throw damaged("is not a keyset document");
     }
     byte format = take(envelope, 1)[0];
-    if (format < 1 || format > FORMAT) {
+    if (format < 1 || format > MIXED_KEYS) {
       throw new NewerFormatException(
           "%s has format %s; this version of Latchkey reads formats up to %s"
-              .formatted(location, format, FORMAT));
+              .formatted(location, format, MIXED_KEYS));
     }
     return new Envelope(
         format, take(envelope, length(envelope)), take(envelope, envelope.remaining()));

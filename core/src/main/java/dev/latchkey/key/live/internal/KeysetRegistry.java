@@ -109,6 +109,11 @@ public final class KeysetRegistry {
     return snapshot;
   }
 
+  /** What signs while the active key of a keyset is in a KMS. */
+  public RemoteSigner signer(String name) {
+    return entry(name).live.signer();
+  }
+
   public UsageCounters usage(String name) {
     return entry(name).live.usage();
   }

@@ -1,5 +1,6 @@
 package dev.latchkey.key.live.internal;
 
+import dev.latchkey.key.internal.RemoteKey;
 import com.google.crypto.tink.KeysetHandle;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.KeyMetadata;
@@ -30,6 +31,7 @@ final class LiveKeyset {
   private final List<Class<?>> interfaces;
   private final Map<Class<?>, Object> primitives = new HashMap<>();
   private final CurrentGeneration current;
+  private final RemoteSigner signer;
   private final UsageCounters usage = new UsageCounters();
 
   /**
@@ -47,6 +49,7 @@ final class LiveKeyset {
     this.family = family;
     this.interfaces = interfaces;
     this.current = new CurrentGeneration(unknownKey, failedKey);
+    this.signer = new RemoteSigner(unknownKey::getAsBoolean, System::nanoTime);
     for (Class<?> type : interfaces) {
       primitives.put(type, LivePrimitives.of(type, new Slot<>(current, primitives.size(), true)));
     }
@@ -91,7 +94,11 @@ final class LiveKeyset {
     try {
       List<Object> next = new ArrayList<>();
       for (Class<?> type : interfaces) {
-        next.add(TinkKeys.primitive(keyset, type));
+        next.add(
+            keyset.getPrimary().getKey() instanceof RemoteKey remote
+                    && !PrimitiveFamily.needsPublicKeysOnly(type)
+                ? RemotePrimitives.of(type, remote, signer)
+                : TinkKeys.primitive(keyset, type));
       }
       current.set(new Generation(next.toArray(), keyset, spareId, usage));
     } catch (GeneralSecurityException ex) {
@@ -117,6 +124,10 @@ final class LiveKeyset {
 
   boolean isWorthRetrying(long keyId) {
     return current.isWorthRetrying(current.get(), keyId);
+  }
+
+  RemoteSigner signer() {
+    return signer;
   }
 
   UsageCounters usage() {

@@ -1,5 +1,7 @@
 package dev.latchkey.key.rotation.internal;
 
+import java.util.HashMap;
+import dev.latchkey.key.rotation.internal.remote.RemoteKeys;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.WriteConflictException;
 import dev.latchkey.internal.Durations;
@@ -37,6 +39,7 @@ final class KeyDestroyer {
   private final FollowedKeyset keyset;
   private final KeysetWriter writer;
   private final KeysetErasure erasure;
+  private final RemoteKeys remoteKeys;
   private final RotationEvents events;
   private final Clock clock;
   private final Map<Long, OpenDestruction> open = new ConcurrentHashMap<>();
@@ -46,18 +49,22 @@ final class KeyDestroyer {
       FollowedKeyset keyset,
       KeysetWriter writer,
       KeysetErasure erasure,
-      RotationEvents events,
+ RemoteKeys remoteKeys,
+ RotationEvents events,
       Clock clock) {
     this.keyset = keyset;
     this.writer = writer;
     this.erasure = erasure;
+    this.remoteKeys = remoteKeys;
     this.events = events;
     this.clock = clock;
   }
 
   /** What the destruction of each key waits for, as far as this instance has tried. */
   Map<Long, OpenDestruction> open() {
-    return Map.copyOf(open);
+    Map<Long, OpenDestruction> all = new HashMap<>(remoteKeys.reopenedDestructions());
+    all.putAll(open);
+    return Map.copyOf(all);
   }
 
   /**
@@ -132,14 +139,28 @@ final class KeyDestroyer {
     return keyset.metadata().keys().stream().filter(KeyMetadata::destructionIsOpen).toList();
   }
 
+  /**
+   * No document ever held the private half of a key in a KMS. Older documents are erased only if the
+   * key is compromised, since it is a good key in those.
+   */
   private void erase(long key, String by, boolean onTrust, Verdict verdict) {
+    boolean inKms = remoteKeys.contains(key);
+    boolean erasesDocuments = !inKms || key(key).compromised();
     Fence fence = fence(key);
     if (fence == null) {
       requireUnreferenced(verdict);
-      String retained = erasure.fence(keyset.id());
+      String retained = erasesDocuments ? erasure.fence(keyset.id()) : "";
       writer.write(editor -> editor.destroy(key, by, retained));
       fence = Objects.requireNonNull(fence(key));
     }
+    Erased ofKms = inKms ? remoteKeys.destroy(key) : new Erased(List.of(), List.of());
+    Erased erased = erasesDocuments ? ofKms.and(eraseDocuments(fence, onTrust)) : ofKms;
+    Receipt receipt =
+        new Receipt(keyset.held().reading().readAt(), erased.evidence(), erased.beyondReach());
+    writer.write(editor -> editor.verified(key, receipt));
+  }
+
+  private Erased eraseDocuments(Fence fence, boolean onTrust) {
     Erased erased = erasure.erase(keyset.id(), fence, onTrust).orElse(null);
     if (erased == null) {
       writer.write(editor -> {}); // wraps the document again, now beyond the fence
@@ -151,9 +172,7 @@ final class KeyDestroyer {
               .formatted(keyset.id().name()),
           "Try again: a node of the store lags.");
     }
-    Receipt receipt =
-        new Receipt(keyset.held().reading().readAt(), erased.evidence(), erased.beyondReach());
-    writer.write(editor -> editor.verified(key, receipt));
+    return erased;
   }
 
   /**

@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param reach how long a spare must be published until all instances of this application know it
  * @param origin what it starts with if the store says that it never existed
  * @param reencryptsAfterRotation whether an instance re-encrypts stored data without a request
+ * @param createsKeysInKms whether the private halves of new keys stay in the KMS
  */
 public record KeysetDefinition(
     KeysetId id,
@@ -40,7 +41,8 @@ public record KeysetDefinition(
     KeysetAccess access,
     PropagationRule reach,
     KeysetOrigin origin,
-    boolean reencryptsAfterRotation) {
+    boolean reencryptsAfterRotation,
+ boolean createsKeysInKms) {
 
   /** A keyset that starts with new keys. */
   public KeysetDefinition(
@@ -59,8 +61,7 @@ public record KeysetDefinition(
         maxStaleness,
         access,
         reach,
-        KeysetEditor::create,
-        false);
+        KeysetEditor::create, false, false);
   }
 
   /**
@@ -88,14 +89,19 @@ public record KeysetDefinition(
         maxStaleness,
         access,
         reach,
-        keys,
-        reencryptsAfterRotation);
+        keys, reencryptsAfterRotation, createsKeysInKms);
   }
 
   /** The same keyset, whose stored data is re-encrypted after each rotation. */
   public KeysetDefinition reencryptingAfterRotation() {
     return new KeysetDefinition(
-        id, template, policy, createIfAbsent, maxStaleness, access, reach, origin, true);
+        id, template, policy, createIfAbsent, maxStaleness, access, reach, origin, true, createsKeysInKms);
+  }
+
+  /** The same keyset, whose new keys sign in the KMS. */
+  public KeysetDefinition creatingKeysInKms() {
+    return new KeysetDefinition(
+        id, template, policy, createIfAbsent, maxStaleness, access, reach, origin, reencryptsAfterRotation, true);
   }
 
   /**

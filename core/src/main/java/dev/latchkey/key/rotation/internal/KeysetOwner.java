@@ -1,5 +1,8 @@
 package dev.latchkey.key.rotation.internal;
 
+import dev.latchkey.key.rotation.KeysetStatus.NextStep;
+import dev.latchkey.WriteConflictException;
+import dev.latchkey.key.rotation.internal.remote.RemoteKeys;
 import com.google.crypto.tink.Parameters;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.NewerFormatException;
@@ -45,6 +48,7 @@ public final class KeysetOwner implements Rotator {
   private final RotationEvents events;
   private final FollowedKeyset keyset;
   private final Receipts receipts;
+  private final RemoteKeys remoteKeys;
   private final KeysetWriter writer;
   private final PublicHalfPublisher publicHalf;
   private final SharedUsage usage;
@@ -83,11 +87,24 @@ public final class KeysetOwner implements Rotator {
     events = new RotationEvents(definition.id(), listener);
     keyset = new FollowedKeyset(definition, repository, registry, clock, events, trust::observe);
     receipts = new Receipts(definition, documents.receipts(), events);
-    writer =
-        new KeysetWriter(
-            keyset,
-            repository,
-            receipts,
+    PromotionRule rule =
+new PromotionRule(
+definition.id(),
+documents.keysets(),
+definition.policy().emergencyPropagation(),
+definition.maxStaleness(),
+definition.reach().drain());
+    remoteKeys =
+        new RemoteKeys(
+            definition.id(),
+            definition.template(),
+            definition.createsKeysInKms(),
+            keyEncryptionKeys,
+            registry.signer(definition.id().name()),
+            () -> keyset.held().snapshot(),
+            key -> rule.mayProtect(key, keyset.metadata().active(), keyset.held().reading().readAt()),
+            clock);
+    writer = new KeysetWriter(keyset, repository, receipts, remoteKeys,
             definition.policy().rejectCompromised(),
             documents.maxDocumentSize(),
             clock);
@@ -104,16 +121,10 @@ public final class KeysetOwner implements Rotator {
             documents,
             clock);
     data.onRowsRead(() -> registry.indexesComputed(definition.id().name()));
-    destroyer = new KeyDestroyer(keyset, writer, erasure, events, clock);
+    destroyer = new KeyDestroyer(keyset, writer, erasure, remoteKeys, events, clock);
     oldGenerations = new OldGenerations(keyset, writer, erasure);
     rewrapper = new Rewrapper(keyset, writer, repository, keyEncryptionKeys, events, clock);
-    PromotionRule rule =
-        new PromotionRule(
-            definition.id(),
-            documents.keysets(),
-            definition.policy().emergencyPropagation(),
-            definition.maxStaleness(),
-            definition.reach().drain());
+    
     UncountedWrites writes =
         new UncountedWrites(this::uncountedUses, definition.maxStaleness(), clock);
     stranded = new StrandedData(definition.reach().drain(), writes, clock);
@@ -121,7 +132,7 @@ public final class KeysetOwner implements Rotator {
     KeptKeys keptKeys = new KeptKeys(rule, data, stranded);
     restorer = new Restorer(keyset, writer, repository, receipts, keptKeys, events);
     steps =
-        new KeysetSteps(definition, keyset, writer, rule, publicHalf, usage, data, trust, events);
+        new KeysetSteps(definition, keyset, writer, rule, publicHalf, usage, data, remoteKeys, trust, events);
     requests = new KeyRequests(keyset, steps, data, destroyer, registry, recentUse, events, clock);
   }
 
@@ -147,6 +158,7 @@ public final class KeysetOwner implements Rotator {
   public synchronized boolean openExisting() {
     Parameters ignored =
         TinkKeys.parameters(definition.template()); // fails before anything is read
+    remoteKeys.requireSupported();
     if (keyset.open() || isCreatedMeanwhile()) {
       opened();
       return true;
@@ -157,6 +169,7 @@ public final class KeysetOwner implements Rotator {
           definition
               .origin()
               .start(definition.id(), definition.template(), definition.policy().propagation());
+      remoteKeys.replaceLeftBehind(first, definition.policy().propagation());
     }
     return false;
   }
@@ -182,11 +195,26 @@ public final class KeysetOwner implements Rotator {
     first = null;
     trust.observeEarlier(keyset.metadata(), definition.longestGap(keyset.metadata()));
     receipts.follow(keyset.metadata());
+    remoteKeys.check();
   }
 
-  /** Publishes the public half, if the keyset has one. */
+  /** Publishes the public half, if the keyset has one, and replaces a spare that is unfit. */
   synchronized void publish() {
     publicHalf.follow();
+    if (keyset.held().reading().proved()) {
+      replaceUnfitSpare();
+    }
+  }
+
+  /** Neither startup nor a request fails because of it: the next refresh tries again. */
+  private void replaceUnfitSpare() {
+    try {
+      steps.replaceUnfitSpare();
+    } catch (WriteConflictException ex) {
+      besideRequest(keyset::follow);
+    } catch (LatchkeyException ex) {
+      events.failed(ex);
+    }
   }
 
   @Override
@@ -205,6 +233,9 @@ public final class KeysetOwner implements Rotator {
     List<Runnable> chores =
         List.of(
             restorer::forgetFailure,
+ remoteKeys::check,
+ remoteKeys::cleanUp,
+ steps::replaceUnfitSpare,
             inquiry::follow,
             countStranded,
             () -> steps.takeDue(inquiry),
@@ -218,8 +249,12 @@ public final class KeysetOwner implements Rotator {
             () -> receipts.follow(keyset.metadata()),
             oldGenerations::follow, // may fail for a long time, and nothing else waits for it
             publicHalf::requireFollowed);
-    if (!keyset.refresh(chores)) {
+    boolean succeeded = keyset.refresh(chores);
+    if (!succeeded) {
       rewrapper.checkIfWriteWasRefused();
+    }
+    if (!succeeded || !keyset.held().reading().proved()) {
+      remoteKeys.check(); // whether the keyset signs does not depend on the store
     }
   }
 
@@ -289,8 +324,11 @@ public final class KeysetOwner implements Rotator {
             note = restorer.restore(force);
             events.succeeded(); // DO NOT RESTART no longer holds
             data.restoreNames();
-            besideRequest(publicHalf::follow);
+ besideRequest(publicHalf::follow);
+ remoteKeys.check();
+ replaceUnfitSpare();
           }
+          case COMPROMISE -> note = remoteKeys.withOnlyNewKeys(() -> change(action, key, force, by, inquiry));
           default -> note = change(action, key, force, by, inquiry);
         }
         receipts.follow(keyset.metadata());
@@ -314,7 +352,15 @@ public final class KeysetOwner implements Rotator {
     if (action == KeyAction.REWRAP) {
       rewrapper.lookForOperator();
     }
+    boolean mayPromote = action == KeyAction.ROTATE || action == KeyAction.COMPROMISE;
+    if (mayPromote) {
+      remoteKeys.check();
+      replaceUnfitSpare();
+    }
     Optional<String> note = requests.perform(action, key, force, by, inquiry);
+    if (mayPromote) {
+      remoteKeys.check();
+    }
     if (action == KeyAction.REWRAP) {
       rewrapper.rewrappedByOperator();
     }
@@ -364,6 +410,7 @@ public final class KeysetOwner implements Rotator {
     KeysetSnapshot held = keyset.inUse();
     Frozen frozen = keyset.frozen();
     List<String> newer = newerFormats();
+    NextStep next = steps.shown();
     return new KeysetStatus(
         definition.id(),
         definition.access(),
@@ -372,10 +419,9 @@ public final class KeysetOwner implements Rotator {
         definition.createIfAbsent(),
         held.generation(),
         receipts.in(held.metadata()),
-        steps.shown(),
-        keyset.freshness(),
+        next, keyset.freshness(),
         frozen != null || !newer.isEmpty(),
-        frozen != null ? restorer.withFailure(frozen.problem()) : problem(newer),
+        withSigning(frozen != null ? restorer.withFailure(frozen.problem()) : problem(newer), next),
         events.counts(),
         usage.counters().usage(),
         usage.total(held.metadata().active().id()),
@@ -385,7 +431,18 @@ public final class KeysetOwner implements Rotator {
         data.reencryptionStatus(),
         dataProblems(),
         data.status(),
-        data.lastCounts());
+        data.lastCounts(),
+        remoteKeys.status());
+  }
+
+  /** Whatever else is wrong, it must not hide that the keyset does not sign. */
+  private @Nullable String withSigning(@Nullable String problem, NextStep next) {
+    List<String> signing =
+        remoteKeys.problems(next.action() == NextStep.Action.PROMOTE ? next.at() : null);
+    return signing.isEmpty()
+        ? problem
+        : Stream.concat(Stream.ofNullable(problem), signing.stream())
+            .collect(Collectors.joining("\n"));
   }
 
   /** A failed decryption is shown until a count says more about its key. */

@@ -112,7 +112,7 @@ public final class KeysetReader implements Rotator {
         new NextStep(NextStep.Action.NONE, null, null, null),
         keyset.freshness(),
         frozen != null,
-        frozen != null ? frozen.problem() : events.problem(),
+        problem(frozen, held),
         events.counts(),
         counters.usage(),
         OptionalLong.empty(),
@@ -123,6 +123,15 @@ public final class KeysetReader implements Rotator {
         registry.rejections(name()).values().stream()
             .map(text -> "%s, if %s sends it.".formatted(text, owner()))
             .toList());
+  }
+
+  private @Nullable String problem(@Nullable Frozen frozen, KeysetSnapshot held) {
+    String problem = frozen != null ? frozen.problem() : events.problem();
+    LatchkeyException signing = registry.signer(name()).failure();
+    if (signing == null || !held.remoteKeys().containsKey(held.metadata().active().id())) {
+      return problem;
+    }
+    return (problem == null ? "" : problem + "\n") + RotationEvents.text(signing);
   }
 
   private String owner() {

@@ -1,5 +1,6 @@
 package dev.latchkey.key.rotation.internal;
 
+import dev.latchkey.key.rotation.internal.remote.RemoteKeys;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.WriteConflictException;
 import dev.latchkey.key.PrimitiveFamily;
@@ -27,7 +28,8 @@ record KeysetSteps(
     PublicHalfPublisher publicHalf,
     SharedUsage usage,
     KeysetData data,
-    ClockTrust trust,
+ RemoteKeys remoteKeys,
+ ClockTrust trust,
     RotationEvents events) {
 
   RotationPlanner planner(Instant storeNow) {
@@ -39,8 +41,7 @@ record KeysetSteps(
         rule,
         publicHalf.metadata(storeNow),
         writer.size(),
-        storeNow,
-        trust);
+        storeNow, trust, remoteKeys.unfit());
   }
 
   /** The policy as it is configured, unless the keyset's data prevents or allows rotations. */
@@ -118,8 +119,25 @@ record KeysetSteps(
     }
   }
 
+  /** Replaces the spare if it must not be promoted, so that the next step need not wait for that. */
+  void replaceUnfitSpare() {
+    if (remoteKeys.unfit().isEmpty()) {
+      return;
+    }
+    planner(keyset.held().reading().readAt())
+        .replacementOfSpare()
+        .ifPresent(
+            step -> {
+              take(step);
+              publicHalf.tryToFollow();
+            });
+  }
+
   void take(Step step) {
     try {
+      if (step.promotes()) {
+        remoteKeys.proveSpare();
+      }
       if (step.promotes() && !keyset.metadata().active().compromised()) {
         writer.writeInFull(step.change());
       } else {

@@ -1,5 +1,6 @@
 package dev.latchkey.key.rotation.internal;
 
+import dev.latchkey.key.rotation.internal.remote.RemoteKeys;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.ValueTooLargeException;
@@ -30,6 +31,7 @@ final class KeysetWriter {
   private final FollowedKeyset keyset;
   private final KeysetRepository repository;
   private final Receipts receipts;
+  private final RemoteKeys remoteKeys;
   private final boolean rejectCompromised;
   private final long maxDocumentSize;
   private final Clock clock;
@@ -43,12 +45,14 @@ final class KeysetWriter {
       FollowedKeyset keyset,
       KeysetRepository repository,
       Receipts receipts,
-      boolean rejectCompromised,
+ RemoteKeys remoteKeys,
+ boolean rejectCompromised,
       long maxDocumentSize,
       Clock clock) {
     this.keyset = keyset;
     this.repository = repository;
     this.receipts = receipts;
+    this.remoteKeys = remoteKeys;
     this.rejectCompromised = rejectCompromised;
     this.maxDocumentSize = maxDocumentSize;
     this.clock = clock;
@@ -69,6 +73,7 @@ final class KeysetWriter {
    * @param created called if this instance was first, before the keys are used
    */
   void create(KeysetEditor first, Consumer<KeysetMetadata> created) {
+    remoteKeys.complete(first);
     Instant askedAt = clock.instant();
     KeysetReading written;
     try {
@@ -117,6 +122,7 @@ final class KeysetWriter {
    * @throws WriteConflictException if the store holds another generation
    */
   void writeOver(long storedGeneration, KeysetEditor next) {
+    remoteKeys.complete(next);
     KeysetDraft draft = next.draft(rejectCompromised);
     Instant askedAt = clock.instant();
     try {

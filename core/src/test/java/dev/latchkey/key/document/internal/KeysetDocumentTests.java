@@ -357,10 +357,10 @@ class KeysetDocumentTests {
   @Test
   void namesTheFormatThatANewerVersionWrote() {
     byte[] bytes = Base64.getDecoder().decode(sealed);
-    bytes[8] = 3;
+    bytes[8] = 4;
     assertThatExceptionOfType(LatchkeyException.class)
         .isThrownBy(() -> document.open(stored(Base64.getEncoder().encodeToString(bytes), 1)))
-        .withMessage(LOCATION + " has format 3; this version of Latchkey reads formats up to 2")
+        .withMessage(LOCATION + " has format 4; this version of Latchkey reads formats up to 3")
         .satisfies(ex -> assertThat(ex.action()).startsWith("Upgrade Latchkey"));
   }
 

@@ -64,7 +64,7 @@ class NewerFormatTests {
     KeysetRegistry registry = registry(KeysetAccess.READ);
     Rotator reader = reader(KeysetAccess.READ, new KeysetRepository(store, kms), registry);
     KeysetSnapshot held = registry.snapshot(ID.name());
-    String newer = hasUnknownField ? withUnknownField() : withFormat3();
+    String newer = hasUnknownField ? withUnknownField() : withFormat4();
     store.save(ID, newer, 1);
     clock.advance(Duration.ofDays(365));
 
@@ -184,9 +184,9 @@ class NewerFormatTests {
     follow(owner);
   }
 
-  private String withFormat3() {
+  private String withFormat4() {
     byte[] document = Base64.getDecoder().decode(content(ID));
-    document[8] = 3;
+    document[8] = 4;
     return Base64.getEncoder().encodeToString(document);
   }
 

@@ -360,20 +360,20 @@ class RotatorTests {
     instance.rotator.open();
     byte[] ciphertext = instance.aead().encrypt(new byte[1], new byte[0]);
     byte[] document = Base64.getDecoder().decode(store.load(ORDERS).orElseThrow().content());
-    document[8]++; // the format
+    document[8] = 4; // the format
     store.save(ORDERS, Base64.getEncoder().encodeToString(document), 1);
 
     clock.advance(Duration.ofDays(365));
     instance.rotator.refresh();
 
     assertThat(instance.rotator.status().problem())
-        .contains("has format 3; this version of Latchkey reads formats up to 2")
+        .contains("has format 4; this version of Latchkey reads formats up to 3")
         .contains("Upgrade Latchkey in this application. Nothing was changed.");
     assertThat(instance.aead().decrypt(ciphertext, new byte[0])).hasSize(1);
     for (KeyAction action : List.of(KeyAction.ROTATE, KeyAction.RESTORE)) {
       assertThatExceptionOfType(LatchkeyException.class)
           .isThrownBy(() -> instance.rotator.perform(action, null, true, "unknown"))
-          .withMessageContaining("has format 3");
+          .withMessageContaining("has format 4");
     }
     assertThat(store.load(ORDERS).orElseThrow().generation()).isEqualTo(2);
   }

@@ -7,7 +7,7 @@ import dev.latchkey.key.document.KekVersion;
 import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.SigningKeys;
-import dev.latchkey.key.document.internal.StandInSigningKeys;
+import dev.latchkey.key.document.internal.SubstituteSigningKeys;
 import dev.latchkey.key.internal.AccessesKeyMaterial;
 import java.security.GeneralSecurityException;
 import java.util.Optional;
@@ -32,7 +32,7 @@ record DerivedKeys(StoreKey key, KeyFile file, @Nullable KeysetStore embedded)
 
   @Override
   public Optional<SigningKeys> signingKeys() {
-    return Optional.ofNullable(embedded).map(store -> StandInSigningKeys.in(store, this));
+    return Optional.ofNullable(embedded).map(store -> SubstituteSigningKeys.in(store, this));
   }
 
   /** Wraps nothing while the key file is gone: no other process could unwrap it. */

@@ -40,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  * @param size the size of their document
  * @param storeNow the store's clock, never the instance's own
  * @param trust whether that time may end the use of a key
+ * @param unfit the ids of keys that must be replaced, such as those that their KMS has lost
  */
 public record RotationPlanner(
     KeysetTemplate template,
@@ -49,7 +50,21 @@ public record RotationPlanner(
     KeysetMetadata metadata,
     DocumentSize size,
     Instant storeNow,
-    ClockTrust trust) {
+    ClockTrust trust,
+    Set<Long> unfit) {
+
+  /** For a keyset whose keys all work. */
+  public RotationPlanner(
+      KeysetTemplate template,
+      RotationPolicy policy,
+      boolean breaksOutputs,
+      PromotionRule rule,
+      KeysetMetadata metadata,
+      DocumentSize size,
+      Instant storeNow,
+      ClockTrust trust) {
+    this(template, policy, breaksOutputs, rule, metadata, size, storeNow, trust, Set.of());
+  }
 
   /**
    * The step that is due first. A promotion that is due precedes the end of another key, which may
@@ -67,9 +82,13 @@ public record RotationPlanner(
           null,
           editor -> editor.correctTimes(time -> trust.isInFuture(time, storeNow), storeNow));
     }
-    KeyMetadata spare = metadata.spare().orElse(null);
+    KeyMetadata spare = spare();
     if (spare == null) {
       return new Step(Action.ADD_SPARE, null, storeNow, null, this::addSpare);
+    }
+    Optional<Step> replacement = replacementOfSpare();
+    if (replacement.isPresent()) {
+      return replacement.get();
     }
     Step promotion = promotion(spare, operations);
     if (promotion.isDue(storeNow)) {
@@ -81,6 +100,33 @@ public record RotationPlanner(
         .min(Comparator.comparing(end -> require(end.at())))
         .filter(end -> promotion.at() == null || require(end.at()).isBefore(promotion.at()))
         .orElse(promotion);
+  }
+
+  /** Replaces a spare that is unfit. It retires, as an unfit active key does: no trust is lost. */
+  public Optional<Step> replacementOfSpare() {
+    return metadata
+        .spare()
+        .filter(spare -> unfit.contains(spare.id()))
+        .map(
+            spare ->
+                new Step(
+                    Action.ADD_SPARE,
+                    null,
+                    storeNow,
+                    null,
+                    editor -> editor.replaceSpare(template, policy.propagation())));
+  }
+
+  /** While the active key does not work, the spare waits as briefly as after a compromise. */
+  private @Nullable KeyMetadata spare() {
+    KeyMetadata spare = metadata.spare().orElse(null);
+    return spare != null && isActiveUnfit()
+        ? KeyLife.waitingAtMost(spare, policy.emergencyPropagation())
+        : spare;
+  }
+
+  private boolean isActiveUnfit() {
+    return unfit.contains(metadata.active().id());
   }
 
   /** Whether the key has a time in the future, written while the store's clock was ahead. */
@@ -107,6 +153,8 @@ public record RotationPlanner(
     Instant due;
     if (active.compromised()) {
       due = require(active.times().get(COMPROMISED));
+    } else if (isActiveUnfit()) {
+      due = storeNow;
     } else if (policy.approachesLimit(operations) && !breaksOutputs) {
       due = storeNow;
     } else if (policy.period() != null) {
@@ -127,7 +175,7 @@ public record RotationPlanner(
   }
 
   private boolean isRefusedForSize() {
-    return size.isFull() && !metadata.active().compromised();
+    return size.isFull() && !metadata.active().compromised() && !isActiveUnfit();
   }
 
   private Optional<Step> end(KeyMetadata key) {
@@ -234,7 +282,7 @@ public record RotationPlanner(
   }
 
   private Step rotate() {
-    KeyMetadata spare = metadata.spare().orElse(null);
+    KeyMetadata spare = spare();
     if (spare == null) {
       return Step.refused(
           new Block("there is no next key yet", "Wait for the next refresh, which adds one."));

@@ -1,5 +1,6 @@
 package dev.latchkey.command.check.internal;
 
+import dev.latchkey.key.rotation.internal.remote.SigningRehearsal;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.autoconfigure.internal.ConfiguredPolicies;
@@ -204,6 +205,8 @@ public final class CheckCommand implements Callable<Integer> {
   }
 
   private static String load(Keyset keyset, ImportedKeys imported, Backend backend) {
+    SigningRehearsal kms = new SigningRehearsal(keyset.id(), backend.keyEncryptionKeys());
+    Optional.ofNullable(keyset.signsInKms()).ifPresent(kms::requireSupported);
     KeysetLoader keysets =
         keyset.access() == KeysetAccess.PUBLIC
             ? PublicHalves.nextTo(backend.keysets())
@@ -211,7 +214,7 @@ public final class CheckCommand implements Callable<Integer> {
     return keysets
         .load(keyset.id(), null)
         .map(KeysetReading::snapshot)
-        .map(held -> "generation " + held.generation() + imported.requireIn(held.metadata()))
+        .map(held -> "generation " + held.generation() + (keyset.access().owns() && kms.signs(held) ? ", signs in the KMS" : "") + imported.requireIn(held.metadata()))
         .or(
             () ->
                 keyset.createIfAbsent() ? Optional.of(imported.origin(backend)) : Optional.empty())

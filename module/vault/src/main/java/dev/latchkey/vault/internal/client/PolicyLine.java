@@ -1,5 +1,7 @@
 package dev.latchkey.vault.internal.client;
 
+import java.util.stream.Collectors;
+import java.util.HashMap;
 import dev.latchkey.internal.PercentEncoding;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -9,11 +11,26 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** One rule of a Vault policy. */
-public record PolicyLine(String path, List<String> capabilities) {
+/**
+ * One rule of a Vault policy.
+ *
+ * @param parameters the only parameters that a request may have, each with its only value; empty if
+ *     it may have any
+ */
+public record PolicyLine(String path, List<String> capabilities, Map<String, String> parameters) {
 
   public PolicyLine {
     capabilities = List.copyOf(capabilities);
+    parameters = Map.copyOf(parameters);
+  }
+
+  public PolicyLine(String path, List<String> capabilities) {
+    this(path, capabilities, Map.of());
+  }
+
+  /** This rule for requests that have no other parameter than this one, with this value. */
+  public PolicyLine onlyWith(String parameter, String value) {
+    return new PolicyLine(path, capabilities, Map.of(parameter, value));
   }
 
   public static PolicyLine allowing(String path, String... capabilities) {
@@ -32,8 +49,13 @@ public record PolicyLine(String path, List<String> capabilities) {
                 capabilities
                     .computeIfAbsent(rule.path, path -> new TreeSet<>())
                     .addAll(rule.capabilities));
+    Map<String, Map<String, String>> parameters = new HashMap<>();
+    Stream.of(rules)
+        .flatMap(Collection::stream)
+        .filter(rule -> !rule.parameters.isEmpty())
+        .forEach(rule -> parameters.put(rule.path, rule.parameters));
     return capabilities.entrySet().stream()
-        .map(rule -> new PolicyLine(rule.getKey(), List.copyOf(rule.getValue())))
+        .map(rule -> new PolicyLine(rule.getKey(), List.copyOf(rule.getValue()), parameters.getOrDefault(rule.getKey(), Map.of())))
         .toList();
   }
 
@@ -46,10 +68,10 @@ public record PolicyLine(String path, List<String> capabilities) {
   @Override
   public String toString() {
     String rule =
-        "path \"%s\" { capabilities = [\"%s\"] }"
+        "path \"%s\" { capabilities = [\"%s\"]%s }"
             .formatted(
                 literalPath().replace("\\", "\\\\").replace("\"", "\\\""),
-                String.join("\", \"", capabilities));
+                String.join("\", \"", capabilities), allowedParameters());
     if (literalPath().contains("{{") || literalPath().contains("}}")) {
       return "# Rename the secret, or Vault reads its braces as a template: " + rule;
     }
@@ -57,5 +79,13 @@ public record PolicyLine(String path, List<String> capabilities) {
     return path.endsWith("%2A") || ("/" + path + "/").contains("/%2B/")
         ? "# Rename the secret, or this rule matches others too: " + rule
         : rule;
+  }
+
+  private String allowedParameters() {
+    return parameters.isEmpty()
+        ? ""
+        : parameters.entrySet().stream()
+            .map(each -> "\"%s\" = [\"%s\"]".formatted(each.getKey(), each.getValue()))
+            .collect(Collectors.joining(", ", ", allowed_parameters = { ", " }"));
   }
 }

@@ -1,5 +1,6 @@
 package dev.latchkey.vault.internal.keyset;
 
+import dev.latchkey.key.document.SigningKeys;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import com.google.crypto.tink.Aead;
@@ -97,6 +98,11 @@ public final class TransitKeyEncryptionKeys implements KeyEncryptionKeys {
   @Override
   public Optional<Aead> named(String name) {
     return Optional.of(new TransitAead(new TransitKey(connection, mount, name)));
+  }
+
+  @Override
+  public Optional<SigningKeys> signingKeys() {
+    return Optional.of(new TransitSigningKeys(connection, mount));
   }
 
   private TransitAead key(KeysetId keyset) {

@@ -1,5 +1,7 @@
 package dev.latchkey.vault.internal.policy;
 
+import dev.latchkey.vault.internal.keyset.TransitSigningKeys;
+import dev.latchkey.key.SigningAlgorithm;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.store.StorePolicies.Keyset;
 import dev.latchkey.vault.internal.client.PolicyLine;
@@ -78,7 +80,10 @@ public record Policies(
     changes(keyset -> !isOwn(keyset), lines, "read");
     for (Keyset keyset : keysets) {
       switch (keyset.access()) {
-        case OWN -> own(keyset, lines);
+        case OWN -> {
+          own(keyset, lines);
+          signing(keyset, lines);
+        }
         case READ -> reading(keyset, lines);
         case PUBLIC -> {
           if (mount != null) {
@@ -174,6 +179,15 @@ public record Policies(
     }
   }
 
+  private void signing(Keyset keyset, List<PolicyLine> lines) {
+    SigningAlgorithm algorithm = keyset.signsInKms();
+    if (transitMount != null && algorithm != null) {
+      lines.addAll(
+          TransitSigningKeys.applicationRules(
+              transitMount, keyset.id(), algorithm, keyset.createIfAbsent()));
+    }
+  }
+
   private void reading(Keyset keyset, List<PolicyLine> lines) {
     if (mount != null) {
       lines.add(PolicyLine.allowing(document(keyset), "read"));
@@ -196,6 +210,10 @@ public record Policies(
       lines.add(PolicyLine.allowing(transit("keys", keyset), "read", "update"));
       for (String change : List.of("rotate", "config", "trim")) {
         lines.add(PolicyLine.allowing(transit("keys", keyset) + "/" + change, "update"));
+      }
+      SigningAlgorithm algorithm = keyset.signsInKms();
+      if (algorithm != null) {
+        lines.addAll(TransitSigningKeys.operatorRules(transitMount, keyset.id(), algorithm));
       }
     }
   }

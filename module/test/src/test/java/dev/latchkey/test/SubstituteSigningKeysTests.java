@@ -5,7 +5,7 @@ import dev.latchkey.key.document.SigningKeys;
 import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
 import java.util.stream.Stream;
 
-class StandInSigningKeysTests extends SigningKeysContract {
+class SubstituteSigningKeysTests extends SigningKeysContract {
 
   private final SigningKeys keys = new MemoryKeyEncryptionKeys().signingKeys().orElseThrow();
 

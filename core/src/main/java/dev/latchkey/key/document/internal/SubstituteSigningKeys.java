@@ -36,31 +36,31 @@ import org.slf4j.LoggerFactory;
  * keyset, encrypted with its key-encryption key, so that a restart does not lose them.
  */
 @AccessesKeyMaterial
-public final class StandInSigningKeys implements SigningKeys {
+public final class SubstituteSigningKeys implements SigningKeys {
 
-  private static final Logger logger = LoggerFactory.getLogger(StandInSigningKeys.class);
+  private static final Logger logger = LoggerFactory.getLogger(SubstituteSigningKeys.class);
 
-  private static final byte[] ASSOCIATED_DATA = "stand-in signing keys".getBytes(UTF_8);
+  private static final byte[] ASSOCIATED_DATA = "substitute signing keys".getBytes(UTF_8);
 
   private final KeysetStore documents;
   private final KeyEncryptionKeys keyEncryptionKeys;
   private final Map<String, PrivateKey> parsed = new ConcurrentHashMap<>();
 
-  private StandInSigningKeys(KeysetStore store, KeyEncryptionKeys keyEncryptionKeys) {
-    this.documents = new CompanionDocuments(store, "stand-in");
+  private SubstituteSigningKeys(KeysetStore store, KeyEncryptionKeys keyEncryptionKeys) {
+    this.documents = new CompanionDocuments(store, "signing");
     this.keyEncryptionKeys = keyEncryptionKeys;
   }
 
   /**
-   * Creates the stand-in, and says so.
+   * Creates the substitute, and says so.
    *
    * @param store a store that no other process uses
    */
   public static SigningKeys in(KeysetStore store, KeyEncryptionKeys keyEncryptionKeys) {
     logger.warn(
-        "Signing with a stand-in for a KMS, which is for development and tests: the private keys"
+        "Signing with a substitute for a KMS, which is for development and tests: the private keys"
             + " are in the memory of this process");
-    return new StandInSigningKeys(store, keyEncryptionKeys);
+    return new SubstituteSigningKeys(store, keyEncryptionKeys);
   }
 
   @Override
@@ -71,7 +71,7 @@ public final class StandInSigningKeys implements SigningKeys {
       KeyPair pair = generator.generateKeyPair();
       Stored key =
           new Stored(
-              "stand-in/" + UUID.randomUUID(),
+              "substitute/" + UUID.randomUUID(),
               algorithm,
               pair.getPublic().getEncoded(),
               pair.getPrivate().getEncoded());
@@ -106,7 +106,7 @@ public final class StandInSigningKeys implements SigningKeys {
       throw failure(keyset, ex);
     }
     throw new LatchkeyException(
-        "The stand-in for a KMS does not have key %s".formatted(key),
+        "The substitute for a KMS does not have key %s".formatted(key),
         "Wait for the next refresh, which replaces the key.");
   }
 
@@ -124,8 +124,8 @@ public final class StandInSigningKeys implements SigningKeys {
   public Erased destroy(KeysetId keyset, SigningKey key, List<SigningKey> needed) {
     discard(keyset, key);
     return new Erased(
-        List.of("%s: removed from the stand-in for a KMS.".formatted(key)),
-        List.of("the memory of this process and copies of its store: the stand-in is not a KMS"));
+        List.of("%s: removed from the substitute for a KMS.".formatted(key)),
+        List.of("the memory of this process and copies of its store: the substitute is not a KMS"));
   }
 
   @Override
@@ -169,7 +169,7 @@ public final class StandInSigningKeys implements SigningKeys {
 
   private LatchkeyException failure(KeysetId keyset, GeneralSecurityException cause) {
     return new LatchkeyException(
-        "The stand-in for a KMS cannot use its keys at %s".formatted(documents.location(keyset)),
+        "The substitute for a KMS cannot use its keys at %s".formatted(documents.location(keyset)),
         "Check that this Java runtime supports the keyset's template.",
         cause);
   }

@@ -1,0 +1,146 @@
+package dev.latchkey.key.rotation.internal.remote;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.Durations;
+import dev.latchkey.key.KeyMetadata;
+import dev.latchkey.key.KeysetMetadata;
+import dev.latchkey.key.SigningAlgorithm;
+import dev.latchkey.key.SigningKey;
+import dev.latchkey.key.internal.KeysetSnapshot;
+import dev.latchkey.key.internal.RemoteKey;
+import dev.latchkey.key.live.internal.RemoteSigner;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Compares a keyset with its KMS: which keys are lost or can be exported, and whether it signs. */
+final class RemoteKeyChecks {
+
+  private static final Logger logger = LoggerFactory.getLogger(RemoteKeyChecks.class);
+
+  /** How often the active key signs a proof while nothing fails. */
+  private static final Duration PROOF_INTERVAL = Duration.ofHours(1);
+
+  private final Kms kms;
+  private final RemoteSigner signer;
+  private final Clock clock;
+
+  private volatile Inventory inventory = Inventory.UNKNOWN;
+  private volatile Map<Long, String> lost = Map.of();
+  private List<String> logged = List.of();
+  private long provenKey;
+  private @Nullable Instant provenAt;
+
+  RemoteKeyChecks(Kms kms, RemoteSigner signer, Clock clock) {
+    this.kms = kms;
+    this.signer = signer;
+    this.clock = clock;
+  }
+
+  /**
+   * Asks the KMS, and never throws because of it.
+   *
+   * @param held read before this call, so that the KMS has created all its keys
+   */
+  void run(KeysetSnapshot held, Stream<SigningAlgorithm> algorithms) {
+    Inventory found = Inventory.of(kms, algorithms);
+    Map<Long, RemoteKey> keys = held.remoteKeys();
+    KeysetMetadata metadata = held.metadata();
+    Map<Long, String> unusable = new HashMap<>();
+    for (KeyMetadata each :
+        Stream.concat(Stream.of(metadata.active()), metadata.spare().stream()).toList()) {
+      RemoteKey key = keys.get(each.id());
+      if (key != null) {
+        found
+            .whyUnusable(key.inKms())
+            .filter(why -> failureOf(key).isPresent()) // a list may lag behind a new key
+            .ifPresent(why -> unusable.put(each.id(), why));
+      }
+    }
+    inventory = found;
+    lost = unusable;
+    if (!unusable.containsKey(metadata.active().id())) {
+      proveActive(metadata.active().id(), keys.get(metadata.active().id()));
+    }
+    log(problems(held, null));
+  }
+
+  private void proveActive(long id, @Nullable RemoteKey key) {
+    LatchkeyException before = signer.failure();
+    Instant now = clock.instant();
+    if (before == null && id == provenKey && Durations.isWithin(PROOF_INTERVAL, provenAt, now)) {
+      return;
+    }
+    LatchkeyException failure = key == null ? null : failureOf(key).orElse(null);
+    if (key != null && failure != null) {
+      LatchkeyException ignored = signer.failedToSign(key, failure);
+      return;
+    }
+    signer.recovered(before);
+    provenKey = id;
+    provenAt = now;
+  }
+
+  private Optional<LatchkeyException> failureOf(RemoteKey key) {
+    try {
+      kms.prove(key);
+      return Optional.empty();
+    } catch (LatchkeyException ex) {
+      return Optional.of(ex);
+    }
+  }
+
+  private void log(List<String> problems) {
+    problems.stream()
+        .filter(problem -> !logged.contains(problem))
+        .forEach(problem -> logger.warn("Keyset {}: {}", kms.keyset().name(), problem));
+    logged = problems;
+  }
+
+  Inventory inventory() {
+    return inventory;
+  }
+
+  /** Of the active key and the spare, those that the KMS has lost or disabled. */
+  Set<Long> lost() {
+    return lost.keySet();
+  }
+
+  boolean isFailing(KeysetMetadata held) {
+    return signer.failure() != null || lost.containsKey(held.active().id());
+  }
+
+  /**
+   * What an operator should know.
+   *
+   * @param promotion when the next key becomes active, if that is known
+   */
+  List<String> problems(KeysetSnapshot held, @Nullable Instant promotion) {
+    Inventory found = inventory;
+    long active = held.metadata().active().id();
+    
+    return Stream.of(
+            Stream.ofNullable(lost.get(active)).map(why -> lostKey(active, why, promotion)),
+            Stream.concat(Stream.ofNullable(signer.failure()), found.failures().stream())
+                .map(ex -> ex.getMessage() + ". " + ex.action()),
+            found.exportable(held))
+        .flatMap(texts -> texts)
+        .distinct()
+        .toList();
+  }
+
+  private static String lostKey(long id, String why, @Nullable Instant promotion) {
+    return ("The active key %s cannot sign: %s Its signatures stay valid, and the next key replaces"
+            + " it %s. To replace it now, send {\"action\": \"rotate\", \"force\": true}.")
+        .formatted(id, why, promotion == null ? "once every instance knows that" : "at " + promotion);
+  }
+}
