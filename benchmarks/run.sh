@@ -9,6 +9,7 @@
 #   benchmarks/run.sh re-encryption [rows [times]]
 #   benchmarks/run.sh re-encryption-of-text [rows [times]]
 #   benchmarks/run.sh rotations [JMH options]
+#   benchmarks/run.sh signatures [rounds]
 #   benchmarks/run.sh start-up [rounds [paths [latency]]]
 set -eu
 
@@ -37,8 +38,9 @@ case $what in
     main=dev.latchkey.benchmarks.Calls
     set -- CallBenchmark -bm thrpt,sample -p size=16,256,4096 \
       -p through=tink,delegate,injected,rotating "$@" ;;
+  signatures) main=dev.latchkey.benchmarks.Signatures ;;
   start-up) main=dev.latchkey.benchmarks.StartUp ;;
-  *) sed -n '2,12s/^# \{0,1\}//p' "$0" >&2; exit 2 ;;
+  *) sed -n '2,13s/^# \{0,1\}//p' "$0" >&2; exit 2 ;;
 esac
 
 mvn -q -f "$root/pom.xml" -pl "$module" -am -DskipTests $profile \

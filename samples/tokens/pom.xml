@@ -43,6 +43,11 @@
     </dependency>
 
     <dependency>
+      <groupId>dev.latchkey</groupId>
+      <artifactId>latchkey-test-support</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-test</artifactId>
       <scope>test</scope>

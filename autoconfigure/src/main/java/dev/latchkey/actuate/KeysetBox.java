@@ -1,6 +1,5 @@
 package dev.latchkey.actuate;
 
-import dev.latchkey.key.rotation.KeysetStatus.Signing;
 import dev.latchkey.actuate.RotationDescriptor.Keyset;
 import dev.latchkey.actuate.RotationDescriptor.Next;
 import dev.latchkey.key.KeyState;
@@ -9,6 +8,7 @@ import dev.latchkey.key.rotation.KeysetStatus.Data;
 import dev.latchkey.key.rotation.KeysetStatus.Reencryption;
 import dev.latchkey.key.rotation.KeysetStatus.Reencryption.Rows;
 import dev.latchkey.key.rotation.KeysetStatus.References;
+import dev.latchkey.key.rotation.KeysetStatus.Signing;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -37,7 +37,8 @@ record KeysetBox(String name, Keyset keyset, PageText text) {
         keyset.template(),
         keyset.policy() == null ? ", owned by " + keyset.owner() : "",
         next(keyset.next()),
-        Markup.of("%s%s", data(), signing()), reencryption(keyset.reencryption()),
+        Markup.of("%s%s", data(), signing()),
+        reencryption(keyset.reencryption()),
         Markup.join(newestFirst.stream().map(key -> key(key, line)).toList()),
         line.axis(text),
         Markup.join(Suggestion.of(keyset).stream().map(it -> text.suggestion(name, it)).toList()));
@@ -108,7 +109,8 @@ record KeysetBox(String name, Keyset keyset, PageText text) {
         key.compromised() && key.state() != KeyState.COMPROMISED
             ? Markup.of(" <span class=\"tag compromised\">compromised</span>")
             : Markup.NONE,
-        Markup.of("%s%s", privateKey(key), rows(key)), line.draw(key, changes ? next.at() : null),
+        Markup.of("%s%s", privateKey(key), rows(key)),
+        line.draw(key, changes ? next.at() : null),
         Markup.join(times));
   }
 

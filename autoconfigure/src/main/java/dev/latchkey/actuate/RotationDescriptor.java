@@ -200,7 +200,7 @@ public record RotationDescriptor(
    * @param reencryption the last re-encryption of stored data that was requested, or null
    * @param data the stored data of this instance that is encrypted with the keyset
    * @param signing where each private key is; null if the keyset has only local keys
- */
+   */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Keyset(
       String owner,
@@ -218,26 +218,43 @@ public record RotationDescriptor(
       KeysetStatus.@Nullable Reencryption reencryption,
       @Nullable String problem,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<KeysetStatus.Data> data,
-KeysetStatus.@Nullable Signing signing) {
+      KeysetStatus.@Nullable Signing signing) {
 
-/** A keyset whose keys are all local. */
-public Keyset(      String owner,
-      String access,
-      String template,
-      List<String> primitives,
-      long generation,
-      Freshness freshness,
-      @Nullable Policy policy,
-      Next next,
-      Object activeKeyTotal,
-      List<Key> keys,
-      @Nullable Kms kms,
-      @Nullable List<String> commands,
-      KeysetStatus.@Nullable Reencryption reencryption,
-      @Nullable String problem,
-      List<KeysetStatus.Data> data) {
-this(owner, access, template, primitives, generation, freshness, policy, next, activeKeyTotal, keys, kms, commands, reencryption, problem, data, null);
-}
+    /** A keyset whose keys are all local. */
+    public Keyset(
+        String owner,
+        String access,
+        String template,
+        List<String> primitives,
+        long generation,
+        Freshness freshness,
+        @Nullable Policy policy,
+        Next next,
+        Object activeKeyTotal,
+        List<Key> keys,
+        @Nullable Kms kms,
+        @Nullable List<String> commands,
+        KeysetStatus.@Nullable Reencryption reencryption,
+        @Nullable String problem,
+        List<KeysetStatus.Data> data) {
+      this(
+          owner,
+          access,
+          template,
+          primitives,
+          generation,
+          freshness,
+          policy,
+          next,
+          activeKeyTotal,
+          keys,
+          kms,
+          commands,
+          reencryption,
+          problem,
+          data,
+          null);
+    }
 
     public Keyset {
       data = data == null ? List.of() : List.copyOf(data);
@@ -303,7 +320,8 @@ this(owner, access, template, primitives, generation, freshness, policy, next, a
           status.closingCommands().isEmpty() ? null : status.closingCommands(),
           status.reencryption(),
           status.problem(),
-          status.data(), status.signing());
+          status.data(),
+          status.signing());
     }
   }
 

@@ -1,9 +1,9 @@
 package dev.latchkey.autoconfigure;
 
-import dev.latchkey.key.document.SigningKeys;
 import com.google.crypto.tink.Aead;
 import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.KeysetStore;
+import dev.latchkey.key.document.SigningKeys;
 import dev.latchkey.secret.SecretSource;
 import java.util.List;
 import java.util.stream.Stream;
@@ -42,7 +42,12 @@ final class LatchkeyRuntimeHints implements RuntimeHintsRegistrar {
         .forEach(type -> hints.reflection().registerType(type));
     // their calls are observed, and Spring resolves the beans lazily, through proxies
     for (Class<?> type :
-        List.of(KeysetStore.class, KeyEncryptionKeys.class, SigningKeys.class, Aead.class, SecretSource.class)) {
+        List.of(
+            KeysetStore.class,
+            KeyEncryptionKeys.class,
+            SigningKeys.class,
+            Aead.class,
+            SecretSource.class)) {
       hints.proxies().registerJdkProxy(type);
       hints.reflection().registerType(type, MemberCategory.INVOKE_PUBLIC_METHODS);
     }

@@ -1,15 +1,15 @@
 package dev.latchkey.store;
 
-import dev.latchkey.key.document.SigningKeys;
-import java.util.Optional;
 import com.google.crypto.tink.Aead;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.WriteConflictException;
+import dev.latchkey.key.document.SigningKeys;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +33,12 @@ final class ObservedCalls {
           "newestVersion",
           "fence",
           "end",
-          "closing", "create", "sign", "list", "destroy", "discard",
+          "closing",
+          "create",
+          "sign",
+          "list",
+          "destroy",
+          "discard",
           "read",
           "readNewest",
           "readInstead",
@@ -61,7 +66,8 @@ final class ObservedCalls {
                   registry.isNoop() || !OPERATIONS.contains(method.getName())
                       ? invoke(target, method, arguments)
                       : observe(type, target, method, arguments);
-              if (result instanceof Optional<?> found && found.orElse(null) instanceof SigningKeys keys) {
+              if (result instanceof Optional<?> found
+                  && found.orElse(null) instanceof SigningKeys keys) {
                 return Optional.of(observe(SigningKeys.class, type, keys));
               }
               return result instanceof Aead key ? observe(Aead.class, type, key) : result;

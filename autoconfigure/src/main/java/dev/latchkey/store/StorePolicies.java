@@ -1,12 +1,12 @@
 package dev.latchkey.store;
 
-import org.jspecify.annotations.Nullable;
-import dev.latchkey.key.SigningAlgorithm;
 import dev.latchkey.key.KeysetAccess;
 import dev.latchkey.key.KeysetId;
+import dev.latchkey.key.SigningAlgorithm;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Renders the access policies that an application needs at its store, its KMS, and the source of
@@ -60,23 +60,24 @@ public interface StorePolicies {
    * @param createIfAbsent whether the application creates the keyset if it never existed
    * @param documents the kinds of further documents that the application stores next to it
    * @param signsInKms how its new keys sign in the KMS; null if they are local
- */
+   */
   record Keyset(
       KeysetId id,
       KeysetAccess access,
       boolean publicKeys,
       boolean createIfAbsent,
       List<String> documents,
-@Nullable SigningAlgorithm signsInKms) {
+      @Nullable SigningAlgorithm signsInKms) {
 
-/** A keyset whose keys are local. */
-public Keyset(      KeysetId id,
-      KeysetAccess access,
-      boolean publicKeys,
-      boolean createIfAbsent,
-      List<String> documents) {
-this(id, access, publicKeys, createIfAbsent, documents, null);
-}
+    /** A keyset whose keys are local. */
+    public Keyset(
+        KeysetId id,
+        KeysetAccess access,
+        boolean publicKeys,
+        boolean createIfAbsent,
+        List<String> documents) {
+      this(id, access, publicKeys, createIfAbsent, documents, null);
+    }
 
     public Keyset {
       documents = List.copyOf(documents);

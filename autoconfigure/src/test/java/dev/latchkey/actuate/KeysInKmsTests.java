@@ -2,8 +2,14 @@ package dev.latchkey.actuate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.Mockito.mock;
+
 import com.google.crypto.tink.PublicKeySign;
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.actuate.internal.RotationHealthIndicator;
+import dev.latchkey.actuate.internal.RotationMetrics;
+import dev.latchkey.autoconfigure.RotatingKeyAutoConfiguration;
+import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.SigningAlgorithm;
 import dev.latchkey.key.SigningKey;
@@ -11,7 +17,10 @@ import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.SigningKeys;
 import dev.latchkey.key.internal.KeysetSnapshot;
 import dev.latchkey.key.rotation.internal.RotationService;
+import dev.latchkey.secret.rotating.internal.RotatingSecrets;
 import dev.latchkey.store.Backend;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.security.GeneralSecurityException;
 import java.time.Clock;
 import java.time.Instant;
@@ -19,22 +28,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import static org.mockito.Mockito.mock;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.springframework.boot.test.system.OutputCaptureExtension;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
-import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
-import dev.latchkey.autoconfigure.RotatingKeyAutoConfiguration;
-import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import dev.latchkey.actuate.internal.RotationMetrics;
-import dev.latchkey.actuate.internal.RotationHealthIndicator;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import tools.jackson.databind.json.JsonMapper;
-import dev.latchkey.secret.rotating.internal.RotatingSecrets;
 
 /** What an application with {@code private-keys=kms} refuses and shows. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -43,7 +44,8 @@ class KeysInKmsTests {
   private final ApplicationContextRunner application =
       new ApplicationContextRunner()
           .withConfiguration(
-              AutoConfigurations.of(KeysetAutoConfiguration.class, RotatingKeyAutoConfiguration.class))
+              AutoConfigurations.of(
+                  KeysetAutoConfiguration.class, RotatingKeyAutoConfiguration.class))
           .withPropertyValues(
               "latchkey.store.type=memory",
               "latchkey.keysets.tokens.template=ED25519",
@@ -65,7 +67,8 @@ class KeysInKmsTests {
             context ->
                 assertThat(context.getStartupFailure())
                     .rootCause()
-                    .hasMessageContainingAll("latchkey.keysets.tokens.private-keys is 'kms'", problem)
+                    .hasMessageContainingAll(
+                        "latchkey.keysets.tokens.private-keys is 'kms'", problem)
                     .isInstanceOfSatisfying(
                         LatchkeyException.class, ex -> assertThat(ex.action()).contains(fix)));
   }
@@ -102,18 +105,32 @@ class KeysInKmsTests {
           SigningKey active = keys.remoteKeys().get(keys.metadata().active().id()).inKms();
           RotationDescriptor.Keyset shown = describe(rotation).keysets().get("tokens");
           assertThat(output).contains("Signing with a substitute for a KMS");
-          assertThat(JsonMapper.shared().readTree(JsonMapper.shared().writeValueAsString(shown)).at("/signing/privateKeys/" + keys.metadata().active().id()).asString())
+          assertThat(
+                  JsonMapper.shared()
+                      .readTree(JsonMapper.shared().writeValueAsString(shown))
+                      .at("/signing/privateKeys/" + keys.metadata().active().id())
+                      .asString())
               .isEqualTo(active.reference());
-          assertThat(new KeysetBox("tokens", shown, new PageText(Instant.now(), "https://shop.example")).draw(true).text())
+          assertThat(
+                  new KeysetBox(
+                          "tokens", shown, new PageText(Instant.now(), "https://shop.example"))
+                      .draw(true)
+                      .text())
               .contains("Private key: " + active, "Unused keys in the KMS: " + unused);
           assertThat(meters.get("latchkey.signing.unused").gauge().value()).isOne();
 
           kms.discard(id, active);
           rotation.registry().onUnknownKey(name -> false); // the test refreshes
-          assertThatThrownBy(() -> signer.sign(new byte[1])).isInstanceOf(GeneralSecurityException.class);
-          assertThat(describe(rotation).attention()).singleElement().asString().contains("Signing failed");
+          assertThatThrownBy(() -> signer.sign(new byte[1]))
+              .isInstanceOf(GeneralSecurityException.class);
+          assertThat(describe(rotation).attention())
+              .singleElement()
+              .asString()
+              .contains("Signing failed");
           assertThat(meters.get("latchkey.signing.failing").gauge().value()).isOne();
-          assertThat(meters.get("latchkey.signatures").functionCounters()).hasSize(2).allMatch(each -> each.count() == 1);
+          assertThat(meters.get("latchkey.signatures").functionCounters())
+              .hasSize(2)
+              .allMatch(each -> each.count() == 1);
           assertThat(health(rotation)).contains("signing=failing", "Signing failed");
 
           rotation.refresh();
@@ -129,7 +146,10 @@ class KeysInKmsTests {
 
   private static String health(RotationService rotation) {
     return new RotationHealthIndicator(
-            rotation, mock(RotatingSecrets.class), mock(RotatingCertificates.class), Optional::empty)
+            rotation,
+            mock(RotatingSecrets.class),
+            mock(RotatingCertificates.class),
+            Optional::empty)
         .health()
         .getDetails()
         .toString();

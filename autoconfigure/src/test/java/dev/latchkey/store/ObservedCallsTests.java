@@ -1,6 +1,5 @@
 package dev.latchkey.store;
 
-import dev.latchkey.key.document.SigningKeys;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.ArgumentMatchers.any;
@@ -15,6 +14,7 @@ import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.KeysetStore;
+import dev.latchkey.key.document.SigningKeys;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.secret.SecretSource;
@@ -78,7 +78,12 @@ class ObservedCallsTests {
   void observesEveryMethodThatMayUseTheNetwork() throws Exception {
     Set<String> all = new TreeSet<>();
     for (Class<?> port :
-        List.of(KeysetStore.class, KeyEncryptionKeys.class, SigningKeys.class, Aead.class, SecretSource.class)) {
+        List.of(
+            KeysetStore.class,
+            KeyEncryptionKeys.class,
+            SigningKeys.class,
+            Aead.class,
+            SecretSource.class)) {
       Object observed = observed(port);
       for (Method method : port.getMethods()) {
         all.add(method.getName());

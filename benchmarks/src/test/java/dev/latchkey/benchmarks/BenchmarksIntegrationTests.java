@@ -43,6 +43,12 @@ class BenchmarksIntegrationTests {
 
   @Test
   @Tag("thorough") // measures for seconds
+  void measuresSignatures() throws Exception {
+    assertThat(output(Signatures::main, "1")).containsPattern("16 \\| [\\d.]+ \\| [\\d.]+ \\|");
+  }
+
+  @Test
+  @Tag("thorough") // measures for seconds
   void measuresReEncryption() throws Exception {
     assertThat(output(ReEncryption::main, "1000 1")).contains("1,000 rows: by hand");
   }

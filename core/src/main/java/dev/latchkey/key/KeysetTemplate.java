@@ -1,10 +1,10 @@
 package dev.latchkey.key;
 
-import java.util.Optional;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.NearestName;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**

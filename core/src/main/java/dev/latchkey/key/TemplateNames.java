@@ -1,7 +1,7 @@
 package dev.latchkey.key;
 
-import java.util.stream.Stream;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The names of Tink's key templates, listed here so that lookups need not initialize any

@@ -1,11 +1,11 @@
 package dev.latchkey.actuate.internal;
 
-import dev.latchkey.key.rotation.KeysetStatus.Signing;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeyUsage;
 import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.KeysetStatus.Freshness;
 import dev.latchkey.key.rotation.KeysetStatus.Reencryption;
+import dev.latchkey.key.rotation.KeysetStatus.Signing;
 import dev.latchkey.key.rotation.RotationStatus;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;

@@ -96,7 +96,9 @@ public final class ConfiguredPolicies {
                         keyset.template().family().hasPublicKeys(),
                         mayBeCreated(name, environment),
                         keyset.documents(),
- signsInKms(name, environment) ? keyset.template().signingAlgorithm().orElse(null) : null)));
+                        signsInKms(name, environment)
+                            ? keyset.template().signingAlgorithm().orElse(null)
+                            : null)));
     List<Secret> secrets = new ArrayList<>();
     Set<SecretReference> lookups = new LinkedHashSet<>(references.lookups());
     lookups.addAll(resolved);

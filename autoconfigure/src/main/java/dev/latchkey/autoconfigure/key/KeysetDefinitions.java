@@ -116,7 +116,8 @@ final class KeysetDefinitions {
       KeysInKms.requirePossible(id, template, keyset.access());
       return own(id, template, keyset, rule).creatingKeysInKms();
     }
-    return keyset.access().owns() ? own(id, template, keyset, rule)
+    return keyset.access().owns()
+        ? own(id, template, keyset, rule)
         : foreign(id, template, keyset, rule);
   }
 

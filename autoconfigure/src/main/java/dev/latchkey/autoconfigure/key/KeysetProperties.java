@@ -56,7 +56,9 @@ record KeysetProperties(
    *     this application.
    * @param access What this application may do with the keyset: own and rotate it, read it, or read
    *     its public half.
-   * @param privateKeys Where the private halves of new signing keys are. With 'kms', the KMS creates them and signs, and they are never in the application's memory. Only for signatures and JWT signatures.
+   * @param privateKeys Where the private halves of new signing keys are. With 'kms', the KMS
+   *     creates them and signs, and they are never in the application's memory. Only for signatures
+   *     and JWT signatures.
    * @param create Whether to create the keyset and its key-encryption key if the store confirms
    *     that they have never existed. With 'despite-rows', startup also creates a keyset whose rows
    *     were encrypted with other keys.

@@ -100,7 +100,12 @@ public final class KeyLife {
     return spare.propagation().compareTo(limit) <= 0
         ? spare
         : new KeyMetadata(
-            spare.id(), spare.state(), spare.template(), limit, spare.firstGeneration(), spare.times());
+            spare.id(),
+            spare.state(),
+            spare.template(),
+            limit,
+            spare.firstGeneration(),
+            spare.times());
   }
 
   /** A key without the times of its use, if it is no longer used to encrypt or sign. */

@@ -1,15 +1,15 @@
 package dev.latchkey.key.internal;
 
-import dev.latchkey.key.SigningKey;
-import java.util.Map;
 import com.google.crypto.tink.KeysetHandle;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetMetadata;
+import dev.latchkey.key.SigningKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param destroyedInKms see {@link KeysetSnapshot#destroyedInKms()}
  */
 @AccessesKeyMaterial
-public record KeysetDraft(KeysetMetadata metadata, KeysetHandle handle, Map<Long, SigningKey> destroyedInKms) {
+public record KeysetDraft(
+    KeysetMetadata metadata, KeysetHandle handle, Map<Long, SigningKey> destroyedInKms) {
 
   /** Documents keep times in milliseconds. Sums of such times and durations do not overflow. */
   private static final Duration LONGEST = Duration.ofMillis(Long.MAX_VALUE);

@@ -1,6 +1,5 @@
 package dev.latchkey.key.internal;
 
-import dev.latchkey.key.SigningKey;
 import com.google.crypto.tink.Key;
 import com.google.crypto.tink.KeyStatus;
 import com.google.crypto.tink.KeysetHandle;
@@ -9,6 +8,7 @@ import dev.latchkey.key.DestroyedKeys;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetMetadata;
+import dev.latchkey.key.SigningKey;
 import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.util.Map;
@@ -32,9 +32,14 @@ import java.util.stream.Stream;
  */
 @AccessesKeyMaterial
 public record KeysetSnapshot(
-    KeysetMetadata metadata, KeysetHandle handle, long generation, Instant createdAt, Map<Long, SigningKey> destroyedInKms) {
+    KeysetMetadata metadata,
+    KeysetHandle handle,
+    long generation,
+    Instant createdAt,
+    Map<Long, SigningKey> destroyedInKms) {
 
-  public KeysetSnapshot(KeysetMetadata metadata, KeysetHandle handle, long generation, Instant createdAt) {
+  public KeysetSnapshot(
+      KeysetMetadata metadata, KeysetHandle handle, long generation, Instant createdAt) {
     this(metadata, handle, generation, createdAt, Map.of());
   }
 
@@ -42,11 +47,15 @@ public record KeysetSnapshot(
   public static KeysetSnapshot of(KeysetDraft draft, long generation, Instant createdAt) {
     return new KeysetSnapshot(
         draft.metadata().with(key -> KeyLife.complete(key, createdAt)),
-        draft.handle(), generation, createdAt, draft.destroyedInKms());
+        draft.handle(),
+        generation,
+        createdAt,
+        draft.destroyedInKms());
   }
 
   public KeysetSnapshot with(UnaryOperator<KeysetMetadata> change) {
-    return new KeysetSnapshot(change.apply(metadata), handle, generation, createdAt, destroyedInKms);
+    return new KeysetSnapshot(
+        change.apply(metadata), handle, generation, createdAt, destroyedInKms);
   }
 
   /**

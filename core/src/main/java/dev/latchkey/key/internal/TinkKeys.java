@@ -1,7 +1,5 @@
 package dev.latchkey.key.internal;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
 import com.google.crypto.tink.Aead;
 import com.google.crypto.tink.KeyTemplates;
 import com.google.crypto.tink.KeysetHandle;
@@ -26,6 +24,8 @@ import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.PrimitiveFamily;
 import java.security.GeneralSecurityException;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;

@@ -1,7 +1,5 @@
 package dev.latchkey.key.rotation;
 
-import java.util.LinkedHashMap;
-import java.util.Collections;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.latchkey.key.KeyUsage;
 import dev.latchkey.key.KeysetAccess;
@@ -11,6 +9,8 @@ import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.document.KekVersion;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -69,32 +69,55 @@ public record KeysetStatus(
     List<String> dataProblems,
     List<Data> data,
     Map<Long, References> references,
-@Nullable Signing signing) {
+    @Nullable Signing signing) {
 
-/** The status of a keyset whose keys are all local. */
-public KeysetStatus(    KeysetId id,
-    KeysetAccess access,
-    KeysetTemplate template,
-    RotationPolicy policy,
-    boolean createIfAbsent,
-    long generation,
-    KeysetMetadata metadata,
-    NextStep next,
-    Freshness freshness,
-    boolean frozen,
-    @Nullable String problem,
-    Counts counts,
-    Map<Long, KeyUsage> usage,
-    OptionalLong activeKeyTotal,
-    Map<Long, OpenDestruction> openDestructions,
-    List<String> closingCommands,
-    @Nullable Wrapping wrapping,
-    @Nullable Reencryption reencryption,
-    List<String> dataProblems,
-    List<Data> data,
-    Map<Long, References> references) {
-this(id, access, template, policy, createIfAbsent, generation, metadata, next, freshness, frozen, problem, counts, usage, activeKeyTotal, openDestructions, closingCommands, wrapping, reencryption, dataProblems, data, references, null);
-}
+  /** The status of a keyset whose keys are all local. */
+  public KeysetStatus(
+      KeysetId id,
+      KeysetAccess access,
+      KeysetTemplate template,
+      RotationPolicy policy,
+      boolean createIfAbsent,
+      long generation,
+      KeysetMetadata metadata,
+      NextStep next,
+      Freshness freshness,
+      boolean frozen,
+      @Nullable String problem,
+      Counts counts,
+      Map<Long, KeyUsage> usage,
+      OptionalLong activeKeyTotal,
+      Map<Long, OpenDestruction> openDestructions,
+      List<String> closingCommands,
+      @Nullable Wrapping wrapping,
+      @Nullable Reencryption reencryption,
+      List<String> dataProblems,
+      List<Data> data,
+      Map<Long, References> references) {
+    this(
+        id,
+        access,
+        template,
+        policy,
+        createIfAbsent,
+        generation,
+        metadata,
+        next,
+        freshness,
+        frozen,
+        problem,
+        counts,
+        usage,
+        activeKeyTotal,
+        openDestructions,
+        closingCommands,
+        wrapping,
+        reencryption,
+        dataProblems,
+        data,
+        references,
+        null);
+  }
 
   public KeysetStatus {
     dataProblems = List.copyOf(dataProblems);

@@ -1,6 +1,9 @@
 package dev.latchkey.security;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.crypto.tink.AccessesPartialKey;
 import com.google.crypto.tink.InsecureSecretKeyAccess;
 import com.google.crypto.tink.KeysetHandle;
 import com.google.crypto.tink.jwt.JwtEcdsaPrivateKey;
@@ -33,8 +36,6 @@ import org.springframework.security.oauth2.jwt.JwtClaimsSet;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
 import org.springframework.security.oauth2.jwt.JwtEncoder;
 import org.springframework.security.oauth2.jwt.JwtEncoderParameters;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import com.google.crypto.tink.AccessesPartialKey;
 
 /** An application signs with two keysets, one of which has its private keys in Transit. */
 class HeapDumpIntegrationTests {
@@ -55,8 +56,15 @@ class HeapDumpIntegrationTests {
                     .expiresAt(Instant.now().plusSeconds(600))
                     .build());
         String token =
-            application.getBean(keyset + "JwtEncoder", JwtEncoder.class).encode(claims).getTokenValue();
-        assertThat(application.getBean(keyset + "JwtDecoder", JwtDecoder.class).decode(token).getSubject())
+            application
+                .getBean(keyset + "JwtEncoder", JwtEncoder.class)
+                .encode(claims)
+                .getTokenValue();
+        assertThat(
+                application
+                    .getBean(keyset + "JwtDecoder", JwtDecoder.class)
+                    .decode(token)
+                    .getSubject())
             .isEqualTo("alice");
       }
       assertThat(signingRequests(proxy) - before).as("one request for each signature").isEqualTo(3);

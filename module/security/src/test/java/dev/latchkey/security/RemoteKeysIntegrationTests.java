@@ -3,6 +3,7 @@ package dev.latchkey.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.WriteConflictException;
 import dev.latchkey.autoconfigure.internal.ConfiguredPolicies;
@@ -15,6 +16,7 @@ import dev.latchkey.test.TcpProxy;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,15 +24,14 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.Collections;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
 
 /**
- * Three instances sign in the Transit engine of a real server, with the policy that Latchkey prints.
- * The {@link TokenOracle} checks them after each fault.
+ * Three instances sign in the Transit engine of a real server, with the policy that Latchkey
+ * prints. The {@link TokenOracle} checks them after each fault.
  */
 class RemoteKeysIntegrationTests {
 
@@ -171,7 +172,10 @@ class RemoteKeysIntegrationTests {
   }
 
   private void makeExportableAndFollowTheAdvice() throws Exception {
-    assertThat(server.exchange(token, "POST", KEY + "/config", Map.of("exportable", true)).statusCode())
+    assertThat(
+            server
+                .exchange(token, "POST", KEY + "/config", Map.of("exportable", true))
+                .statusCode())
         .isEqualTo(403);
     server.post(KEY + "/config", Map.of("exportable", true));
     Issuer first = instances.get(0);

@@ -1,7 +1,7 @@
 package dev.latchkey.security;
 
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.latchkey.WriteConflictException;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeysetId;
@@ -22,9 +22,9 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three instances with keys in a KMS, under random faults, checked by the {@link TokenOracle}. */
 class RemoteKeysModelTests {
@@ -71,7 +71,8 @@ class RemoteKeysModelTests {
     } catch (AssertionError ex) {
       throw new AssertionError(
           "%s after the events %s, with the attention %s"
-              .formatted(ex.getMessage(), history, instances.stream().map(Issuer::attention).toList()),
+              .formatted(
+                  ex.getMessage(), history, instances.stream().map(Issuer::attention).toList()),
           ex);
     }
   }

@@ -2,6 +2,7 @@ package dev.latchkey.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import com.google.crypto.tink.PublicKeySign;
 import com.google.crypto.tink.PublicKeyVerify;
 import com.google.crypto.tink.jwt.JwtPublicKeySign;
@@ -31,6 +32,7 @@ import dev.latchkey.test.MutableClock;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -39,7 +41,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.Collections;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -71,7 +72,10 @@ class RemoteKeysTests {
 
   static Stream<KeysetTemplate> templatesWithSmallKeys() {
     return templates()
-        .filter(it -> it.signingAlgorithm().orElseThrow().keySize() <= 521 || it.name().endsWith("2048_F4"));
+        .filter(
+            it ->
+                it.signingAlgorithm().orElseThrow().keySize() <= 521
+                    || it.name().endsWith("2048_F4"));
   }
 
   @ParameterizedTest
@@ -88,11 +92,18 @@ class RemoteKeysTests {
       keys.primitive("tokens", PublicKeyVerify.class).verify(signature, new byte[3]);
     } else {
       RawJwt claims =
-          RawJwt.newBuilder().setTypeHeader("a\"t+jwt").setSubject("Zo\u00eb").withoutExpiration().build();
+          RawJwt.newBuilder()
+              .setTypeHeader("a\"t+jwt")
+              .setSubject("Zo\u00eb")
+              .withoutExpiration()
+              .build();
       String token = keys.primitive("tokens", JwtPublicKeySign.class).signAndEncode(claims);
       JwtValidator validator =
           JwtValidator.newBuilder().expectTypeHeader("a\"t+jwt").allowMissingExpiration().build();
-      assertThat(keys.primitive("tokens", JwtPublicKeyVerify.class).verifyAndDecode(token, validator).getSubject())
+      assertThat(
+              keys.primitive("tokens", JwtPublicKeyVerify.class)
+                  .verifyAndDecode(token, validator)
+                  .getSubject())
           .isEqualTo("Zo\u00eb");
     }
     assertThat(restarted.location(restarted.active())).startsWith("substitute/");
@@ -137,7 +148,9 @@ class RemoteKeysTests {
     before.owner.refresh();
     assertThat(moving.location(local)).isEqualTo("local");
     assertThat(moving.location(moving.spare())).isEqualTo("v1");
-    assertThat(before.spare()).as("an instance without the property follows").isEqualTo(moving.spare());
+    assertThat(before.spare())
+        .as("an instance without the property follows")
+        .isEqualTo(moving.spare());
     assertThat(store.format(Issuer.TOKENS)).isEqualTo(3);
     assertThat(oracle.check(List.of(before, moving))).isEqualTo(2);
 
@@ -181,7 +194,11 @@ class RemoteKeysTests {
     KeysetReader reader =
         new KeysetReader(
             KeysetDefinition.foreign(
-                Issuer.TOKENS, LOCAL.template(), KeysetAccess.READ, null, PropagationRule.SINGLE_PROCESS),
+                Issuer.TOKENS,
+                LOCAL.template(),
+                KeysetAccess.READ,
+                null,
+                PropagationRule.SINGLE_PROCESS),
             new KeysetRepository(store, kms),
             keys,
             clock,

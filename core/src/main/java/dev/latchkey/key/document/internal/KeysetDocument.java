@@ -72,8 +72,11 @@ final class KeysetDocument {
     byte[] keys = new byte[0];
     byte format = draft.hasRemoteKeys() ? MIXED_KEYS : LOCAL_KEYS;
     try {
-      keys = format == MIXED_KEYS ? MixedKeys.serialize(draft) : TinkProtoKeysetFormat.serializeKeyset(
-              draft.handle(), InsecureSecretKeyAccess.get(), RegistryConfiguration.get());
+      keys =
+          format == MIXED_KEYS
+              ? MixedKeys.serialize(draft)
+              : TinkProtoKeysetFormat.serializeKeyset(
+                  draft.handle(), InsecureSecretKeyAccess.get(), RegistryConfiguration.get());
       byte[] ciphertext =
           keyEncryptionKey.encrypt(keys, associatedData(format, generation, metadata));
       return Base64.getEncoder()

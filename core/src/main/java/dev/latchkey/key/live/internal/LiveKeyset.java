@@ -1,6 +1,5 @@
 package dev.latchkey.key.live.internal;
 
-import dev.latchkey.key.internal.RemoteKey;
 import com.google.crypto.tink.KeysetHandle;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.KeyMetadata;
@@ -8,6 +7,7 @@ import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.internal.AccessesKeyMaterial;
 import dev.latchkey.key.internal.KeyIds;
 import dev.latchkey.key.internal.KeysetSnapshot;
+import dev.latchkey.key.internal.RemoteKey;
 import dev.latchkey.key.internal.TinkKeys;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;

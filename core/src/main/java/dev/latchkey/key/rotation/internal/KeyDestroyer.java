@@ -1,7 +1,5 @@
 package dev.latchkey.key.rotation.internal;
 
-import java.util.HashMap;
-import dev.latchkey.key.rotation.internal.remote.RemoteKeys;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.WriteConflictException;
 import dev.latchkey.internal.Durations;
@@ -17,9 +15,11 @@ import dev.latchkey.key.rotation.KeysetStatus.OpenDestruction;
 import dev.latchkey.key.rotation.internal.data.Inquiry;
 import dev.latchkey.key.rotation.internal.data.Verdict;
 import dev.latchkey.key.rotation.internal.plan.Step;
+import dev.latchkey.key.rotation.internal.remote.RemoteKeys;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -49,8 +49,8 @@ final class KeyDestroyer {
       FollowedKeyset keyset,
       KeysetWriter writer,
       KeysetErasure erasure,
- RemoteKeys remoteKeys,
- RotationEvents events,
+      RemoteKeys remoteKeys,
+      RotationEvents events,
       Clock clock) {
     this.keyset = keyset;
     this.writer = writer;
@@ -140,8 +140,8 @@ final class KeyDestroyer {
   }
 
   /**
-   * No document ever held the private half of a key in a KMS. Older documents are erased only if the
-   * key is compromised, since it is a good key in those.
+   * No document ever held the private half of a key in a KMS. Older documents are erased only if
+   * the key is compromised, since it is a good key in those.
    */
   private void erase(long key, String by, boolean onTrust, Verdict verdict) {
     boolean inKms = remoteKeys.contains(key);

@@ -42,7 +42,7 @@ public record KeysetDefinition(
     PropagationRule reach,
     KeysetOrigin origin,
     boolean reencryptsAfterRotation,
- boolean createsKeysInKms) {
+    boolean createsKeysInKms) {
 
   /** A keyset that starts with new keys. */
   public KeysetDefinition(
@@ -61,7 +61,9 @@ public record KeysetDefinition(
         maxStaleness,
         access,
         reach,
-        KeysetEditor::create, false, false);
+        KeysetEditor::create,
+        false,
+        false);
   }
 
   /**
@@ -89,19 +91,39 @@ public record KeysetDefinition(
         maxStaleness,
         access,
         reach,
-        keys, reencryptsAfterRotation, createsKeysInKms);
+        keys,
+        reencryptsAfterRotation,
+        createsKeysInKms);
   }
 
   /** The same keyset, whose stored data is re-encrypted after each rotation. */
   public KeysetDefinition reencryptingAfterRotation() {
     return new KeysetDefinition(
-        id, template, policy, createIfAbsent, maxStaleness, access, reach, origin, true, createsKeysInKms);
+        id,
+        template,
+        policy,
+        createIfAbsent,
+        maxStaleness,
+        access,
+        reach,
+        origin,
+        true,
+        createsKeysInKms);
   }
 
   /** The same keyset, whose new keys sign in the KMS. */
   public KeysetDefinition creatingKeysInKms() {
     return new KeysetDefinition(
-        id, template, policy, createIfAbsent, maxStaleness, access, reach, origin, reencryptsAfterRotation, true);
+        id,
+        template,
+        policy,
+        createIfAbsent,
+        maxStaleness,
+        access,
+        reach,
+        origin,
+        reencryptsAfterRotation,
+        true);
   }
 
   /**

@@ -1,10 +1,8 @@
 package dev.latchkey.key.rotation.internal;
 
-import dev.latchkey.key.rotation.KeysetStatus.NextStep;
-import dev.latchkey.WriteConflictException;
-import dev.latchkey.key.rotation.internal.remote.RemoteKeys;
 import com.google.crypto.tink.Parameters;
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.WriteConflictException;
 import dev.latchkey.internal.NewerFormatException;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.document.KeyEncryptionKeys;
@@ -17,6 +15,7 @@ import dev.latchkey.key.internal.TinkKeys;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus;
+import dev.latchkey.key.rotation.KeysetStatus.NextStep;
 import dev.latchkey.key.rotation.RotationEvent;
 import dev.latchkey.key.rotation.internal.FollowedKeyset.Frozen;
 import dev.latchkey.key.rotation.internal.data.Inquiry;
@@ -25,6 +24,7 @@ import dev.latchkey.key.rotation.internal.data.StrandedData;
 import dev.latchkey.key.rotation.internal.data.UncountedWrites;
 import dev.latchkey.key.rotation.internal.plan.ClockTrust;
 import dev.latchkey.key.rotation.internal.plan.PromotionRule;
+import dev.latchkey.key.rotation.internal.remote.RemoteKeys;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -88,12 +88,12 @@ public final class KeysetOwner implements Rotator {
     keyset = new FollowedKeyset(definition, repository, registry, clock, events, trust::observe);
     receipts = new Receipts(definition, documents.receipts(), events);
     PromotionRule rule =
-new PromotionRule(
-definition.id(),
-documents.keysets(),
-definition.policy().emergencyPropagation(),
-definition.maxStaleness(),
-definition.reach().drain());
+        new PromotionRule(
+            definition.id(),
+            documents.keysets(),
+            definition.policy().emergencyPropagation(),
+            definition.maxStaleness(),
+            definition.reach().drain());
     remoteKeys =
         new RemoteKeys(
             definition.id(),
@@ -102,9 +102,15 @@ definition.reach().drain());
             keyEncryptionKeys,
             registry.signer(definition.id().name()),
             () -> keyset.held().snapshot(),
-            key -> rule.mayProtect(key, keyset.metadata().active(), keyset.held().reading().readAt()),
+            key ->
+                rule.mayProtect(key, keyset.metadata().active(), keyset.held().reading().readAt()),
             clock);
-    writer = new KeysetWriter(keyset, repository, receipts, remoteKeys,
+    writer =
+        new KeysetWriter(
+            keyset,
+            repository,
+            receipts,
+            remoteKeys,
             definition.policy().rejectCompromised(),
             documents.maxDocumentSize(),
             clock);
@@ -124,7 +130,7 @@ definition.reach().drain());
     destroyer = new KeyDestroyer(keyset, writer, erasure, remoteKeys, events, clock);
     oldGenerations = new OldGenerations(keyset, writer, erasure);
     rewrapper = new Rewrapper(keyset, writer, repository, keyEncryptionKeys, events, clock);
-    
+
     UncountedWrites writes =
         new UncountedWrites(this::uncountedUses, definition.maxStaleness(), clock);
     stranded = new StrandedData(definition.reach().drain(), writes, clock);
@@ -132,7 +138,8 @@ definition.reach().drain());
     KeptKeys keptKeys = new KeptKeys(rule, data, stranded);
     restorer = new Restorer(keyset, writer, repository, receipts, keptKeys, events);
     steps =
-        new KeysetSteps(definition, keyset, writer, rule, publicHalf, usage, data, remoteKeys, trust, events);
+        new KeysetSteps(
+            definition, keyset, writer, rule, publicHalf, usage, data, remoteKeys, trust, events);
     requests = new KeyRequests(keyset, steps, data, destroyer, registry, recentUse, events, clock);
   }
 
@@ -233,9 +240,9 @@ definition.reach().drain());
     List<Runnable> chores =
         List.of(
             restorer::forgetFailure,
- remoteKeys::check,
- remoteKeys::cleanUp,
- steps::replaceUnfitSpare,
+            remoteKeys::check,
+            remoteKeys::cleanUp,
+            steps::replaceUnfitSpare,
             inquiry::follow,
             countStranded,
             () -> steps.takeDue(inquiry),
@@ -324,11 +331,12 @@ definition.reach().drain());
             note = restorer.restore(force);
             events.succeeded(); // DO NOT RESTART no longer holds
             data.restoreNames();
- besideRequest(publicHalf::follow);
- remoteKeys.check();
- replaceUnfitSpare();
+            besideRequest(publicHalf::follow);
+            remoteKeys.check();
+            replaceUnfitSpare();
           }
-          case COMPROMISE -> note = remoteKeys.withOnlyNewKeys(() -> change(action, key, force, by, inquiry));
+          case COMPROMISE ->
+              note = remoteKeys.withOnlyNewKeys(() -> change(action, key, force, by, inquiry));
           default -> note = change(action, key, force, by, inquiry);
         }
         receipts.follow(keyset.metadata());
@@ -419,7 +427,8 @@ definition.reach().drain());
         definition.createIfAbsent(),
         held.generation(),
         receipts.in(held.metadata()),
-        next, keyset.freshness(),
+        next,
+        keyset.freshness(),
         frozen != null || !newer.isEmpty(),
         withSigning(frozen != null ? restorer.withFailure(frozen.problem()) : problem(newer), next),
         events.counts(),

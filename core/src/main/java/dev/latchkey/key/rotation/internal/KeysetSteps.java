@@ -1,6 +1,5 @@
 package dev.latchkey.key.rotation.internal;
 
-import dev.latchkey.key.rotation.internal.remote.RemoteKeys;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.WriteConflictException;
 import dev.latchkey.key.PrimitiveFamily;
@@ -15,6 +14,7 @@ import dev.latchkey.key.rotation.internal.plan.ClockTrust;
 import dev.latchkey.key.rotation.internal.plan.PromotionRule;
 import dev.latchkey.key.rotation.internal.plan.RotationPlanner;
 import dev.latchkey.key.rotation.internal.plan.Step;
+import dev.latchkey.key.rotation.internal.remote.RemoteKeys;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
@@ -28,8 +28,8 @@ record KeysetSteps(
     PublicHalfPublisher publicHalf,
     SharedUsage usage,
     KeysetData data,
- RemoteKeys remoteKeys,
- ClockTrust trust,
+    RemoteKeys remoteKeys,
+    ClockTrust trust,
     RotationEvents events) {
 
   RotationPlanner planner(Instant storeNow) {
@@ -41,7 +41,9 @@ record KeysetSteps(
         rule,
         publicHalf.metadata(storeNow),
         writer.size(),
-        storeNow, trust, remoteKeys.unfit());
+        storeNow,
+        trust,
+        remoteKeys.unfit());
   }
 
   /** The policy as it is configured, unless the keyset's data prevents or allows rotations. */
@@ -119,7 +121,9 @@ record KeysetSteps(
     }
   }
 
-  /** Replaces the spare if it must not be promoted, so that the next step need not wait for that. */
+  /**
+   * Replaces the spare if it must not be promoted, so that the next step need not wait for that.
+   */
   void replaceUnfitSpare() {
     if (remoteKeys.unfit().isEmpty()) {
       return;

@@ -1,6 +1,5 @@
 package dev.latchkey.key.rotation.internal;
 
-import dev.latchkey.key.rotation.internal.remote.RemoteKeys;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.ValueTooLargeException;
@@ -13,6 +12,7 @@ import dev.latchkey.key.internal.KeysetDraft;
 import dev.latchkey.key.internal.KeysetEditor;
 import dev.latchkey.key.internal.KeysetSnapshot;
 import dev.latchkey.key.rotation.internal.plan.DocumentSize;
+import dev.latchkey.key.rotation.internal.remote.RemoteKeys;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -45,8 +45,8 @@ final class KeysetWriter {
       FollowedKeyset keyset,
       KeysetRepository repository,
       Receipts receipts,
- RemoteKeys remoteKeys,
- boolean rejectCompromised,
+      RemoteKeys remoteKeys,
+      boolean rejectCompromised,
       long maxDocumentSize,
       Clock clock) {
     this.keyset = keyset;

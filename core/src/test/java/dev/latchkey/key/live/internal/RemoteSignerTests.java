@@ -2,18 +2,19 @@ package dev.latchkey.key.live.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.SigningAlgorithm;
 import dev.latchkey.key.SigningKey;
+import dev.latchkey.key.internal.RemoteKey;
 import java.security.GeneralSecurityException;
 import java.security.KeyPairGenerator;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
-import dev.latchkey.key.internal.RemoteKey;
 
 class RemoteSignerTests {
 

@@ -2,6 +2,7 @@ package dev.latchkey.samples.tokens;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.latchkey.test.BaoServer;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -12,12 +13,33 @@ class TokensApplicationTests {
 
   @Test
   void resourceServerAcceptsTokenOfAuthorizationServer() {
+    issueAndPresentToken("--server.port=0", "--latchkey.store.type=memory");
+  }
+
+  @Test
+  void resourceServerAcceptsTokenThatOpenBaoHasSigned() {
+    try (BaoServer server = BaoServer.start()) {
+      server.post("sys/mounts/transit", Map.of("type", "transit"));
+
+      issueAndPresentToken(
+          "--server.port=0",
+          "--spring.profiles.active=openbao",
+          "--latchkey.vault.uri=" + server.uri(),
+          "--latchkey.vault.token=" + server.rootToken());
+
+      assertThat(
+              server
+                  .get("transit/keys/latchkey.authorization-server.tokens.rsa-2048")
+                  .at("/data/latest_version")
+                  .asInt())
+          .as("the active key and the next key")
+          .isEqualTo(2);
+    }
+  }
+
+  private static void issueAndPresentToken(String... arguments) {
     try (ConfigurableApplicationContext issuer =
-            TokensApplication.start(
-                AuthorizationServer.class,
-                "authorization-server",
-                "--server.port=0",
-                "--latchkey.store.type=memory");
+            TokensApplication.start(AuthorizationServer.class, "authorization-server", arguments);
         ConfigurableApplicationContext resources =
             TokensApplication.start(
                 ResourceServer.class,

@@ -1,10 +1,10 @@
 package dev.latchkey.key.rotation.internal.remote;
 
-import dev.latchkey.key.internal.KeysetSnapshot;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.SigningAlgorithm;
 import dev.latchkey.key.SigningKey;
 import dev.latchkey.key.document.SigningKeys.Listed;
+import dev.latchkey.key.internal.KeysetSnapshot;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;

@@ -1,10 +1,9 @@
 package dev.latchkey.key.rotation.internal.remote;
 
-import java.util.stream.Collectors;
-import dev.latchkey.key.PrimitiveFamily;
-import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.KeysetId;
+import dev.latchkey.key.KeysetTemplate;
+import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.SigningAlgorithm;
 import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.SigningKeys;
@@ -12,6 +11,7 @@ import dev.latchkey.key.document.SigningKeys.Listed;
 import dev.latchkey.key.internal.RemoteKey;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The signing keys of one keyset in its KMS. A keyset with only local keys never asks for them. */

@@ -102,7 +102,8 @@ final class NewKeys {
         .filter(key -> recent.size() >= MAX_LEFT_OVER)
         .map(
             key ->
-                new SigningKey(key.reference(), algorithm, Objects.requireNonNull(key.publicKey())));
+                new SigningKey(
+                    key.reference(), algorithm, Objects.requireNonNull(key.publicKey())));
   }
 
   /**

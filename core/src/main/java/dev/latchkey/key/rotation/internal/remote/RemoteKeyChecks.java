@@ -5,7 +5,6 @@ import dev.latchkey.internal.Durations;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.SigningAlgorithm;
-import dev.latchkey.key.SigningKey;
 import dev.latchkey.key.internal.KeysetSnapshot;
 import dev.latchkey.key.internal.RemoteKey;
 import dev.latchkey.key.live.internal.RemoteSigner;
@@ -127,7 +126,7 @@ final class RemoteKeyChecks {
   List<String> problems(KeysetSnapshot held, @Nullable Instant promotion) {
     Inventory found = inventory;
     long active = held.metadata().active().id();
-    
+
     return Stream.of(
             Stream.ofNullable(lost.get(active)).map(why -> lostKey(active, why, promotion)),
             Stream.concat(Stream.ofNullable(signer.failure()), found.failures().stream())
@@ -141,6 +140,7 @@ final class RemoteKeyChecks {
   private static String lostKey(long id, String why, @Nullable Instant promotion) {
     return ("The active key %s cannot sign: %s Its signatures stay valid, and the next key replaces"
             + " it %s. To replace it now, send {\"action\": \"rotate\", \"force\": true}.")
-        .formatted(id, why, promotion == null ? "once every instance knows that" : "at " + promotion);
+        .formatted(
+            id, why, promotion == null ? "once every instance knows that" : "at " + promotion);
   }
 }

@@ -47,7 +47,8 @@ public final class SigningRehearsal {
     }
     List<String> exportable = inventory.exportable(keyset).toList();
     if (!exportable.isEmpty()) {
-      throw new LatchkeyException("its private keys can be exported", String.join("\n", exportable));
+      throw new LatchkeyException(
+          "its private keys can be exported", String.join("\n", exportable));
     }
     return keys.containsKey(keyset.metadata().active().id());
   }

@@ -1,6 +1,5 @@
 package dev.latchkey.command.check.internal;
 
-import dev.latchkey.key.rotation.internal.remote.SigningRehearsal;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.autoconfigure.internal.ConfiguredPolicies;
@@ -16,6 +15,7 @@ import dev.latchkey.key.document.internal.KeysetLoader;
 import dev.latchkey.key.document.internal.KeysetReading;
 import dev.latchkey.key.document.internal.KeysetRepository;
 import dev.latchkey.key.document.internal.PublicHalves;
+import dev.latchkey.key.rotation.internal.remote.SigningRehearsal;
 import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretSource;
@@ -214,7 +214,12 @@ public final class CheckCommand implements Callable<Integer> {
     return keysets
         .load(keyset.id(), null)
         .map(KeysetReading::snapshot)
-        .map(held -> "generation " + held.generation() + (keyset.access().owns() && kms.signs(held) ? ", signs in the KMS" : "") + imported.requireIn(held.metadata()))
+        .map(
+            held ->
+                "generation "
+                    + held.generation()
+                    + (keyset.access().owns() && kms.signs(held) ? ", signs in the KMS" : "")
+                    + imported.requireIn(held.metadata()))
         .or(
             () ->
                 keyset.createIfAbsent() ? Optional.of(imported.origin(backend)) : Optional.empty())

@@ -1,14 +1,14 @@
 package dev.latchkey.vault.internal.client;
 
-import java.util.stream.Collectors;
-import java.util.HashMap;
 import dev.latchkey.internal.PercentEncoding;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -55,7 +55,12 @@ public record PolicyLine(String path, List<String> capabilities, Map<String, Str
         .filter(rule -> !rule.parameters.isEmpty())
         .forEach(rule -> parameters.put(rule.path, rule.parameters));
     return capabilities.entrySet().stream()
-        .map(rule -> new PolicyLine(rule.getKey(), List.copyOf(rule.getValue()), parameters.getOrDefault(rule.getKey(), Map.of())))
+        .map(
+            rule ->
+                new PolicyLine(
+                    rule.getKey(),
+                    List.copyOf(rule.getValue()),
+                    parameters.getOrDefault(rule.getKey(), Map.of())))
         .toList();
   }
 
@@ -71,7 +76,8 @@ public record PolicyLine(String path, List<String> capabilities, Map<String, Str
         "path \"%s\" { capabilities = [\"%s\"]%s }"
             .formatted(
                 literalPath().replace("\\", "\\\\").replace("\"", "\\\""),
-                String.join("\", \"", capabilities), allowedParameters());
+                String.join("\", \"", capabilities),
+                allowedParameters());
     if (literalPath().contains("{{") || literalPath().contains("}}")) {
       return "# Rename the secret, or Vault reads its braces as a template: " + rule;
     }

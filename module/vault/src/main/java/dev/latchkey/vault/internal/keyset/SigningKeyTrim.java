@@ -73,17 +73,21 @@ record SigningKeyTrim(TransitSigningKey key) {
           List.of(
               "%s: the server does not have this key, since the Transit key was deleted or restored."
                   .formatted(doomed)),
-          and(copies, "exports: it is unknown whether the key could be exported before it was lost"));
+          and(
+              copies,
+              "exports: it is unknown whether the key could be exported before it was lost"));
     }
     String trimmed =
         "%s: trimmed; no version before %s is available.".formatted(doomed, now.firstAvailable());
     return now.isExportable()
         ? new Erased(
-            List.of(trimmed, "%s is exportable, or allows plaintext backups.".formatted(key.path())),
+            List.of(
+                trimmed, "%s is exportable, or allows plaintext backups.".formatted(key.path())),
             and(copies, "exports and plaintext backups of the Transit key"))
         : new Erased(
             List.of(
-                trimmed, "%s is not exportable, and allows no plaintext backup.".formatted(key.path())),
+                trimmed,
+                "%s is not exportable, and allows no plaintext backup.".formatted(key.path())),
             copies);
   }
 

@@ -1,10 +1,10 @@
 package dev.latchkey.vault.internal.keyset;
 
+import com.google.crypto.tink.subtle.Bytes;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.SigningAlgorithm.Scheme;
 import dev.latchkey.key.SigningKey;
 import dev.latchkey.key.document.SigningKeys.Listed;
-import com.google.crypto.tink.subtle.Bytes;
 import java.security.GeneralSecurityException;
 import java.security.PublicKey;
 import java.time.Instant;
@@ -124,7 +124,9 @@ record SigningKeyVersions(TransitSigningKey key, JsonNode data) {
   private @Nullable String disabled(int version) {
     if (data.path("soft_deleted").asBoolean(false)) {
       return "The Transit key %s is soft-deleted. Restore it: `%s`."
-          .formatted(key, key.connection().address().command("write", "-f %s/soft-delete-restore", key.path()));
+          .formatted(
+              key,
+              key.connection().address().command("write", "-f %s/soft-delete-restore", key.path()));
     }
     return version >= firstEnabled()
         ? null

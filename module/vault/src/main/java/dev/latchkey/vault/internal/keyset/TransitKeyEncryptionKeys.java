@@ -1,6 +1,5 @@
 package dev.latchkey.vault.internal.keyset;
 
-import dev.latchkey.key.document.SigningKeys;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import com.google.crypto.tink.Aead;
@@ -10,6 +9,7 @@ import dev.latchkey.key.document.Closing;
 import dev.latchkey.key.document.Erased;
 import dev.latchkey.key.document.KekVersion;
 import dev.latchkey.key.document.KeyEncryptionKeys;
+import dev.latchkey.key.document.SigningKeys;
 import dev.latchkey.vault.internal.client.VaultConnection;
 import java.time.Instant;
 import java.util.List;

@@ -140,7 +140,10 @@ record TransitSigningKey(
     return listed == null
         ? Optional.of(lost(key))
         : Optional.ofNullable(listed.disabled())
-            .map(why -> new LatchkeyException("%s does not sign with %s".formatted(connection, key), why));
+            .map(
+                why ->
+                    new LatchkeyException(
+                        "%s does not sign with %s".formatted(connection, key), why));
   }
 
   private LatchkeyException lost(SigningKey key) {
@@ -165,7 +168,9 @@ record TransitSigningKey(
   /** The version in a reference; 0 if it refers to another Transit key, or another KMS. */
   int version(String reference) {
     String prefix = this + ":";
-    return reference.startsWith(prefix) ? Integer.parseInt(reference.substring(prefix.length())) : 0;
+    return reference.startsWith(prefix)
+        ? Integer.parseInt(reference.substring(prefix.length()))
+        : 0;
   }
 
   String commandsToDelete() {

@@ -50,7 +50,9 @@ public record TransitSigningKeys(VaultConnection connection, String mount) imple
     String name = name(keyset, algorithm);
     String key = mount + "/keys/" + name;
     return List.of(
-        mayCreate ? TransitSigningKey.ruleToCreate(key, algorithm) : PolicyLine.allowing(key, "read"),
+        mayCreate
+            ? TransitSigningKey.ruleToCreate(key, algorithm)
+            : PolicyLine.allowing(key, "read"),
         PolicyLine.allowing(key + "/rotate", "update"),
         PolicyLine.allowing(mount + "/sign/" + name, "update"));
   }

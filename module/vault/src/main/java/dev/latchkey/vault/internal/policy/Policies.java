@@ -1,13 +1,13 @@
 package dev.latchkey.vault.internal.policy;
 
-import dev.latchkey.vault.internal.keyset.TransitSigningKeys;
-import dev.latchkey.key.SigningAlgorithm;
 import dev.latchkey.key.KeysetId;
+import dev.latchkey.key.SigningAlgorithm;
 import dev.latchkey.store.StorePolicies.Keyset;
 import dev.latchkey.vault.internal.client.PolicyLine;
 import dev.latchkey.vault.internal.client.ReadProofs;
 import dev.latchkey.vault.internal.keyset.DocumentChanges;
 import dev.latchkey.vault.internal.keyset.TransitKeyEncryptionKeys;
+import dev.latchkey.vault.internal.keyset.TransitSigningKeys;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

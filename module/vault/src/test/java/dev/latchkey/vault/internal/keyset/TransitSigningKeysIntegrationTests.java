@@ -2,6 +2,7 @@ package dev.latchkey.vault.internal.keyset;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.key.KeysetId;
@@ -11,6 +12,11 @@ import dev.latchkey.key.document.Erased;
 import dev.latchkey.key.document.OperatorNeededException;
 import dev.latchkey.key.document.SigningKeys;
 import dev.latchkey.test.BaoServer;
+import dev.latchkey.test.SigningKeysContract;
+import dev.latchkey.vault.internal.client.PolicyLine;
+import dev.latchkey.vault.internal.client.ReadProofs;
+import dev.latchkey.vault.internal.client.VaultConnection;
+import dev.latchkey.vault.internal.client.VaultTestConnection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,11 +33,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import dev.latchkey.test.SigningKeysContract;
-import dev.latchkey.vault.internal.client.ReadProofs;
-import dev.latchkey.vault.internal.client.PolicyLine;
-import dev.latchkey.vault.internal.client.VaultConnection;
-import dev.latchkey.vault.internal.client.VaultTestConnection;
 
 /** The application has only the rules that Latchkey prints, and so does its operator. */
 final class TransitSigningKeysIntegrationTests extends SigningKeysContract {
@@ -113,7 +114,8 @@ final class TransitSigningKeysIntegrationTests extends SigningKeysContract {
     prepare(TOKENS);
     String key = mount + "/keys/" + NAME;
 
-    assertThat(status("POST", key, Map.of("type", "ecdsa-p256", "exportable", true))).isEqualTo(403);
+    assertThat(status("POST", key, Map.of("type", "ecdsa-p256", "exportable", true)))
+        .isEqualTo(403);
     keys.create(TOKENS, ES256);
 
     assertThat(
