@@ -1,6 +1,7 @@
 package dev.latchkey.datajdbc;
 
 import dev.latchkey.autoconfigure.key.internal.ChecksAbsentKeysets;
+import dev.latchkey.fields.table.internal.WriteChecks;
 import dev.latchkey.fields.FieldCipherAutoConfiguration;
 import dev.latchkey.fields.table.internal.KnownColumns;
 import dev.latchkey.fields.value.internal.ColumnCiphers;
@@ -29,9 +30,10 @@ public final class EncryptedAggregatesAutoConfiguration {
   static EncryptingConverter latchkeyEncryptingConverter(
       ObjectProvider<ColumnCiphers> ciphers,
       ObjectProvider<ReencryptionRegistry> registry,
+      ObjectProvider<WriteChecks> checks,
       ListableBeanFactory beans) {
     EncryptedProperties properties = new EncryptedProperties(ciphers::getIfAvailable);
-    KnownColumns known = new KnownColumns(late -> registry.ifAvailable(it -> it.register(late)));
+    KnownColumns known = new KnownColumns(late -> registry.ifAvailable(it -> it.register(late)), checks::getObject);
     return new EncryptingConverter(properties, new EncryptedDatabases(beans, properties, known));
   }
 
@@ -62,8 +64,8 @@ public final class EncryptedAggregatesAutoConfiguration {
   }
 
   @Bean
-  static TriggerGuard latchkeyTriggerGuard(EncryptingConverter converter) {
-    return new TriggerGuard(converter.databases());
+  static WrittenRows latchkeyWrittenRows(EncryptingConverter converter) {
+    return new WrittenRows(converter.databases());
   }
 
   /** When the tables exist. */

@@ -1,9 +1,12 @@
 package dev.latchkey.datajdbc;
 
+import org.springframework.dao.DataAccessResourceFailureException;
+import java.sql.SQLException;
+import dev.latchkey.fields.table.internal.Writer;
+import dev.latchkey.fields.table.internal.WatchedColumn;
 import static java.util.Objects.requireNonNull;
 
 import dev.latchkey.fields.table.internal.ColumnChecks;
-import dev.latchkey.fields.table.internal.ColumnRoom;
 import dev.latchkey.fields.table.internal.DeclaredColumn;
 import dev.latchkey.fields.table.internal.ForeignRows;
 import dev.latchkey.fields.table.internal.KnownColumns;
@@ -37,7 +40,7 @@ final class EncryptedTables {
   private final EncryptedProperties properties;
   private final KnownColumns known;
   private final Map<String, TableColumn> columns = new LinkedHashMap<>();
-  private final Map<String, ColumnRoom> rooms = new ConcurrentHashMap<>();
+  private final Map<String, WatchedColumn> watched = new ConcurrentHashMap<>();
   private final Set<Class<?>> used = ConcurrentHashMap.newKeySet();
 
   EncryptedTables(
@@ -91,7 +94,7 @@ final class EncryptedTables {
           if (!columns.containsKey(name)) {
             TableColumn column = column(paths, requireNonNull(declared.get(paths.get(0))));
             columns.put(name, column);
-            rooms.put(name, new ColumnRoom(column));
+            watched.put(name, new WatchedColumn(column, database, known.checks()));
             added.add(column);
           }
         });
@@ -137,43 +140,54 @@ final class EncryptedTables {
   /** Compares the known columns with the database. */
   synchronized void check() {
     List<TableColumn> all = List.copyOf(columns.values());
-    ColumnChecks.checkDefinitions(all, database);
+    ColumnChecks.checkDefinitions(columns.keySet().stream().map(it -> requireNonNull(watched.get(it))).toList(), database);
     ColumnChecks.checkRows(all, database);
   }
 
-  /** The columns of a table that a trigger may change. */
-  List<TableColumn> behindTriggers(SqlIdentifier table) {
+  /** The columns of a table whose written rows must be read back. */
+  List<TableColumn> toReadBack(SqlIdentifier table) {
     String name = sql(table);
-    List<ColumnRoom> candidates =
-        rooms.values().stream().filter(room -> room.column().table().equals(name)).toList();
-    if (candidates.isEmpty()) {
-      return List.of();
+    List<WatchedColumn> candidates =
+        watched.values().stream().filter(each -> each.column().table().equals(name)).toList();
+    List<TableColumn> doubted = new ArrayList<>();
+    if (!candidates.isEmpty()) {
+      check(
+          new Writer.Schema(),
+          writer -> {
+            for (WatchedColumn each : candidates) {
+              if (each.needsReadBack(writer, false)) {
+                doubted.add(each.column());
+              }
+            }
+          });
     }
-    Connection connection = DataSourceUtils.getConnection(database);
-    try {
-      return candidates.stream()
-          .filter(room -> room.needsReadBack(connection))
-          .map(ColumnRoom::column)
-          .toList();
-    } finally {
-      DataSourceUtils.releaseConnection(connection, database);
-    }
+    return doubted;
   }
 
   DataSource database() {
     return database;
   }
 
-  /** Fails if the ciphertext of a value does not fit into the column of its attribute. */
-  void requireRoom(AggregatePath attribute, Object value) {
-    ColumnRoom room = rooms.get(name(attribute));
-    if (room != null) {
-      Connection connection = DataSourceUtils.getConnection(database);
-      try {
-        room.require(value, connection);
-      } finally {
-        DataSourceUtils.releaseConnection(connection, database);
-      }
+  /** Fails if the column of an attribute would not store the ciphertext of a value. */
+  void require(AggregatePath attribute, Object value, Writer.Schema schema) {
+    WatchedColumn column = watched.get(name(attribute));
+    if (column != null) {
+      check(schema, writer -> column.require(value, writer));
+    }
+  }
+
+  private interface Check {
+    void run(Writer writer) throws SQLException;
+  }
+
+  private void check(Writer.Schema schema, Check check) {
+    Connection connection = DataSourceUtils.getConnection(database);
+    try {
+      check.run(new Writer(connection, null, () -> schema));
+    } catch (SQLException ex) {
+      throw new DataAccessResourceFailureException("Cannot check encrypted columns", ex);
+    } finally {
+      DataSourceUtils.releaseConnection(connection, database);
     }
   }
 }

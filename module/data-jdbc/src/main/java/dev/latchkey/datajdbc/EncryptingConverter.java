@@ -166,7 +166,7 @@ final class EncryptingConverter implements BeanPostProcessor {
       if (column == null) {
         throw refused();
       }
-      column.tables().requireRoom(column.attribute(), value);
+      column.tables().require(column.attribute(), value, column.schema());
       ValueCipher<Object> cipher = column.declared().cipher();
       return value instanceof byte[]
           ? JdbcValue.of(cipher.toBytes(value), JDBCType.VARBINARY)

@@ -1,5 +1,6 @@
 package dev.latchkey.datajdbc;
 
+import dev.latchkey.fields.table.internal.Writer;
 import dev.latchkey.fields.table.internal.DeclaredColumn;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -17,11 +18,12 @@ import org.springframework.data.relational.core.mapping.RelationalPersistentProp
 final class WrittenRow {
 
   /** A column of the row. */
-  record Column(AggregatePath attribute, DeclaredColumn declared, EncryptedTables tables) {}
+  record Column(AggregatePath attribute, DeclaredColumn declared, EncryptedTables tables, Writer.Schema schema) {}
 
   private final Class<?> entity;
   private final Supplier<EncryptedTables> tables;
   private final boolean isUpdate;
+  private final Writer.Schema schema = new Writer.Schema();
   private final Map<RelationalPersistentProperty, Queue<Column>> columns = new HashMap<>();
 
   WrittenRow(Class<?> entity, boolean isUpdate, Supplier<EncryptedTables> tables) {
@@ -46,7 +48,7 @@ final class WrittenRow {
                 if (path.getRequiredLeafProperty().equals(attribute)
                     && EncryptedProperties.row(path).equals(row)
                     && isWritten(path)) {
-                  queue.add(new Column(path, column, tables.get()));
+                  queue.add(new Column(path, column, tables.get(), schema));
                 }
               });
     }

@@ -1,5 +1,7 @@
 package dev.latchkey.datajdbc;
 
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionSynchronization;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 
@@ -187,6 +189,51 @@ class EncryptedTablesTests {
 
           assertThat(aggregates(context).findAll(Firm.class)).containsExactly(firm);
         });
+  }
+
+  @Test
+  void readsATableBackOnceAfterEverythingElseInItsTransaction() {
+    jdbc.execute("create table firm (id bigint auto_increment primary key, city text, mail text)");
+    jdbc.execute("create table branch (firm bigint, firm_key int, city text, mail text)");
+    jdbc.execute(
+        "create trigger tidy before insert on firm for each row call '%s'"
+            .formatted(Lowering.class.getName()));
+    application.run(
+        context -> {
+          TransactionTemplate transaction =
+              new TransactionTemplate(context.getBean(PlatformTransactionManager.class));
+          jdbc.execute("set query_statistics true");
+          transaction.executeWithoutResult(
+              it -> {
+                for (int i = 0; i < 100; i++) {
+                  aggregates(context).save(new Firm(null, "Ulm", "D@e.f", List.of()));
+                }
+                assertThat(readBacks()).isZero();
+              });
+          assertThat(readBacks()).isOne();
+
+          TransactionSynchronization late =
+              new TransactionSynchronization() {
+                @Override
+                public void beforeCommit(boolean readOnly) {
+                  aggregates(context).save(new Firm(null, "Low", "G", List.of()));
+                }
+              };
+          assertThatException()
+              .isThrownBy(
+                  () ->
+                      transaction.executeWithoutResult(
+                          it -> TransactionSynchronizationManager.registerSynchronization(late)))
+              .withStackTraceContaining("Firm.mail cannot be saved: the database has changed");
+          assertThat(aggregates(context).count(Firm.class)).isEqualTo(100);
+        });
+  }
+
+  private Long readBacks() {
+    return jdbc.queryForObject(
+        "select coalesce(sum(execution_count), 0) from information_schema.query_statistics"
+            + " where sql_statement like 'select \"MAIL\" from \"FIRM\" where \"ID\"%'",
+        Long.class);
   }
 
   /** As a repository does it. */

@@ -1,5 +1,6 @@
 package dev.latchkey.fields;
 
+import dev.latchkey.fields.table.internal.WriteChecks;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import dev.latchkey.fields.value.internal.ColumnCiphers;
 import dev.latchkey.fields.value.internal.PlaintextPolicy;
@@ -47,6 +48,11 @@ public final class FieldCipherAutoConfiguration {
   @Bean
   ConfiguredModesCheck latchkeyConfiguredModesCheck(ColumnCiphers ciphers) {
     return new ConfiguredModesCheck(ciphers.plaintext());
+  }
+
+  @Bean
+  WriteChecks latchkeyWriteChecks(FieldProperties properties) {
+    return WriteChecks.of(properties.readBack());
   }
 
   @Bean

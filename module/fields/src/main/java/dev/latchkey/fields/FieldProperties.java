@@ -12,8 +12,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     such as the seed data of tests.
  * @param plaintext Mode of single columns, by table and column, such as customer.email. Overrides
  *     the annotation.
+ * @param readBack Whether saved rows are read back before the commit if the database may have
+ *     changed their ciphertexts, for example in a trigger that Latchkey cannot see.
  */
 @ConfigurationProperties("latchkey.fields")
 record FieldProperties(
     @DefaultValue("false") boolean acceptPlaintext,
-    @DefaultValue Map<String, Plaintext> plaintext) {}
+    @DefaultValue Map<String, Plaintext> plaintext, @DefaultValue("true") boolean readBack) {}

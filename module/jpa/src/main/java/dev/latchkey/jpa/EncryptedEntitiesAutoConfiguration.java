@@ -1,6 +1,7 @@
 package dev.latchkey.jpa;
 
 import dev.latchkey.autoconfigure.key.internal.ChecksAbsentKeysets;
+import dev.latchkey.fields.table.internal.WriteChecks;
 import dev.latchkey.fields.BlindIndexes;
 import dev.latchkey.fields.FieldCipherAutoConfiguration;
 import dev.latchkey.fields.FieldCiphers;
@@ -44,7 +45,7 @@ public final class EncryptedEntitiesAutoConfiguration {
   private final EncryptedFactories factories;
 
   EncryptedEntitiesAutoConfiguration(
-      ListableBeanFactory beans, ObjectProvider<ReencryptionRegistry> registry) {
+      ListableBeanFactory beans, ObjectProvider<ReencryptionRegistry> registry, WriteChecks checks) {
     this.factories =
         new EncryptedFactories(
             () ->
@@ -52,7 +53,7 @@ public final class EncryptedEntitiesAutoConfiguration {
                     .getBeansOfType(EntityManagerFactory.class, false, true)
                     .values()
                     .forEach(EntityManagerFactory::getProperties),
-            new KnownColumns(late -> registry.ifAvailable(it -> it.register(late))));
+            new KnownColumns(late -> registry.ifAvailable(it -> it.register(late)), () -> checks));
   }
 
   /** Each session factory gets its own, since it has its own entities. */

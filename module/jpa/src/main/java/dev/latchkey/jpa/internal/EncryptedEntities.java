@@ -86,17 +86,20 @@ public final class EncryptedEntities implements Integrator {
       new IndexWriter().register(steps, listeners);
     }
     steps.add(rows);
-    WriteGuard writes = new WriteGuard(metadata, mapped);
+    WatchedTables watched =
+        new WatchedTables(mapped, FactoryDataSource.of(factory), attributes.factories().checks());
+    SessionWrites sessions = new SessionWrites();
+    WriteGuard writes = new WriteGuard(metadata, watched, sessions);
     steps.add(writes);
     steps.register(listeners);
     attributes.guardedBy(writes::require);
     for (PersistentClass entity : metadata.getEntityBindings()) {
       List<String> names = encrypted(entity.getPropertyClosure()).map(String::valueOf).toList();
-      attributes.bulk().add(entity.getEntityName(), names, mapped.writtenBy(entity));
+      attributes.bulk().add(entity.getEntityName(), names, watched.writtenBy(entity));
     }
-    EncryptedFactory encrypted = new EncryptedFactory(factory, mapped.stored(), mapped.readable());
+    EncryptedFactory encrypted = new EncryptedFactory(factory, mapped.stored(), mapped.readable(), watched.all());
     encrypted.checkAbsentKeysets();
-    new TriggerGuard(metadata, mapped).register(listeners);
+    new WrittenRows(metadata, watched, sessions).register(listeners);
     if (ActionGrouping.interpret(factory.getProperties()).databaseAction() == Action.VALIDATE) {
       encrypted
           .checkDefinitions(); // before Hibernate refuses a type without saying how to alter it

@@ -1,5 +1,6 @@
 package dev.latchkey.jpa.internal;
 
+import dev.latchkey.fields.table.internal.WriteChecks;
 import dev.latchkey.fields.table.internal.KnownColumns;
 import dev.latchkey.reencryption.Reencryption;
 import java.util.List;
@@ -23,6 +24,10 @@ public final class EncryptedFactories {
   public EncryptedFactories(Runnable awaitBeans, KnownColumns columns) {
     this.awaitBeans = awaitBeans;
     this.columns = columns;
+  }
+
+  WriteChecks checks() {
+    return columns.checks();
   }
 
   void add(EncryptedFactory factory) {

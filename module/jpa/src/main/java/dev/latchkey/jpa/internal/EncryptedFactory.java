@@ -1,6 +1,6 @@
 package dev.latchkey.jpa.internal;
 
-import static java.util.Objects.requireNonNull;
+import dev.latchkey.fields.table.internal.WatchedColumn;
 
 import dev.latchkey.fields.table.internal.ColumnChecks;
 import dev.latchkey.fields.table.internal.ForeignRows;
@@ -15,14 +15,13 @@ import org.hibernate.tool.schema.spi.SchemaManagementToolCoordinator.ActionGroup
  *
  * @param stored the columns that are counted and re-encrypted
  * @param readable the columns from which entities are read
+ * @param watched the stored columns, with what is known of them
  */
 record EncryptedFactory(
-    SessionFactoryImplementor factory, List<TableColumn> stored, List<TableColumn> readable) {
+    SessionFactoryImplementor factory, List<TableColumn> stored, List<TableColumn> readable, List<WatchedColumn> watched) {
 
   void checkDefinitions() {
-    requireNonNull(EncryptedAttributes.of(factory))
-        .bulk()
-        .observe(ColumnChecks.checkDefinitions(stored, FactoryDataSource.of(factory)));
+    ColumnChecks.checkDefinitions(watched, FactoryDataSource.of(factory));
   }
 
   /** Before anything uses a key. Rows that Hibernate is about to drop need none. */

@@ -1,8 +1,9 @@
 package dev.latchkey.jpa.internal;
 
-import dev.latchkey.fields.table.internal.ColumnRoom;
+import java.sql.SQLException;
+import dev.latchkey.fields.table.internal.Writer;
+import dev.latchkey.fields.table.internal.WatchedColumn;
 import dev.latchkey.fields.table.internal.DeclaredColumn;
-import dev.latchkey.fields.table.internal.TableColumn;
 import dev.latchkey.jpa.column.internal.Leaves;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -11,7 +12,6 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import org.hibernate.boot.Metadata;
 import org.hibernate.bytecode.enhance.spi.LazyPropertyInitializer;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
@@ -31,14 +31,20 @@ import org.jspecify.annotations.Nullable;
 final class WriteGuard implements PreInsertEventListener, PreUpdateEventListener {
 
   /** By the name of an entity, and by the table and column of one of its attributes. */
-  private final transient Map<String, Map<String, List<ColumnRoom>>> rooms = new HashMap<>();
+  private final transient Map<String, Map<String, List<WatchedColumn>>> byEntity = new HashMap<>();
 
   /** The attributes of embeddables that an insert leaves out, although it has the embeddable. */
   private final transient Set<DeclaredColumn> notInserted =
       Collections.newSetFromMap(new IdentityHashMap<>());
 
-  WriteGuard(Metadata metadata, MappedTables tables) {
-    IdentityHashMap<TableColumn, ColumnRoom> shared = new IdentityHashMap<>();
+  private final transient SessionWrites sessions;
+
+  private interface Check {
+    void run(WatchedColumn column, @Nullable Object value) throws SQLException;
+  }
+
+  WriteGuard(Metadata metadata, WatchedTables tables, SessionWrites sessions) {
+    this.sessions = sessions;
     for (PersistentClass entity : metadata.getEntityBindings()) {
       for (Property each : Leaves.of(entity.getProperties()).toList()) {
         EncryptedAttribute attribute = EncryptedAttributes.find(each.getValue());
@@ -46,11 +52,11 @@ final class WriteGuard implements PreInsertEventListener, PreUpdateEventListener
           notInserted.add(attribute.declared());
         }
       }
-      for (TableColumn column : tables.writtenBy(entity)) {
-        rooms
+      for (WatchedColumn column : tables.writtenBy(entity)) {
+        byEntity
             .computeIfAbsent(entity.getEntityName(), name -> new HashMap<>())
-            .computeIfAbsent(column.declared().cipher().name(), name -> new ArrayList<>())
-            .add(shared.computeIfAbsent(column, ColumnRoom::new));
+            .computeIfAbsent(column.column().declared().cipher().name(), name -> new ArrayList<>())
+            .add(column);
       }
     }
   }
@@ -58,9 +64,13 @@ final class WriteGuard implements PreInsertEventListener, PreUpdateEventListener
   @Override
   public boolean onPreInsert(PreInsertEvent event) {
     EntityPersister entity = event.getPersister();
-    Map<String, List<ColumnRoom>> columns = rooms.get(entity.getEntityName());
+    Map<String, List<WatchedColumn>> columns = byEntity.get(entity.getEntityName());
+    if (columns == null) {
+      return false;
+    }
+    Writer writer = sessions.before(event.getSession());
     @Nullable Object[] state = event.getState();
-    for (int i = 0; columns != null && i < state.length; i++) {
+    for (int i = 0; i < state.length; i++) {
       boolean isInserted = entity.getPropertyInsertability()[i];
       boolean isOmitted = !isInserted || (state[i] == null && entity.isDynamicInsert());
       each(
@@ -68,11 +78,11 @@ final class WriteGuard implements PreInsertEventListener, PreUpdateEventListener
           state[i],
           columns,
           event.getSession(),
-          (room, value) -> {
-            if (isOmitted || notInserted.contains(room.column().declared())) {
-              room.requireNoDefault(Sessions.connection(event.getSession()));
+          (watched, value) -> {
+            if (isOmitted || notInserted.contains(watched.column().declared())) {
+              watched.requireNoDefault(writer);
             } else {
-              require(room, value, event.getSession());
+              require(watched, value, writer);
             }
           });
     }
@@ -81,18 +91,22 @@ final class WriteGuard implements PreInsertEventListener, PreUpdateEventListener
 
   @Override
   public boolean onPreUpdate(PreUpdateEvent event) {
-    Map<String, List<ColumnRoom>> columns = rooms.get(event.getPersister().getEntityName());
+    Map<String, List<WatchedColumn>> columns = byEntity.get(event.getPersister().getEntityName());
+    if (columns == null) {
+      return false;
+    }
+    Writer writer = sessions.before(event.getSession());
     @Nullable Object[] state = event.getState();
-    for (int i = 0; columns != null && i < state.length; i++) {
+    for (int i = 0; i < state.length; i++) {
       int position = i;
       each(
           event.getPersister().getPropertyTypes()[i],
           state[i],
           columns,
           event.getSession(),
-          (room, value) -> {
+          (watched, value) -> {
             if (isUpdated(position, event)) {
-              require(room, value, event.getSession());
+              require(watched, value, writer);
             }
           });
     }
@@ -105,9 +119,9 @@ final class WriteGuard implements PreInsertEventListener, PreUpdateEventListener
     each(
         type,
         value,
-        rooms.getOrDefault(entity, Map.of()),
+        byEntity.getOrDefault(entity, Map.of()),
         session,
-        (room, written) -> require(room, written, session));
+        (watched, written) -> require(watched, written, sessions.before(session)));
   }
 
   private static boolean isUpdated(int position, PreUpdateEvent event) {
@@ -121,10 +135,10 @@ final class WriteGuard implements PreInsertEventListener, PreUpdateEventListener
                 before[position], event.getState()[position], event.getSession()));
   }
 
-  private static void require(
-      ColumnRoom room, @Nullable Object value, SharedSessionContractImplementor session) {
+  private static void require(WatchedColumn column, @Nullable Object value, Writer writer)
+      throws SQLException {
     if (value != null) {
-      room.require(value, Sessions.connection(session));
+      column.require(value, writer);
     }
   }
 
@@ -132,18 +146,22 @@ final class WriteGuard implements PreInsertEventListener, PreUpdateEventListener
   private static void each(
       Type type,
       @Nullable Object value,
-      Map<String, List<ColumnRoom>> columns,
+      Map<String, List<WatchedColumn>> columns,
       SharedSessionContractImplementor session,
-      BiConsumer<ColumnRoom, @Nullable Object> visitor) {
+      Check visitor) {
     if (value == LazyPropertyInitializer.UNFETCHED_PROPERTY) {
       return;
     }
     EncryptedAttribute attribute = EncryptedAttributes.find(type);
     if (attribute != null) {
       attribute.requireKept(RowValue.unwrap(value), session);
-      for (ColumnRoom room :
+      for (WatchedColumn watched :
           columns.getOrDefault(attribute.declared().cipher().name(), List.of())) {
-        visitor.accept(room, RowValue.unwrap(value));
+        try {
+          visitor.run(watched, RowValue.unwrap(value));
+        } catch (SQLException ex) {
+          throw SessionWrites.failed("Cannot check column " + watched, ex, session);
+        }
       }
     } else if (type instanceof ComponentType embeddable) {
       @Nullable Object[] values = embeddable.getPropertyValues(value);

@@ -110,6 +110,7 @@ final class Experiment {
                 .map(name -> ClassUtils.resolveClassName(twin + "." + name, classes))
                 .toArray(Class<?>[]::new))
         .withClassLoader(classes)
+        .withBean(Recorder.class, Recorder::new)
         .withPropertyValues(
             "latchkey.keysets.index.template=HMAC_SHA256_PRF",
             "spring.datasource.url=" + schema.url(),

@@ -30,6 +30,9 @@ final class Side {
   /** What the current operation did, and saw. */
   final List<String> observed = new ArrayList<>();
 
+  /** What the current operation sent to the database. */
+  List<String> statements = List.of();
+
   /** Whether the current operation has reached a step that the reference lists as refused. */
   boolean mayBeRefused;
 

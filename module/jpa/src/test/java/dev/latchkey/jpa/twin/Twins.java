@@ -53,14 +53,22 @@ final class Twins {
       return difference(describe(expected), describe(failure));
     }
     completed += failure == null ? 1 : 0;
-    return difference(plain.observed, encrypted.observed);
+    return difference(plain.observed, encrypted.observed).or(this::compareStatements);
+  }
+
+  /** A re-encryption is work that only one twin has. */
+  private Optional<String> compareStatements() {
+    return encrypted.observed.stream().anyMatch(each -> each.matches(".*(re-encrypt|rotate).*"))
+        ? Optional.empty()
+        : difference(Addition.outline(plain.statements), Addition.outline(encrypted.statements));
   }
 
   private static Throwable failure(Side side, long seed, long unused) {
     side.observed.clear();
+    side.statements = List.of();
     side.mayBeRefused = false;
     try {
-      new Operations(side, seed, unused).performOne();
+      side.statements = side.context.getBean(Recorder.class).record(new Operations(side, seed, unused)::performOne);
       return null;
     } catch (RuntimeException | AssertionError ex) { // Hibernate has assertions
       return ex;

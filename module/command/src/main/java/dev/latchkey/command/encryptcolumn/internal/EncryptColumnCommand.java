@@ -1,5 +1,6 @@
 package dev.latchkey.command.encryptcolumn.internal;
 
+import dev.latchkey.fields.table.internal.Finding;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.autoconfigure.internal.ConfiguredPolicies;
 import dev.latchkey.command.encryptcolumn.internal.EncryptedAttributes.Attribute;
@@ -12,7 +13,6 @@ import dev.latchkey.fields.annotation.Encrypted;
 import dev.latchkey.fields.annotation.Plaintext;
 import dev.latchkey.fields.table.internal.ColumnChecks;
 import dev.latchkey.fields.table.internal.DeclaredColumn;
-import dev.latchkey.fields.table.internal.Obstacle;
 import dev.latchkey.fields.table.internal.TableColumn;
 import dev.latchkey.fields.value.internal.ColumnCiphers;
 import dev.latchkey.fields.value.internal.Conventions;
@@ -222,11 +222,11 @@ public final class EncryptColumnCommand implements Callable<Integer> {
     TableColumn column =
         ciphers == null ? null : column(attribute, ciphers, conventions(environment));
     StoredColumn stored = new StoredColumn(attribute, database);
-    List<Obstacle> obstacles = stored.obstacles();
+    List<Finding> obstacles = stored.obstacles();
     if (!obstacles.isEmpty()) {
-      for (Obstacle each : obstacles) {
-        console.line("%s: has %s. Drop that first:", attribute, each.what());
-        console.line("  %s;", each.drop());
+      for (Finding each : obstacles) {
+        console.line("%s. Drop that first:", each.text());
+        each.statements().forEach(drop -> console.line("  %s;", drop));
       }
       return false;
     }

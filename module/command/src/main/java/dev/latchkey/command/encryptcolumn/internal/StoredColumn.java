@@ -1,9 +1,13 @@
 package dev.latchkey.command.encryptcolumn.internal;
 
+import dev.latchkey.fields.annotation.Plaintext;
+import dev.latchkey.fields.table.internal.TableColumn;
+import dev.latchkey.fields.table.internal.ColumnFindings;
+import dev.latchkey.fields.table.internal.ColumnNeeds;
+import dev.latchkey.fields.table.internal.Finding;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.encryptcolumn.internal.EncryptedAttributes.Attribute;
 import dev.latchkey.fields.table.internal.LiveColumn;
-import dev.latchkey.fields.table.internal.Obstacle;
 import dev.latchkey.fields.value.internal.StoredForm;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -39,9 +43,24 @@ record StoredColumn(Attribute attribute, DataSource database) {
   }
 
   /** What computes with its values, and must go before they are encrypted. */
-  List<Obstacle> obstacles() throws SQLException {
+  List<Finding> obstacles() throws SQLException {
     try (Connection connection = database.getConnection()) {
-      return find(connection).obstacles();
+      LiveColumn unused = find(connection);
+      ColumnNeeds needs =
+          new ColumnNeeds(
+              attribute.toString(),
+              attribute.qualifiedTable(),
+              attribute.column(),
+              attribute.form(),
+              StoredForm.MOST_OVERHEAD,
+              Plaintext.ACCEPT,
+              TableColumn.Mapping.PLAIN,
+              List.of(attribute.id()),
+              List.of(),
+              null);
+      return ColumnFindings.of(needs, connection).stream()
+          .filter(each -> each.subject() == Finding.Subject.OBSTACLE)
+          .toList();
     }
   }
 

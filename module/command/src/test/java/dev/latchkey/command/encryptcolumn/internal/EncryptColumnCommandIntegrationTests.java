@@ -185,7 +185,7 @@ class EncryptColumnCommandIntegrationTests {
 
     assertThat(refused.code()).isOne();
     assertThat(refused.out())
-        .contains("first_name: has a foreign key that refers to it", "drop constraint");
+        .contains("first_name has a foreign key that refers to it", "drop constraint");
     assertThat(jdbc.sql("select first_name from shop_customer").query(String.class).single())
         .doesNotStartWith("lk:");
   }

@@ -1,5 +1,6 @@
 package dev.latchkey.fields.table.internal;
 
+import java.util.function.Supplier;
 import dev.latchkey.reencryption.Reencryption;
 import dev.latchkey.reencryption.ReencryptionRegistry;
 import java.util.ArrayList;
@@ -10,6 +11,7 @@ import javax.sql.DataSource;
 public final class KnownColumns {
 
   private final ReencryptionRegistry late;
+  private final Supplier<WriteChecks> checks;
   private final List<Reencryption<?>> reencryptions = new ArrayList<>();
   private boolean isCollected;
 
@@ -18,8 +20,14 @@ public final class KnownColumns {
    *
    * @param late counts the columns that are found after startup
    */
-  public KnownColumns(ReencryptionRegistry late) {
+  public KnownColumns(ReencryptionRegistry late, Supplier<WriteChecks> checks) {
     this.late = late;
+    this.checks = checks;
+  }
+
+  /** How writes to the columns are checked. */
+  public WriteChecks checks() {
+    return checks.get();
   }
 
   /** Adds columns of one database. */

@@ -1,12 +1,10 @@
 package dev.latchkey.fields.table.internal;
 
+import dev.latchkey.reencryption.internal.catalog.Syntax;
 import dev.latchkey.fields.value.internal.StoredForm;
 import dev.latchkey.reencryption.internal.catalog.CatalogEntry;
 import dev.latchkey.reencryption.internal.catalog.ColumnShape;
 import dev.latchkey.reencryption.internal.catalog.Dialect.Check;
-import dev.latchkey.reencryption.internal.catalog.ForeignKey;
-import dev.latchkey.reencryption.internal.catalog.Trigger;
-import dev.latchkey.reencryption.internal.catalog.Trigger.Effect;
 import dev.latchkey.reencryption.internal.dialect.Dialects;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -14,11 +12,10 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** What the definition of a column means for ciphertexts, and how to make it store them. */
+/** A column on an open connection, with the statements that make it store ciphertexts. */
 public final class LiveColumn {
 
   /** What most schemas use, and enough for every number, time and enum. */
@@ -75,10 +72,14 @@ public final class LiveColumn {
 
   /** Whether its type stores ciphertexts of a form, if they are short enough. */
   public boolean stores(StoredForm form) {
+    return stores(shape, entry.syntax(), form);
+  }
+
+  static boolean stores(ColumnShape shape, Syntax syntax, StoredForm form) {
     return form == StoredForm.BYTES
         ? shape.isBinary()
         : shape.isText()
-            || (shape.kind() == ColumnShape.Kind.BYTES && entry.syntax().takesTextAsBytes());
+            || (shape.kind() == ColumnShape.Kind.BYTES && syntax.takesTextAsBytes());
   }
 
   /** Whether a ciphertext of this size is stored unchanged. */
@@ -96,26 +97,6 @@ public final class LiveColumn {
         new ArrayList<>(entry.statementsToAlter(shape, true, ColumnShape.UNLIMITED));
     statements.add(update);
     return statements;
-  }
-
-  /** What computes with its values, and must go before they are encrypted. */
-  public List<Obstacle> obstacles() throws SQLException {
-    List<Obstacle> obstacles = new ArrayList<>(obstacles(entry.triggers(), Effect.COMPUTES));
-    for (ForeignKey key : entry.foreignKeys()) {
-      if (!key.cascades()) {
-        obstacles.add(new Obstacle("a foreign key that refers to it", key.drop()));
-      }
-    }
-    return obstacles;
-  }
-
-  static List<Obstacle> obstacles(Map<Trigger, Effect> triggers, Effect effect) {
-    return triggers.keySet().stream()
-        .filter(each -> triggers.get(each) == effect)
-        .map(
-            each ->
-                new Obstacle("a trigger %s that changes it".formatted(each.name()), each.drop()))
-        .toList();
   }
 
   /** Whether a check constraint rejects a ciphertext of this size. */

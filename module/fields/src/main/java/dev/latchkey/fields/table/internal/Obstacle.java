@@ -7,4 +7,4 @@ package dev.latchkey.fields.table.internal;
  * @param what such as {@code a foreign key that refers to it}
  * @param drop the statement that removes it
  */
-public record Obstacle(String what, String drop) {}
+record Obstacle(String what, String drop) {}

@@ -1,25 +1,17 @@
 package dev.latchkey.jpa.column.internal;
 
-import dev.latchkey.LatchkeyException;
-import dev.latchkey.fields.table.internal.BulkRisk;
-import dev.latchkey.fields.table.internal.LiveColumn;
-import dev.latchkey.fields.table.internal.Obstacle;
-import dev.latchkey.fields.table.internal.TableColumn;
+import dev.latchkey.fields.table.internal.WatchedColumn;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Refuses bulk statements in which a default or a trigger would write an encrypted column.
- * Hibernate translates them without a connection, so this relies on what startup has found.
- */
+/** Finds the columns that a bulk statement on an entity may write without naming them. */
 public final class BulkWrites {
 
   /** By the name of an entity: its own columns, and all columns of the tables that it updates. */
-  private final Map<String, List<TableColumn>> inserted = new HashMap<>();
+  private final Map<String, List<WatchedColumn>> inserted = new HashMap<>();
 
-  private final Map<String, List<TableColumn>> updated = new HashMap<>();
-  private volatile List<BulkRisk> risks = List.of();
+  private final Map<String, List<WatchedColumn>> updated = new HashMap<>();
 
   /**
    * Adds an entity.
@@ -27,13 +19,9 @@ public final class BulkWrites {
    * @param attributes the names of its encrypted attributes
    * @param columns those of its tables, which other entities may share
    */
-  public void add(String entity, List<String> attributes, List<TableColumn> columns) {
+  public void add(String entity, List<String> attributes, List<WatchedColumn> columns) {
     inserted.put(entity, columns.stream().filter(each -> attributes.contains(name(each))).toList());
     updated.put(entity, columns);
-  }
-
-  public void observe(List<BulkRisk> found) {
-    risks = found;
   }
 
   /**
@@ -42,37 +30,17 @@ public final class BulkWrites {
    * @param named the encrypted attributes that it names
    */
   public void requireNoDefault(String entity, List<String> named) {
-    for (BulkRisk risk : of(inserted, entity)) {
-      if (!risk.dropDefault().isEmpty() && !named.contains(name(risk.column()))) {
-        throw new LatchkeyException(
-            "%s cannot be saved: the statement would store the default of %s as plaintext"
-                .formatted(name(risk.column()), risk.column()),
-            "Insert null, or save entities. Or drop the default, and restart:%n%n%s"
-                .formatted(LiveColumn.indented(risk.dropDefault())));
-      }
-    }
+    inserted.getOrDefault(entity, List.of()).stream()
+        .filter(each -> !named.contains(name(each)))
+        .forEach(WatchedColumn::requireNoDefaultInBulk);
   }
 
-  /** Fails if an update may make a trigger compute with a ciphertext. */
+  /** Fails if an update may make the database compute with a ciphertext. */
   public void requireNoTrigger(String entity) {
-    for (BulkRisk risk : of(updated, entity)) {
-      List<Obstacle> triggers = risk.triggers();
-      if (!triggers.isEmpty()) {
-        throw new LatchkeyException(
-            "%s cannot be saved by a bulk statement: column %s has %s"
-                .formatted(name(risk.column()), risk.column(), triggers.get(0).what()),
-            "Load the entities and change them. Or drop the trigger, and restart:%n%n%s"
-                .formatted(LiveColumn.indented(triggers.stream().map(Obstacle::drop).toList())));
-      }
-    }
+    updated.getOrDefault(entity, List.of()).forEach(WatchedColumn::requireIntactInBulk);
   }
 
-  private List<BulkRisk> of(Map<String, List<TableColumn>> columns, String entity) {
-    List<TableColumn> written = columns.getOrDefault(entity, List.of());
-    return risks.stream().filter(each -> written.contains(each.column())).toList();
-  }
-
-  private static String name(TableColumn column) {
-    return column.declared().attribute();
+  private static String name(WatchedColumn column) {
+    return column.column().declared().attribute();
   }
 }

@@ -17,6 +17,8 @@ public class Dialect implements Syntax {
   /** What all databases allow. */
   protected static final long LONGEST_VARCHAR = 4_000;
 
+  private static final String NO_ROWS = "select %s from %s where 1 = 0";
+
   protected final Connection connection;
   protected final Queries queries;
 
@@ -33,6 +35,52 @@ public class Dialect implements Syntax {
   /** Whether a table receives the changes of another server, although it accepts writes. */
   public boolean isReplicated(SqlName table) throws SQLException {
     return false;
+  }
+
+  /** Whether a query of the catalog would fix which rows the current transaction sees. */
+  public boolean catalogTakesSnapshot() throws SQLException {
+    return false;
+  }
+
+  /** Whether a transaction accepts no further statement after one has failed. */
+  public boolean failureAbortsTransaction() {
+    return false;
+  }
+
+  /** Where the session looks for a table whose name has no schema. */
+  public @Nullable String currentSchema() throws SQLException {
+    return connection.getSchema();
+  }
+
+  /** Whether a name may refer to another table once the session has another schema. */
+  public boolean hasNamesakes(SqlName table) throws SQLException {
+    UnaryOperator<String> fold = queries.folding();
+    return table.schema(fold) == null && queries.tables(null, null, table.name(fold)).size() > 1;
+  }
+
+  /** A column as the result of a query describes it, without the catalog and without a default. */
+  public ColumnShape describe(SqlName table, SqlName column) throws SQLException {
+    try (Statement query = connection.createStatement();
+        ResultSet none = query.executeQuery(NO_ROWS.formatted(column, table))) {
+      return ColumnShape.of(none.getMetaData(), false);
+    }
+  }
+
+  /** Whether this user may select columns. */
+  public boolean mayRead(SqlName table, List<String> columns) throws SQLException {
+    try {
+      return !queries.exists(NO_ROWS.formatted(String.join(", ", columns), table));
+    } catch (SQLException ex) {
+      if (isDenied(ex)) {
+        return false;
+      }
+      throw ex;
+    }
+  }
+
+  /** Whether a statement has failed for lack of a privilege. */
+  protected boolean isDenied(SQLException failure) {
+    return List.of("42000", "42501").contains(String.valueOf(failure.getSQLState()));
   }
 
   /** For each column of a table, an expression that sorts as it compares. */
@@ -84,7 +132,7 @@ public class Dialect implements Syntax {
     boolean hasDefault = stored != null && queries.hasDefault(stored);
     try (Statement query = connection.createStatement();
         ResultSet none =
-            query.executeQuery("select %s from %s where 1 = 0".formatted(column, table))) {
+            query.executeQuery(NO_ROWS.formatted(column, table))) {
       return ColumnShape.of(none.getMetaData(), hasDefault);
     } catch (SQLException ex) {
       if (String.valueOf(ex.getSQLState()).startsWith("42S") || find(table) == null) {

@@ -61,6 +61,11 @@ final class H2Dialect extends Dialect {
   }
 
   @Override
+  protected boolean isDenied(SQLException failure) {
+    return "90096".equals(failure.getSQLState());
+  }
+
+  @Override
   protected @Nullable Relation find(SqlName name) throws SQLException {
     Relation found = super.find(name);
     if (found == null) {

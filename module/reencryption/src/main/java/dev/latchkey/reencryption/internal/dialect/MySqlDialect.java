@@ -142,6 +142,30 @@ final class MySqlDialect extends Dialect {
     return false;
   }
 
+  /** MySQL keeps its catalog in InnoDB tables. MariaDB does not. */
+  @Override
+  public boolean catalogTakesSnapshot() throws SQLException {
+    return !connection.getAutoCommit()
+        && !connection.getMetaData().getDatabaseProductVersion().contains("MariaDB");
+  }
+
+  /** Only the driver of MariaDB notices the statement {@code use}. */
+  @Override
+  public @Nullable String currentSchema() throws SQLException {
+    return connection.getMetaData().getDriverName().contains("MariaDB")
+        ? super.currentSchema()
+        : queries.text("select database()");
+  }
+
+  @Override
+  public boolean hasNamesakes(SqlName table) throws SQLException {
+    return table.schema(UnaryOperator.identity()) == null
+        && queries.exists(
+            "select count(*) from information_schema.tables where table_name = ?"
+                + " having count(*) > 1",
+            table.name());
+  }
+
   /** An enum is sorted by its position, but compared by its text. */
   @Override
   public UnaryOperator<String> sortable(SqlName table) throws SQLException {
@@ -324,10 +348,19 @@ final class MySqlDialect extends Dialect {
                 table.schema(),
                 table.name()));
     if (table.kind() != Relation.Kind.VIEW
-        && !MySqlGrants.showTriggers(queries.all("show grants", row -> row.getString(1)), table)) {
+        && !MySqlGrants.showTriggers(grants(), table)) {
       triggers.add(Trigger.UNSEEN);
     }
     return triggers;
+  }
+
+  /** None are known if a proxy does not pass the statement on, or the server has no grants. */
+  private List<String> grants() {
+    try {
+      return queries.all("show grants", row -> row.getString(1));
+    } catch (SQLException ex) {
+      return List.of();
+    }
   }
 
   @Override

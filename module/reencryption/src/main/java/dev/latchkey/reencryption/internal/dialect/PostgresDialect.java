@@ -175,6 +175,25 @@ final class PostgresDialect extends Dialect {
   }
 
   @Override
+  public boolean failureAbortsTransaction() {
+    return true;
+  }
+
+  /** A query that is denied would be written to the server's log. */
+  @Override
+  public boolean mayRead(SqlName table, List<String> columns) throws SQLException {
+    for (String column : columns) {
+      if (queries.exists(
+          "select 1 where not has_column_privilege(to_regclass(?), ?::text, 'select')",
+          table.text(),
+          SqlName.of(column).name(PostgresDialect::fold))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  @Override
   public boolean isStandby() throws SQLException {
     return queries.exists("select 1 where pg_is_in_recovery()");
   }

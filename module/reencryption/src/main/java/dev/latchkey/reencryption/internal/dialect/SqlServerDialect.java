@@ -61,6 +61,12 @@ final class SqlServerDialect extends Dialect {
     return "dbo";
   }
 
+  /** The permission was denied on the object, or on the column. */
+  @Override
+  protected boolean isDenied(SQLException failure) {
+    return failure.getErrorCode() == 229 || failure.getErrorCode() == 230;
+  }
+
   @Override
   protected @Nullable Relation find(SqlName name) throws SQLException {
     Relation found = super.find(name);

@@ -1,5 +1,9 @@
 package dev.latchkey.datajdbc;
 
+import org.springframework.transaction.ConfigurableTransactionManager;
+import org.springframework.jdbc.core.SqlTypeValue;
+import org.springframework.jdbc.core.StatementCreatorUtils;
+import java.util.ArrayList;
 import static java.util.Objects.requireNonNull;
 
 import dev.latchkey.datajdbc.internal.RowKeys;
@@ -18,23 +22,22 @@ import org.springframework.data.jdbc.core.convert.DataAccessStrategy;
 import org.springframework.data.jdbc.core.convert.JdbcConverter;
 import org.springframework.data.relational.core.sql.IdentifierProcessing;
 import org.springframework.data.relational.core.sql.SqlIdentifier;
-import org.springframework.jdbc.core.ArgumentPreparedStatementSetter;
-import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** Keeps a transaction from committing a ciphertext that a trigger has changed. */
-final class TriggerGuard implements BeanPostProcessor {
+/** Notes the rows of aggregates that need a {@link ReadBack}. */
+final class WrittenRows implements BeanPostProcessor {
 
   private static final Set<String> WRITES =
       Set.of("insert", "update", "updateWithVersion", "upsert");
 
   private final EncryptedDatabases databases;
   private final List<JdbcConverter> converters = new CopyOnWriteArrayList<>();
+  private final PendingReadBacks pending = new PendingReadBacks();
 
-  TriggerGuard(EncryptedDatabases databases) {
+  WrittenRows(EncryptedDatabases databases) {
     this.databases = databases;
   }
 
@@ -42,6 +45,9 @@ final class TriggerGuard implements BeanPostProcessor {
   public Object postProcessAfterInitialization(Object bean, String name) {
     if (bean instanceof JdbcConverter converter) {
       converters.add(converter);
+    }
+    if (bean instanceof ConfigurableTransactionManager transactions) {
+      transactions.addListener(pending);
     }
     if (!(bean instanceof DataAccessStrategy strategy)) {
       return bean;
@@ -73,7 +79,7 @@ final class TriggerGuard implements BeanPostProcessor {
     EncryptedTables tables = databases.known(strategy);
     if (TransactionSynchronizationManager.isActualTransactionActive()
         || tables == null
-        || tables.behindTriggers(rows.table()).isEmpty()) {
+        || tables.toReadBack(rows.table()).isEmpty()) {
       return writeAndReadBack(call, strategy, rows);
     }
     PlatformTransactionManager transactions = new DataSourceTransactionManager(tables.database());
@@ -93,32 +99,30 @@ final class TriggerGuard implements BeanPostProcessor {
       MethodInvocation call, DataAccessStrategy strategy, RowKeys rows) throws Throwable {
     Object result = call.proceed();
     EncryptedTables tables = databases.known(strategy); // the write may have added columns
-    List<TableColumn> columns = tables == null ? List.of() : tables.behindTriggers(rows.table());
-    boolean isInsert = call.getMethod().getName().equals("insert");
-    for (TableColumn column : columns) {
-      for (Map<SqlIdentifier, @Nullable Object> key :
-          rows.of(call.getArguments(), isInsert ? result : null)) {
-        readBack(column, key, !isInsert, strategy);
-      }
+    List<TableColumn> columns = tables == null ? List.of() : tables.toReadBack(rows.table());
+    if (columns.isEmpty()) {
+      return result;
     }
+    boolean isInsert = call.getMethod().getName().equals("insert");
+    PendingReadBacks.add(
+        strategy.getJdbcOperations().getJdbcOperations(),
+        written -> {
+          for (Map<SqlIdentifier, @Nullable Object> key :
+              rows.of(call.getArguments(), isInsert ? result : null)) {
+            columns.forEach(column -> written.add(column, key(key, strategy), !isInsert));
+          }
+        });
     return result;
   }
 
-  private static void readBack(
-      TableColumn column,
-      Map<SqlIdentifier, @Nullable Object> key,
-      boolean isUpdate,
-      DataAccessStrategy strategy) {
+  private static ReadBack.Key key(
+      Map<SqlIdentifier, @Nullable Object> key, DataAccessStrategy strategy) {
     IdentifierProcessing names = strategy.getDialect().getIdentifierProcessing();
-    ReadBack rows =
-        new ReadBack(column, key.keySet().stream().map(it -> it.toSql(names)).toList(), isUpdate);
-    ArgumentPreparedStatementSetter values =
-        new ArgumentPreparedStatementSetter(key.values().toArray());
-    ConnectionCallback<Boolean> read =
-        connection -> {
-          rows.require(values::setValues, connection);
-          return true;
-        };
-    strategy.getJdbcOperations().getJdbcOperations().execute(read);
+    return new ReadBack.Key(
+        key.keySet().stream().map(it -> it.toSql(names)).toList(),
+        new ArrayList<@Nullable Object>(key.values()),
+        (query, position, part, value) ->
+            StatementCreatorUtils.setParameterValue(
+                query, position, SqlTypeValue.TYPE_UNKNOWN, value));
   }
 }

@@ -1,0 +1,108 @@
+package dev.latchkey.fields.table.internal;
+
+import dev.latchkey.fields.table.internal.ColumnFacts.Type;
+import dev.latchkey.reencryption.internal.catalog.CatalogEntry;
+import dev.latchkey.reencryption.internal.catalog.ColumnShape;
+import dev.latchkey.reencryption.internal.catalog.Dialect;
+import dev.latchkey.reencryption.internal.catalog.SqlName;
+import dev.latchkey.reencryption.internal.catalog.Trigger;
+import dev.latchkey.reencryption.internal.catalog.Trigger.Effect;
+import dev.latchkey.reencryption.internal.dialect.Dialects;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the facts of a column on one connection. What it cannot find out stays unknown. */
+final class ColumnSurvey {
+
+  private final ColumnNeeds column;
+  private final SqlName table;
+  private final Dialect dialect;
+  private final Questions questions;
+
+  ColumnSurvey(ColumnNeeds column, Connection connection) throws SQLException {
+    this.column = column;
+    this.table = SqlName.of(column.table());
+    this.dialect = Dialects.of(connection);
+    this.questions = new Questions(connection);
+  }
+
+  Questions questions() {
+    return questions;
+  }
+
+  /** Whether {@link #read} would change which rows the current transaction sees. */
+  boolean disturbsTransaction() throws SQLException {
+    return dialect.catalogTakesSnapshot();
+  }
+
+  /** Reads the catalog. */
+  ColumnFacts read() throws SQLException {
+    Optional<Type> type = questions.ask("its type", this::type);
+    boolean isMissing = type.isEmpty() && questions.failures().isEmpty();
+ if (type.isEmpty() && !isMissing) {
+      type = describedType();
+    }
+    Optional<Map<Trigger, Effect>> triggers =
+        questions.ask("its triggers", () -> entry(column.name()).triggers());
+    boolean isRowAssigned = questions.ask("its triggers", this::isRowAssigned).orElse(true);
+    return new ColumnFacts(
+        column,
+        type.orElse(null),
+        triggers.orElse(Map.of()),
+        questions.failures().isEmpty() && !isRowAssigned,
+        isMissing || isReadable(),
+        !questions.ask("the tables of other schemas", () -> dialect.hasNamesakes(table)).orElse(true));
+  }
+
+  /** Takes the type from a query without rows, which leaves a transaction as it is. */
+  ColumnFacts glance() throws SQLException {
+    return new ColumnFacts(
+        column, describedType().orElse(null), Map.of(), false, isReadable(), false);
+  }
+
+  private @Nullable Type type() throws SQLException {
+    CatalogEntry entry = entry(column.name());
+    ColumnShape shape = entry.shape();
+    return shape == null
+        ? null
+        : type(shape, shape.hasDefault() ? List.of(entry.statementToDropDefault()) : List.of());
+  }
+
+  private Optional<Type> describedType() throws SQLException {
+    return questions.ask(
+        "its type", () -> type(dialect.describe(table, SqlName.of(column.name())), List.of()));
+  }
+
+  private Type type(ColumnShape shape, List<String> dropDefault) {
+    return new Type(shape, LiveColumn.stores(shape, dialect, column.form()), dropDefault);
+  }
+
+  /** Whether a trigger assigns a column to which the ciphertexts are bound. */
+  private boolean isRowAssigned() throws SQLException {
+    for (String name : column.boundTo()) {
+      if (entry(name).triggers().values().stream().anyMatch(it -> it != Effect.UNKNOWN)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Only a refusal by the database excuses a write from its read-back. */
+  private boolean isReadable() throws SQLException {
+    List<String> read =
+        Stream.of(List.of(column.name()), column.boundTo(), column.id())
+            .flatMap(List::stream)
+            .distinct()
+            .toList();
+    return questions.ask("its privileges", () -> dialect.mayRead(table, read)).orElse(true);
+  }
+
+  private CatalogEntry entry(String name) throws SQLException {
+    return CatalogEntry.of(dialect, column.table(), name);
+  }
+}

@@ -1,0 +1,144 @@
+package dev.latchkey.fields.table.internal;
+
+import dev.latchkey.LatchkeyException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks the writes to a column against the {@linkplain ColumnFacts facts} of their database. An
+ * {@link SQLException} means that the connection has failed.
+ */
+public final class WatchedColumn {
+
+  private final TableColumn column;
+  private final boolean readsBack;
+  private final ColumnMemory memory;
+
+  public WatchedColumn(TableColumn column, DataSource database, WriteChecks checks) {
+    this.column = column;
+    this.readsBack = checks.readsBack();
+    this.memory = new ColumnMemory(column, database, checks);
+  }
+
+  public TableColumn column() {
+    return column;
+  }
+
+  /** Examines the column at startup, on a connection that is not in use by the application. */
+  List<Finding> examine(Connection connection) throws SQLException {
+    ColumnFacts facts = memory.read(memory.survey(connection));
+    if (facts.type() != null) { // else the table may be created later
+      memory.rememberOwn(facts, connection);
+    }
+    return column.mapping().isWritten() ? ColumnFindings.of(facts, connection) : List.of();
+  }
+
+  /** Fails if the database would not store the ciphertext of a value as it is. */
+  public void require(Object value, Writer writer) throws SQLException {
+    require(facts -> facts.objectionTo(value, column.declared().cipher(), readsBack), writer);
+  }
+
+  /** Fails if an insert that omits the column would store its default, which is not encrypted. */
+  public void requireNoDefault(Writer writer) throws SQLException {
+    require(ColumnFacts::objectionToOmitting, writer);
+  }
+
+  private void require(Function<ColumnFacts, @Nullable Objection> judge, Writer writer) throws SQLException {
+    if (isEncrypting()) {
+      ColumnFacts known = memory.facts(writer);
+      if (judge.apply(known) != null) {
+        reconsider(known, judge, writer);
+      }
+    }
+  }
+
+  /** The column may have been altered, so a write is refused only for what is true now. */
+  private void reconsider(
+      ColumnFacts known, Function<ColumnFacts, @Nullable Objection> judge, Writer writer)
+      throws SQLException {
+    ColumnSurvey survey = memory.survey(writer.connection());
+    ColumnFacts facts = survey.disturbsTransaction() ? known.with(survey.glance()) : known;
+    if (judge.apply(facts) != null) {
+      facts = memory.read(survey);
+    }
+    memory.remember(facts, writer);
+    Objection objection = judge.apply(facts);
+    if (objection != null) {
+      Questions.Question<List<String>> fix =
+          () -> {
+            Optional<LiveColumn> live =
+                LiveColumn.find(writer.connection(), column.table(), column.name());
+            return live.isEmpty() ? null : objection.fix().statements(live.get());
+          };
+      throw refused(
+          ": " + objection.reason(),
+          objection.action(),
+          survey.questions().ask("the fix", fix).orElse(List.of()));
+    }
+  }
+
+  /**
+   * Whether written rows need a {@link ReadBack}.
+   *
+   * @param isDoubted whether the mapping alone is a reason
+   */
+  public boolean needsReadBack(Writer writer, boolean isDoubted) throws SQLException {
+    if (!readsBack || !isEncrypting()) {
+      return false;
+    }
+    ColumnFacts facts = memory.facts(writer);
+    return facts.isReadable() && (isDoubted || facts.needsReadBack());
+  }
+
+  /**
+   * Fails if a bulk insert that omits the column would store its default. Such a statement is
+   * translated once, without a connection, so it must suit every database that has been seen.
+   */
+  public void requireNoDefaultInBulk() {
+    for (ColumnFacts facts : inBulk()) {
+      if (!facts.dropDefault().isEmpty()) {
+        throw refused(
+            ": the statement would store the default of %s as plaintext".formatted(column),
+            "Insert null, or save entities. Or drop the default, and restart:",
+            facts.dropDefault());
+      }
+    }
+  }
+
+  /** The same for a bulk update of the table, whose rows cannot be read back. */
+  public void requireIntactInBulk() {
+    for (ColumnFacts facts : inBulk()) {
+      List<Obstacle> obstacles = facts.computing();
+      if (!obstacles.isEmpty()) {
+        throw refused(
+            " by a bulk statement: column %s has %s".formatted(column, obstacles.get(0).what()),
+            "Load the entities and change them. Or run this, and restart:",
+            obstacles.stream().map(Obstacle::drop).toList());
+      }
+    }
+  }
+
+  private List<ColumnFacts> inBulk() {
+    return isEncrypting() ? memory.everywhere() : List.of();
+  }
+
+  @Override
+  public String toString() {
+    return column.toString();
+  }
+
+  private boolean isEncrypting() {
+    return !column.declared().cipher().writesPlaintext();
+  }
+
+  private LatchkeyException refused(String reason, String action, List<String> statements) {
+    return new LatchkeyException(
+        "%s cannot be saved%s".formatted(column.declared().attribute(), reason),
+        "%s%n%n%s".formatted(action, LiveColumn.indented(statements)));
+  }
+}
