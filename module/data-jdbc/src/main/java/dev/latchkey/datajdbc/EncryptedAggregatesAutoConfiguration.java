@@ -1,9 +1,9 @@
 package dev.latchkey.datajdbc;
 
 import dev.latchkey.autoconfigure.key.internal.ChecksAbsentKeysets;
-import dev.latchkey.fields.table.internal.WriteChecks;
 import dev.latchkey.fields.FieldCipherAutoConfiguration;
 import dev.latchkey.fields.table.internal.KnownColumns;
+import dev.latchkey.fields.table.internal.WriteChecks;
 import dev.latchkey.fields.value.internal.ColumnCiphers;
 import dev.latchkey.reencryption.ReencryptionRegistry;
 import dev.latchkey.reencryption.ReencryptionSource;
@@ -33,7 +33,8 @@ public final class EncryptedAggregatesAutoConfiguration {
       ObjectProvider<WriteChecks> checks,
       ListableBeanFactory beans) {
     EncryptedProperties properties = new EncryptedProperties(ciphers::getIfAvailable);
-    KnownColumns known = new KnownColumns(late -> registry.ifAvailable(it -> it.register(late)), checks::getObject);
+    KnownColumns known =
+        new KnownColumns(late -> registry.ifAvailable(it -> it.register(late)), checks::getObject);
     return new EncryptingConverter(properties, new EncryptedDatabases(beans, properties, known));
   }
 

@@ -1,9 +1,5 @@
 package dev.latchkey.datajdbc;
 
-import org.springframework.dao.DataAccessResourceFailureException;
-import java.sql.SQLException;
-import dev.latchkey.fields.table.internal.Writer;
-import dev.latchkey.fields.table.internal.WatchedColumn;
 import static java.util.Objects.requireNonNull;
 
 import dev.latchkey.fields.table.internal.ColumnChecks;
@@ -11,7 +7,10 @@ import dev.latchkey.fields.table.internal.DeclaredColumn;
 import dev.latchkey.fields.table.internal.ForeignRows;
 import dev.latchkey.fields.table.internal.KnownColumns;
 import dev.latchkey.fields.table.internal.TableColumn;
+import dev.latchkey.fields.table.internal.WatchedColumn;
+import dev.latchkey.fields.table.internal.Writer;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -22,6 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.data.relational.core.dialect.Dialect;
 import org.springframework.data.relational.core.mapping.AggregatePath;
 import org.springframework.data.relational.core.mapping.RelationalMappingContext;
@@ -140,7 +140,8 @@ final class EncryptedTables {
   /** Compares the known columns with the database. */
   synchronized void check() {
     List<TableColumn> all = List.copyOf(columns.values());
-    ColumnChecks.checkDefinitions(columns.keySet().stream().map(it -> requireNonNull(watched.get(it))).toList(), database);
+    ColumnChecks.checkDefinitions(
+        columns.keySet().stream().map(it -> requireNonNull(watched.get(it))).toList(), database);
     ColumnChecks.checkRows(all, database);
   }
 

@@ -1,7 +1,7 @@
 package dev.latchkey.datajdbc;
 
-import dev.latchkey.fields.table.internal.Writer;
 import dev.latchkey.fields.table.internal.DeclaredColumn;
+import dev.latchkey.fields.table.internal.Writer;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
@@ -18,7 +18,11 @@ import org.springframework.data.relational.core.mapping.RelationalPersistentProp
 final class WrittenRow {
 
   /** A column of the row. */
-  record Column(AggregatePath attribute, DeclaredColumn declared, EncryptedTables tables, Writer.Schema schema) {}
+  record Column(
+      AggregatePath attribute,
+      DeclaredColumn declared,
+      EncryptedTables tables,
+      Writer.Schema schema) {}
 
   private final Class<?> entity;
   private final Supplier<EncryptedTables> tables;

@@ -18,4 +18,5 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 @ConfigurationProperties("latchkey.fields")
 record FieldProperties(
     @DefaultValue("false") boolean acceptPlaintext,
-    @DefaultValue Map<String, Plaintext> plaintext, @DefaultValue("true") boolean readBack) {}
+    @DefaultValue Map<String, Plaintext> plaintext,
+    @DefaultValue("true") boolean readBack) {}

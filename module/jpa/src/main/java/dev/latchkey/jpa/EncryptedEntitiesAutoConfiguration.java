@@ -1,12 +1,12 @@
 package dev.latchkey.jpa;
 
 import dev.latchkey.autoconfigure.key.internal.ChecksAbsentKeysets;
-import dev.latchkey.fields.table.internal.WriteChecks;
 import dev.latchkey.fields.BlindIndexes;
 import dev.latchkey.fields.FieldCipherAutoConfiguration;
 import dev.latchkey.fields.FieldCiphers;
 import dev.latchkey.fields.internal.EncryptedTypes;
 import dev.latchkey.fields.table.internal.KnownColumns;
+import dev.latchkey.fields.table.internal.WriteChecks;
 import dev.latchkey.fields.value.internal.ColumnCiphers;
 import dev.latchkey.jpa.internal.EncryptedAttributes;
 import dev.latchkey.jpa.internal.EncryptedFactories;
@@ -45,7 +45,9 @@ public final class EncryptedEntitiesAutoConfiguration {
   private final EncryptedFactories factories;
 
   EncryptedEntitiesAutoConfiguration(
-      ListableBeanFactory beans, ObjectProvider<ReencryptionRegistry> registry, WriteChecks checks) {
+      ListableBeanFactory beans,
+      ObjectProvider<ReencryptionRegistry> registry,
+      WriteChecks checks) {
     this.factories =
         new EncryptedFactories(
             () ->

@@ -97,7 +97,8 @@ public final class EncryptedEntities implements Integrator {
       List<String> names = encrypted(entity.getPropertyClosure()).map(String::valueOf).toList();
       attributes.bulk().add(entity.getEntityName(), names, watched.writtenBy(entity));
     }
-    EncryptedFactory encrypted = new EncryptedFactory(factory, mapped.stored(), mapped.readable(), watched.all());
+    EncryptedFactory encrypted =
+        new EncryptedFactory(factory, mapped.stored(), mapped.readable(), watched.all());
     encrypted.checkAbsentKeysets();
     new WrittenRows(metadata, watched, sessions).register(listeners);
     if (ActionGrouping.interpret(factory.getProperties()).databaseAction() == Action.VALIDATE) {

@@ -1,10 +1,9 @@
 package dev.latchkey.jpa.internal;
 
-import dev.latchkey.fields.table.internal.WatchedColumn;
-
 import dev.latchkey.fields.table.internal.ColumnChecks;
 import dev.latchkey.fields.table.internal.ForeignRows;
 import dev.latchkey.fields.table.internal.TableColumn;
+import dev.latchkey.fields.table.internal.WatchedColumn;
 import java.util.List;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.tool.schema.Action;
@@ -18,7 +17,10 @@ import org.hibernate.tool.schema.spi.SchemaManagementToolCoordinator.ActionGroup
  * @param watched the stored columns, with what is known of them
  */
 record EncryptedFactory(
-    SessionFactoryImplementor factory, List<TableColumn> stored, List<TableColumn> readable, List<WatchedColumn> watched) {
+    SessionFactoryImplementor factory,
+    List<TableColumn> stored,
+    List<TableColumn> readable,
+    List<WatchedColumn> watched) {
 
   void checkDefinitions() {
     ColumnChecks.checkDefinitions(watched, FactoryDataSource.of(factory));

@@ -1,10 +1,10 @@
 package dev.latchkey.jpa.internal;
 
-import java.sql.SQLException;
-import dev.latchkey.fields.table.internal.Writer;
-import dev.latchkey.fields.table.internal.WatchedColumn;
 import dev.latchkey.fields.table.internal.DeclaredColumn;
+import dev.latchkey.fields.table.internal.WatchedColumn;
+import dev.latchkey.fields.table.internal.Writer;
 import dev.latchkey.jpa.column.internal.Leaves;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

@@ -7,11 +7,17 @@ import java.util.Optional;
 
 /** What Latchkey may send on the application's connection. The reference lists each. */
 enum Addition {
-  READ_BACK("`select <columns> from <table> where <id> in (…)`", "select \\w+(, \\w+)* from \\S+ where (\\w+ in \\(|\\(\\w+ = )\\?.*"),
+  READ_BACK(
+      "`select <columns> from <table> where <id> in (…)`",
+      "select \\w+(, \\w+)* from \\S+ where (\\w+ in \\(|\\(\\w+ = )\\?.*"),
   SCHEMA("`Connection.getSchema()`", "getSchema\\(\\)|select database\\(\\)"),
   SHAPE("`select <columns> from <table> where 1 = 0`", "select .* where 1 = 0"),
-  SPELLING("`select <id> from <table> where <id> = ?`", "select (\\w+) from \\S+ where \\1 = \\?( for update)?"),
-  CAST("`select <cast>`", "select cast\\(.*");
+  SPELLING(
+      "`select <id> from <table> where <id> = ?`",
+      "select (\\w+) from \\S+ where \\1 = \\?( for update)?"),
+  CAST("`select <cast>`", "select \\(?cast\\(\\?.*"),
+  BINDING(
+      "`select <bindTo> from <table> where <id> = ?`", "select \\w+\\.\\w+ from .* where .*\\?.*");
 
   final String inTheReference;
   private final String pattern;
@@ -28,7 +34,10 @@ enum Addition {
   static List<String> outline(List<String> statements) {
     return statements.stream()
         .filter(statement -> Arrays.stream(values()).noneMatch(it -> statement.matches(it.pattern)))
-        .map(statement -> statement.replaceFirst("(?s)^(update \\w+)\\b.*|^(\\w+ ).*?\\b(?:from|into) (\\w+).*", "$1$2$3"))
+        .map(
+            statement ->
+                statement.replaceFirst(
+                    "(?s)^(update \\w+)\\b.*|^(\\w+ ).*?\\b(?:from|into) (\\w+).*", "$1$2$3"))
         .toList();
   }
 

@@ -1,8 +1,5 @@
 package dev.latchkey.jpa.twin;
 
-import dev.latchkey.fields.table.internal.WriteChecks;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import static dev.latchkey.jpa.twin.Addition.READ_BACK;
 import static dev.latchkey.jpa.twin.Addition.SCHEMA;
 import static dev.latchkey.jpa.twin.Ledger.application;
@@ -10,6 +7,7 @@ import static dev.latchkey.jpa.twin.Ledger.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 
+import dev.latchkey.fields.table.internal.WriteChecks;
 import dev.latchkey.jpa.Database;
 import dev.latchkey.jpa.Database.Schema;
 import dev.latchkey.test.internal.database.MySqlServer;
@@ -19,6 +17,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
@@ -65,7 +65,8 @@ class ConnectionIntegrationTests {
           "grant %s on all tables in schema %s to %s".formatted(privileges, name, user));
       return new Schema(schema.url() + "&password=test", user);
     }
-    schema.execute("create user " + user, "grant %s on %s.* to %s".formatted(privileges, name, user));
+    schema.execute(
+        "create user " + user, "grant %s on %s.* to %s".formatted(privileges, name, user));
     return new Schema(schema.url(), user);
   }
 
@@ -175,7 +176,15 @@ class ConnectionIntegrationTests {
               + " insert into audit values (new.payer)");
     }
 
-    List<String> statements = run(application(as("insert", schema), true), ledger -> ledger.save(1, "Ann"));
+    List<String> statements =
+        run(
+            application(as("insert", schema), true),
+            ledger -> {
+              assertThatException()
+                  .isThrownBy(() -> ledger.save(1, LONG))
+                  .withStackTraceContaining("payer cannot be saved: its ciphertext has 315");
+              return ledger.save(1, "Ann");
+            });
 
     assertThat(statements)
         .filteredOn(each -> each.contains("ledger_payment"))
@@ -187,18 +196,15 @@ class ConnectionIntegrationTests {
   @Test
   void knowsEachSchemaOfADatabaseWithOneConnection() {
     Schema first = Database.POSTGRESQL.create().execute(Ledger.TABLES);
-    Schema second =
-        Database.POSTGRESQL
-            .create()
-            .execute(Ledger.TABLES)
-.execute(TIDY);
+    Schema second = Database.POSTGRESQL.create().execute(Ledger.TABLES).execute(TIDY);
 
     run(
         application(first, true).withPropertyValues("spring.datasource.hikari.maximum-pool-size=1"),
         ledger -> {
           ledger.save(1, "Ann");
           assertThatException()
-              .isThrownBy(() -> ledger.after("set local search_path to " + name(second)).save(1, "Ann"))
+              .isThrownBy(
+                  () -> ledger.after("set local search_path to " + name(second)).save(1, "Ann"))
               .withStackTraceContaining("has a trigger tidy that changes it");
           return ledger.save(2, "Ann");
         });
@@ -212,9 +218,11 @@ class ConnectionIntegrationTests {
     WriteChecks checks = new WriteChecks(true, time::get, background::add);
 
     run(
-        application(schema, true).withBean("checks", WriteChecks.class, () -> checks, it -> it.setPrimary(true)),
+        application(schema, true)
+            .withBean("checks", WriteChecks.class, () -> checks, it -> it.setPrimary(true)),
         ledger -> {
-          List<String> plain = ledger.save(1, "Ann").stream().filter(it -> !it.equals("getSchema()")).toList();
+          List<String> plain =
+              ledger.save(1, "Ann").stream().filter(it -> !it.equals("getSchema()")).toList();
           time.set(TimeUnit.HOURS.toNanos(1));
           assertThat(Addition.between(plain, ledger.save(2, "Ann"))).containsOnlyOnce(READ_BACK);
           schema.execute(TIDY);

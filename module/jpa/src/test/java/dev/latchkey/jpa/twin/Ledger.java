@@ -69,7 +69,8 @@ record Ledger(SessionFactory factory, Recorder recorder, boolean isEncrypted, Wo
     return application(schema, isEncrypted, new Recorder());
   }
 
-  static ApplicationContextRunner application(Schema schema, boolean isEncrypted, Recorder recorder) {
+  static ApplicationContextRunner application(
+      Schema schema, boolean isEncrypted, Recorder recorder) {
     return Entities.with(isEncrypted ? EncryptedPayment.class : PlainPayment.class)
         .withBean(Recorder.class, () -> recorder)
         .withPropertyValues(

@@ -24,7 +24,9 @@ final class Recorder implements BeanPostProcessor {
   private static final Set<String> OF_THE_SESSION =
       Set.of("getSchema", "setSavepoint", "setTransactionIsolation", "setReadOnly");
 
+  @SuppressWarnings("ThreadLocalUsage") // each twin has its own
   private final ThreadLocal<List<String>> recorded = new ThreadLocal<>();
+
   private final List<String> failing;
 
   /** Creates a recorder whose connections fail on some statements, as a proxy of the server may. */
@@ -101,10 +103,11 @@ final class Recorder implements BeanPostProcessor {
         : target instanceof Connection && OF_THE_SESSION.contains(method.getName());
   }
 
+  /** Without the aliases of tables, which Hibernate derives from the names of classes. */
   private void note(String statement) {
     List<String> statements = recorded.get();
     if (statements != null) {
-      statements.add(statement);
+      statements.add(String.valueOf(statement).replaceAll("\\b[a-z]+\\d+_\\d+\\b", "t"));
     }
   }
 }

@@ -56,9 +56,10 @@ final class Twins {
     return difference(plain.observed, encrypted.observed).or(this::compareStatements);
   }
 
-  /** A re-encryption is work that only one twin has. */
+  /** Only one twin has re-encryptions, and the twins search with different queries. */
   private Optional<String> compareStatements() {
     return encrypted.observed.stream().anyMatch(each -> each.matches(".*(re-encrypt|rotate).*"))
+            || plain.statements.stream().noneMatch(each -> each.matches("(insert|update) .*"))
         ? Optional.empty()
         : difference(Addition.outline(plain.statements), Addition.outline(encrypted.statements));
   }
@@ -68,7 +69,10 @@ final class Twins {
     side.statements = List.of();
     side.mayBeRefused = false;
     try {
-      side.statements = side.context.getBean(Recorder.class).record(new Operations(side, seed, unused)::performOne);
+      side.statements =
+          side.context
+              .getBean(Recorder.class)
+              .record(new Operations(side, seed, unused)::performOne);
       return null;
     } catch (RuntimeException | AssertionError ex) { // Hibernate has assertions
       return ex;

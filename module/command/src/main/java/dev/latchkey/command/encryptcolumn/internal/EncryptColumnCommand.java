@@ -1,6 +1,5 @@
 package dev.latchkey.command.encryptcolumn.internal;
 
-import dev.latchkey.fields.table.internal.Finding;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.autoconfigure.internal.ConfiguredPolicies;
 import dev.latchkey.command.encryptcolumn.internal.EncryptedAttributes.Attribute;
@@ -13,6 +12,7 @@ import dev.latchkey.fields.annotation.Encrypted;
 import dev.latchkey.fields.annotation.Plaintext;
 import dev.latchkey.fields.table.internal.ColumnChecks;
 import dev.latchkey.fields.table.internal.DeclaredColumn;
+import dev.latchkey.fields.table.internal.Finding;
 import dev.latchkey.fields.table.internal.TableColumn;
 import dev.latchkey.fields.value.internal.ColumnCiphers;
 import dev.latchkey.fields.value.internal.Conventions;

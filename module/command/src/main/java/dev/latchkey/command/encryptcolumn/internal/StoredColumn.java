@@ -1,13 +1,13 @@
 package dev.latchkey.command.encryptcolumn.internal;
 
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.command.encryptcolumn.internal.EncryptedAttributes.Attribute;
 import dev.latchkey.fields.annotation.Plaintext;
-import dev.latchkey.fields.table.internal.TableColumn;
 import dev.latchkey.fields.table.internal.ColumnFindings;
 import dev.latchkey.fields.table.internal.ColumnNeeds;
 import dev.latchkey.fields.table.internal.Finding;
-import dev.latchkey.LatchkeyException;
-import dev.latchkey.command.encryptcolumn.internal.EncryptedAttributes.Attribute;
 import dev.latchkey.fields.table.internal.LiveColumn;
+import dev.latchkey.fields.table.internal.TableColumn;
 import dev.latchkey.fields.value.internal.StoredForm;
 import java.sql.Connection;
 import java.sql.ResultSet;

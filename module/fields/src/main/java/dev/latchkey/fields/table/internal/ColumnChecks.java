@@ -78,8 +78,7 @@ public final class ColumnChecks {
     }
   }
 
-  private static <C> void run(Check<C> check, C column, Connection connection)
-      throws SQLException {
+  private static <C> void run(Check<C> check, C column, Connection connection) throws SQLException {
     try {
       check.run(column, connection);
     } catch (SQLException | IllegalStateException ex) { // of a lazy proxy without a target

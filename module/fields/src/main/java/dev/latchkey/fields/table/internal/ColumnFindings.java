@@ -181,7 +181,8 @@ public final class ColumnFindings {
 
   private void refuse(String reason, boolean isFatal, LiveColumn live, long needed)
       throws SQLException {
-    String text = "Column %s %s the ciphertexts of %s".formatted(column, reason, column.attribute());
+    String text =
+        "Column %s %s the ciphertexts of %s".formatted(column, reason, column.attribute());
     if (live.isBinary() && column.form() == StoredForm.TEXT) {
       text +=
           "%nIf %s is stored as bytes, also annotate it with @JdbcTypeCode(SqlTypes.VARBINARY)"
@@ -215,7 +216,11 @@ public final class ColumnFindings {
               true,
               "Column %s.%s is a %s, which cannot store the %s bytes of the index of %s"
                   .formatted(
-                      column.table(), name, index.type(), StoredForm.INDEX_SIZE, column.attribute()),
+                      column.table(),
+                      name,
+                      index.type(),
+                      StoredForm.INDEX_SIZE,
+                      column.attribute()),
               index.statementsToStore(StoredForm.BYTES, StoredForm.INDEX_SIZE)));
     }
     checkForeignKeys(name, index);

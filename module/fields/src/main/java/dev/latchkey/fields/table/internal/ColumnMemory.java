@@ -94,7 +94,8 @@ final class ColumnMemory {
     ColumnFacts facts = survey.read();
     String failures = survey.questions().failures();
     if (!failures.isEmpty()) {
-      warnOnce("Column %s is not fully checked. Latchkey cannot read %s".formatted(column, failures));
+      warnOnce(
+          "Column %s is not fully checked. Latchkey cannot read %s".formatted(column, failures));
     }
     if (checks.readsBack() && facts.needsReadBack() && !facts.isReadable()) {
       warnOnce(

@@ -1,6 +1,5 @@
 package dev.latchkey.fields.table.internal;
 
-import dev.latchkey.fields.table.internal.ColumnFacts.Type;
 import dev.latchkey.reencryption.internal.catalog.CatalogEntry;
 import dev.latchkey.reencryption.internal.catalog.ColumnShape;
 import dev.latchkey.reencryption.internal.catalog.Dialect;
@@ -42,9 +41,9 @@ final class ColumnSurvey {
 
   /** Reads the catalog. */
   ColumnFacts read() throws SQLException {
-    Optional<Type> type = questions.ask("its type", this::type);
+    Optional<ColumnFacts.Type> type = questions.ask("its type", this::type);
     boolean isMissing = type.isEmpty() && questions.failures().isEmpty();
- if (type.isEmpty() && !isMissing) {
+    if (type.isEmpty() && !isMissing) {
       type = describedType();
     }
     Optional<Map<Trigger, Effect>> triggers =
@@ -56,7 +55,9 @@ final class ColumnSurvey {
         triggers.orElse(Map.of()),
         questions.failures().isEmpty() && !isRowAssigned,
         isMissing || isReadable(),
-        !questions.ask("the tables of other schemas", () -> dialect.hasNamesakes(table)).orElse(true));
+        !questions
+            .ask("the tables of other schemas", () -> dialect.hasNamesakes(table))
+            .orElse(true));
   }
 
   /** Takes the type from a query without rows, which leaves a transaction as it is. */
@@ -65,7 +66,7 @@ final class ColumnSurvey {
         column, describedType().orElse(null), Map.of(), false, isReadable(), false);
   }
 
-  private @Nullable Type type() throws SQLException {
+  private ColumnFacts.@Nullable Type type() throws SQLException {
     CatalogEntry entry = entry(column.name());
     ColumnShape shape = entry.shape();
     return shape == null
@@ -73,13 +74,14 @@ final class ColumnSurvey {
         : type(shape, shape.hasDefault() ? List.of(entry.statementToDropDefault()) : List.of());
   }
 
-  private Optional<Type> describedType() throws SQLException {
+  private Optional<ColumnFacts.Type> describedType() throws SQLException {
     return questions.ask(
         "its type", () -> type(dialect.describe(table, SqlName.of(column.name())), List.of()));
   }
 
-  private Type type(ColumnShape shape, List<String> dropDefault) {
-    return new Type(shape, LiveColumn.stores(shape, dialect, column.form()), dropDefault);
+  private ColumnFacts.Type type(ColumnShape shape, List<String> dropDefault) {
+    return new ColumnFacts.Type(
+        shape, LiveColumn.stores(shape, dialect, column.form()), dropDefault);
   }
 
   /** Whether a trigger assigns a column to which the ciphertexts are bound. */

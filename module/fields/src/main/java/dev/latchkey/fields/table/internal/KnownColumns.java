@@ -1,10 +1,10 @@
 package dev.latchkey.fields.table.internal;
 
-import java.util.function.Supplier;
 import dev.latchkey.reencryption.Reencryption;
 import dev.latchkey.reencryption.ReencryptionRegistry;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 
 /** The columns that an application encrypts, whether they are found during startup or later. */

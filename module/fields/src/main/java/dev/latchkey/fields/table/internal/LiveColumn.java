@@ -1,10 +1,10 @@
 package dev.latchkey.fields.table.internal;
 
-import dev.latchkey.reencryption.internal.catalog.Syntax;
 import dev.latchkey.fields.value.internal.StoredForm;
 import dev.latchkey.reencryption.internal.catalog.CatalogEntry;
 import dev.latchkey.reencryption.internal.catalog.ColumnShape;
 import dev.latchkey.reencryption.internal.catalog.Dialect.Check;
+import dev.latchkey.reencryption.internal.catalog.Syntax;
 import dev.latchkey.reencryption.internal.dialect.Dialects;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -78,8 +78,7 @@ public final class LiveColumn {
   static boolean stores(ColumnShape shape, Syntax syntax, StoredForm form) {
     return form == StoredForm.BYTES
         ? shape.isBinary()
-        : shape.isText()
-            || (shape.kind() == ColumnShape.Kind.BYTES && syntax.takesTextAsBytes());
+        : shape.isText() || (shape.kind() == ColumnShape.Kind.BYTES && syntax.takesTextAsBytes());
   }
 
   /** Whether a ciphertext of this size is stored unchanged. */

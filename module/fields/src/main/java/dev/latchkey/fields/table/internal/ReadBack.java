@@ -130,7 +130,8 @@ public final class ReadBack {
             rows.table.name,
             key.size() == 1
                 ? "%s in (%s)".formatted(key.get(0), String.join(", ", nCopies(count, "?")))
-                : String.join(" or ", nCopies(count, "(" + String.join(" = ? and ", key) + " = ?)")));
+                : String.join(
+                    " or ", nCopies(count, "(" + String.join(" = ? and ", key) + " = ?)")));
   }
 
   /** Whether the value is plaintext that the column accepts. */

@@ -32,7 +32,7 @@ public final class WatchedColumn {
   /** Examines the column at startup, on a connection that is not in use by the application. */
   List<Finding> examine(Connection connection) throws SQLException {
     ColumnFacts facts = memory.read(memory.survey(connection));
-    if (facts.type() != null) { // else the table may be created later
+    if (facts.type() != null || !facts.isComplete()) { // a missing table may be created later
       memory.rememberOwn(facts, connection);
     }
     return column.mapping().isWritten() ? ColumnFindings.of(facts, connection) : List.of();
@@ -48,7 +48,8 @@ public final class WatchedColumn {
     require(ColumnFacts::objectionToOmitting, writer);
   }
 
-  private void require(Function<ColumnFacts, @Nullable Objection> judge, Writer writer) throws SQLException {
+  private void require(Function<ColumnFacts, @Nullable Objection> judge, Writer writer)
+      throws SQLException {
     if (isEncrypting()) {
       ColumnFacts known = memory.facts(writer);
       if (judge.apply(known) != null) {

@@ -131,8 +131,7 @@ public class Dialect implements Syntax {
       throws SQLException {
     boolean hasDefault = stored != null && queries.hasDefault(stored);
     try (Statement query = connection.createStatement();
-        ResultSet none =
-            query.executeQuery(NO_ROWS.formatted(column, table))) {
+        ResultSet none = query.executeQuery(NO_ROWS.formatted(column, table))) {
       return ColumnShape.of(none.getMetaData(), hasDefault);
     } catch (SQLException ex) {
       if (String.valueOf(ex.getSQLState()).startsWith("42S") || find(table) == null) {

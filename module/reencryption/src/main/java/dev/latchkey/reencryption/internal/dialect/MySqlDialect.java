@@ -53,6 +53,12 @@ final class MySqlDialect extends Dialect {
   private static final String NAMED =
       " where table_schema = coalesce(?, database()) and table_name = ?";
 
+  private static final String COLUMNS =
+      "select column_name `Field`, column_type `Type`, collation_name `Collation`,"
+          + " is_nullable `Null`, nullif(column_default, 'NULL') `Default`, column_comment `Comment`"
+          + " from information_schema.columns"
+          + NAMED;
+
   private static final Pattern SIZED = Pattern.compile("(var)?(char|binary)\\((\\d+)\\).*");
   private static final Pattern LARGE = Pattern.compile("(tiny|medium|long|)(text|blob)\\b.*");
   private static final Pattern AGGREGATES =
@@ -236,13 +242,14 @@ final class MySqlDialect extends Dialect {
   @Override
   protected @Nullable ColumnShape shape(SqlName table, SqlName column, @Nullable Location stored)
       throws SQLException {
+    Queries.RowMapper<ColumnShape> named =
+        row -> row.getString("Field").equalsIgnoreCase(column.name()) ? shape(row) : null;
     try {
-      List<ColumnShape> found =
-          columns(
-              table,
-              row -> row.getString("Field").equalsIgnoreCase(column.name()) ? shape(row) : null);
-      return found.isEmpty() ? null : found.get(0);
+      return columns(table, named).stream().findFirst().orElse(null);
     } catch (SQLException ex) {
+      if (isDenied(ex)) { // MariaDB describes a table only to a user who may select
+        return queries.first(COLUMNS, named, table.schema(UnaryOperator.identity()), table.name());
+      }
       if ("42S02".equals(ex.getSQLState())) {
         return null;
       }
@@ -347,8 +354,7 @@ final class MySqlDialect extends Dialect {
                         "drop trigger " + SqlName.quoted('`', table.schema(), row.getString(1))),
                 table.schema(),
                 table.name()));
-    if (table.kind() != Relation.Kind.VIEW
-        && !MySqlGrants.showTriggers(grants(), table)) {
+    if (table.kind() != Relation.Kind.VIEW && !MySqlGrants.showTriggers(grants(), table)) {
       triggers.add(Trigger.UNSEEN);
     }
     return triggers;
