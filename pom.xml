@@ -503,6 +503,7 @@
         <module>compatibility/programs</module>
         <module>compatibility/reactive</module>
         <module>compatibility/releases</module>
+        <module>compatibility/together</module>
         <module>proof/fuzzing</module>
         <module>proof/manual</module>
         <module>proof/model</module>

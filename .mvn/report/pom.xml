@@ -85,6 +85,12 @@
     </dependency>
     <dependency>
       <groupId>dev.latchkey</groupId>
+      <artifactId>latchkey-compatibility-together</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+    </dependency>
+    <dependency>
+      <groupId>dev.latchkey</groupId>
       <artifactId>latchkey-compatibility-releases</artifactId>
       <version>${project.version}</version>
       <type>pom</type>

@@ -55,7 +55,26 @@ final class BeanStoreProvider implements StoreProvider {
               type.getClassLoader(),
               new Class<?>[] {type},
               (proxy, method, arguments) ->
-                  AopUtils.invokeJoinpointUsingReflection(found.get(type), method, arguments)));
+                  switch (method.getName()) {
+                    case "equals" -> proxy == arguments[0];
+                    case "hashCode" -> System.identityHashCode(proxy);
+                    case "toString" -> "the application's " + type.getSimpleName();
+                    default ->
+                        AopUtils.invokeJoinpointUsingReflection(
+                            found(type, property), method, arguments);
+                  }));
+    }
+
+    private Object found(Class<?> type, String property) {
+      Object bean = found.get(type);
+      if (bean == null) {
+        throw new LatchkeyException(
+            "%s=%s needs the application's %s, which is not available without its beans"
+                .formatted(property, TYPE, type.getSimpleName()),
+            "Use the keysets from a bean of the running application. For the command latchkey,"
+                + " register a StoreProvider or KmsProvider instead.");
+      }
+      return bean;
     }
 
     @Override

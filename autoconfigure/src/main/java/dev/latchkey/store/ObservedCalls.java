@@ -1,5 +1,6 @@
 package dev.latchkey.store;
 
+import org.springframework.util.ReflectionUtils;
 import com.google.crypto.tink.Aead;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.WriteConflictException;
@@ -62,6 +63,9 @@ final class ObservedCalls {
             port.getClassLoader(),
             new Class<?>[] {port},
             (proxy, method, arguments) -> {
+              if (ReflectionUtils.isEqualsMethod(method)) {
+                return proxy == arguments[0];
+              }
               Object result =
                   registry.isNoop() || !OPERATIONS.contains(method.getName())
                       ? invoke(target, method, arguments)

@@ -52,6 +52,24 @@ class CheckCommandTests {
   }
 
   @Test
+  void reportsALibraryThatStartupWouldRefuse() throws IOException {
+    configure(
+        """
+        latchkey.directory.root: %s
+        app.key: ${dir@api#key:none}
+        """
+            .formatted(project));
+    String classPath = "lib/latchkey-jpa-0.1.0.jar:lib/hibernate-core-%s.Final.jar";
+
+    Run refused = Run.of("check", "--project", project, "--class-path", classPath.formatted("8.0.0"));
+    Run passed = Run.of("check", "--project", project, "--class-path", classPath.formatted("7.4.1"));
+
+    assertThat(refused.out())
+        .contains("PROBLEM  libraries: latchkey-jpa requires Hibernate 7.4", "Problems: 1");
+    assertThat(passed.out()).contains("No problems");
+  }
+
+  @Test
   void reportsAMissingImportUnlessItIsOptional() throws IOException {
     configure(
         """

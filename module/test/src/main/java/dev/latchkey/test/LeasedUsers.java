@@ -47,6 +47,9 @@ final class LeasedUsers implements AutoCloseable {
             RotatingSecret.class.getClassLoader(),
             new Class<?>[] {RotatingSecret.class},
             (proxy, method, arguments) -> {
+              if (method.getName().equals("equals")) {
+                return proxy == arguments[0];
+              }
               if (method.getName().equals("reject")) {
                 wasRejected = true;
               }

@@ -1,5 +1,7 @@
 package dev.latchkey.command.check.internal;
 
+import dev.latchkey.autoconfigure.internal.check.RequiredLibrary;
+import picocli.CommandLine.Option;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.autoconfigure.internal.ConfiguredPolicies;
@@ -49,6 +51,12 @@ public final class CheckCommand implements Callable<Integer> {
 
   @Mixin private final Project project = new Project();
 
+  @Option(
+      names = "--class-path",
+      paramLabel = "PATH",
+      description = "Class path of the application, to check the versions of its libraries.")
+  private String classPath = "";
+
   /** What several keysets or secrets have in common is reported once. */
   private final Set<String> problems = new HashSet<>();
 
@@ -69,6 +77,8 @@ public final class CheckCommand implements Callable<Integer> {
               .refuseInOwnGroups();
           return "";
         });
+    RequiredLibrary.problemsIn(classPath, references.environment())
+        .forEach(each -> report("libraries", String.valueOf(each.getMessage()), each.action()));
     List<ModuleChecks.Check> ofModules = ModuleChecks.in(references.environment());
     if (usesStore(environment, references) || !ofModules.isEmpty()) {
       checkStore(environment, references, ofModules);

@@ -1,5 +1,6 @@
 package dev.latchkey.vault.internal.client;
 
+import org.springframework.util.ReflectionUtils;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -41,6 +42,9 @@ public final class SilentRestClient implements InvocationHandler {
   @Override
   public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments)
       throws Throwable {
+    if (ReflectionUtils.isEqualsMethod(method)) {
+      return arguments != null && proxy == arguments[0];
+    }
     Object result;
     if (target instanceof RestClient.RequestBodySpec request
         && method.getName().equals("body")

@@ -2,7 +2,6 @@ package dev.latchkey.vault.internal.login;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.property.internal.AwsCredentialErrors;
-import dev.latchkey.vault.internal.client.SilentRestClient;
 import org.springframework.boot.context.properties.PropertyMapper;
 import org.springframework.vault.authentication.AwsIamAuthentication;
 import org.springframework.vault.authentication.AwsIamAuthenticationOptions;
@@ -35,8 +34,8 @@ final class AwsIamLogin {
     map.from(properties.role()).whenHasText().to(options::role);
     map.from(properties.serverName()).whenHasText().to(options::serverName);
 
-    AwsIamAuthentication login =
-        new AwsIamAuthentication(options.build(), SilentRestClient.of(operations));
+    ClientAuthentication login =
+        SpringVaultLogin.of(options.build(),  operations, AwsIamAuthentication::new, AwsIamAuthentication::new);
     return () -> {
       try {
         return login.login();

@@ -8,7 +8,6 @@ import com.google.auth.oauth2.GoogleCredentials;
 import com.google.cloud.iam.credentials.v1.stub.IamCredentialsStubSettings;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.TextFiles;
-import dev.latchkey.vault.internal.client.SilentRestClient;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -52,8 +51,8 @@ final class GcpIamLogin {
         .to(options::serviceAccountId);
     return () -> {
       try {
-        return new GcpIamCredentialsAuthentication(
-                options.build(), SilentRestClient.of(operations), google)
+        return SpringVaultLogin.of(
+                options.build(),  operations, (it, vault) -> new GcpIamCredentialsAuthentication(it, vault, google), (it, vault) -> new GcpIamCredentialsAuthentication(it, vault, google))
             .login();
       } catch (ApiException ex) {
         throw new LatchkeyException(

@@ -7,7 +7,7 @@ import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 
 /**
- * Keeps the types in native images whose presence {@link VaultPlatformLogin} checks, and the
+ * Keeps the types in native images whose presence the logins check, and the
  * proxies of logins.
  */
 final class LoginRuntimeHints implements RuntimeHintsRegistrar {
@@ -15,6 +15,7 @@ final class LoginRuntimeHints implements RuntimeHintsRegistrar {
   @Override
   public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
     List.of(
+            SpringVaultLogin.SINCE_4_1,
             VaultPlatformLogin.AWS,
             VaultPlatformLogin.GOOGLE_CLOUD,
             VaultPlatformLogin.BOUNCY_CASTLE)

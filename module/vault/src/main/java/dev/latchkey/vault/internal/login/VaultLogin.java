@@ -6,7 +6,6 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.property.internal.CredentialOrigins;
 import dev.latchkey.store.StoreContext;
 import dev.latchkey.vault.internal.client.LoginMethod;
-import dev.latchkey.vault.internal.client.SilentRestClient;
 import dev.latchkey.vault.internal.client.VaultConnection;
 import dev.latchkey.vault.internal.client.VaultSettings;
 import dev.latchkey.vault.internal.login.VaultLoginProperties.Authentication;
@@ -186,7 +185,7 @@ public final class VaultLogin implements Function<RestOperations, ClientAuthenti
 
   private static VaultToken logIn(
       AppRoleAuthenticationOptionsBuilder options, RestOperations operations) {
-    return new AppRoleAuthentication(options.build(), SilentRestClient.of(operations)).login();
+    return SpringVaultLogin.of(options.build(),  operations, AppRoleAuthentication::new, AppRoleAuthentication::new).login();
   }
 
   private ClientAuthentication certificate(RestOperations operations) {
@@ -197,7 +196,7 @@ public final class VaultLogin implements Function<RestOperations, ClientAuthenti
     ClientCertificateAuthenticationOptionsBuilder options =
         ClientCertificateAuthenticationOptions.builder().path(methods.get().cert().certPath());
     PropertyMapper.get().from(methods.get().cert().role()).whenHasText().to(options::role);
-    return new ClientCertificateAuthentication(options.build(), SilentRestClient.of(operations));
+    return SpringVaultLogin.of(options.build(),  operations, ClientCertificateAuthentication::new, ClientCertificateAuthentication::new);
   }
 
   private ClientAuthentication cubbyhole(RestOperations operations) {
@@ -206,25 +205,25 @@ public final class VaultLogin implements Function<RestOperations, ClientAuthenti
       throw required.missing(PREFIX + ".token-file", "the token that wraps the login token");
     }
     return () ->
-        new CubbyholeAuthentication(
+        SpringVaultLogin.of(
                 CubbyholeAuthenticationOptions.builder()
                     .wrapped()
                     .initialToken(VaultToken.of(wrapping.get()))
                     .build(),
-                SilentRestClient.of(operations))
+                 operations, CubbyholeAuthentication::new, CubbyholeAuthentication::new)
             .login();
   }
 
   private ClientAuthentication gitHub(RestOperations operations) {
     VaultLoginProperties.Github gitHub = methods.get().github();
-    return new GitHubAuthentication(
+    return SpringVaultLogin.of(
         GitHubAuthenticationOptions.builder()
             .path(gitHub.githubPath())
             .tokenSupplier(
                 credentials.require(
                     "github.token", gitHub.token(), gitHub.tokenFile(), "GitHub token"))
             .build(),
-        SilentRestClient.of(operations));
+         operations, GitHubAuthentication::new, GitHubAuthentication::new);
   }
 
   private ClientAuthentication jwt(RestOperations operations) {
@@ -234,12 +233,12 @@ public final class VaultLogin implements Function<RestOperations, ClientAuthenti
             .path(jwt.jwtPath())
             .jwtSupplier(credentials.require("jwt.token", jwt.token(), jwt.tokenFile(), "JWT"));
     PropertyMapper.get().from(jwt.role()).whenHasText().to(options::role);
-    return new JwtAuthentication(options.build(), SilentRestClient.of(operations));
+    return SpringVaultLogin.of(options.build(),  operations, JwtAuthentication::new, JwtAuthentication::new);
   }
 
   private ClientAuthentication kubernetes(RestOperations operations) {
     VaultLoginProperties.Kubernetes kubernetes = methods.get().kubernetes();
-    return new KubernetesAuthentication(
+    return SpringVaultLogin.of(
         KubernetesAuthenticationOptions.builder()
             .path(kubernetes.kubernetesPath())
             .role(required.value("kubernetes.role", kubernetes.role(), "the name of the role"))
@@ -250,7 +249,7 @@ public final class VaultLogin implements Function<RestOperations, ClientAuthenti
                         "service account token")
                     ::get)
             .build(),
-        SilentRestClient.of(operations));
+         operations, KubernetesAuthentication::new, KubernetesAuthentication::new);
   }
 
   private ClientAuthentication userpass(RestOperations operations) {
@@ -258,12 +257,12 @@ public final class VaultLogin implements Function<RestOperations, ClientAuthenti
     String password =
         required.value("userpass.password", userpass.password(), "the user's password");
     credentials.check("userpass.password", null);
-    return new UsernamePasswordAuthentication(
+    return SpringVaultLogin.of(
         UsernamePasswordAuthenticationOptions.builder()
             .path(userpass.userpassPath())
             .username(required.value("userpass.username", userpass.username(), "the username"))
             .password(password)
             .build(),
-        SilentRestClient.of(operations));
+         operations, UsernamePasswordAuthentication::new, UsernamePasswordAuthentication::new);
   }
 }

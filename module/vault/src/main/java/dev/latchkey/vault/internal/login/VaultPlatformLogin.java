@@ -2,7 +2,6 @@ package dev.latchkey.vault.internal.login;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.vault.internal.client.HttpRequests;
-import dev.latchkey.vault.internal.client.SilentRestClient;
 import dev.latchkey.vault.internal.login.VaultLoginProperties.Authentication;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -77,8 +76,8 @@ final class VaultPlatformLogin implements Function<RestOperations, ClientAuthent
         .whenHasText()
         .as(nonce -> Nonce.provided(nonce.toCharArray()))
         .to(options::nonce);
-    return new AwsEc2Authentication(
-        options.build(), SilentRestClient.of(operations), metadataRequests());
+    return SpringVaultLogin.of(
+        options.build(),  operations, (it, vault) -> new AwsEc2Authentication(it, vault, metadataRequests()), (it, vault) -> new AwsEc2Authentication(it, vault, RestClient.create(metadataRequests())));
   }
 
   private ClientAuthentication iam(RestOperations operations) {
@@ -88,27 +87,25 @@ final class VaultPlatformLogin implements Function<RestOperations, ClientAuthent
 
   private ClientAuthentication azure(RestOperations operations) {
     VaultLoginProperties.AzureMsi azure = properties.azureMsi();
-    return new AzureMsiAuthentication(
+    return SpringVaultLogin.of(
         AzureMsiAuthenticationOptions.builder()
             .path(azure.azurePath())
             .role(role("azure-msi.role", azure.role()))
             .instanceMetadataUri(azure.metadataService())
             .identityTokenServiceUri(azure.identityTokenService())
             .build(),
-        SilentRestClient.of(operations),
-        metadataRequests());
+         operations, (it, vault) -> new AzureMsiAuthentication(it, vault, metadataRequests()), (it, vault) -> new AzureMsiAuthentication(it, vault, RestClient.create(metadataRequests())));
   }
 
   private ClientAuthentication computeEngine(RestOperations operations) {
     VaultLoginProperties.GcpGce gce = properties.gcpGce();
-    return new GcpComputeAuthentication(
+    return SpringVaultLogin.of(
         GcpComputeAuthenticationOptions.builder()
             .path(gce.gcpPath())
             .role(role("gcp-gce.role", gce.role()))
             .serviceAccount(gce.serviceAccount())
             .build(),
-        SilentRestClient.of(operations),
-        metadataRequests());
+         operations, (it, vault) -> new GcpComputeAuthentication(it, vault, metadataRequests()), (it, vault) -> new GcpComputeAuthentication(it, vault, RestClient.create(metadataRequests())));
   }
 
   private ClientAuthentication serviceAccount(RestOperations operations) {
@@ -125,7 +122,7 @@ final class VaultPlatformLogin implements Function<RestOperations, ClientAuthent
     options.instanceCertificate(
         instanceFile("pcf.instance-certificate", pcf.instanceCertificate(), "CF_INSTANCE_CERT"));
     options.instanceKey(instanceFile("pcf.instance-key", pcf.instanceKey(), "CF_INSTANCE_KEY"));
-    return new PcfAuthentication(options.build(), SilentRestClient.of(operations));
+    return SpringVaultLogin.of(options.build(),  operations, PcfAuthentication::new, PcfAuthentication::new);
   }
 
   private ResourceCredentialSupplier instanceFile(
@@ -154,13 +151,13 @@ final class VaultPlatformLogin implements Function<RestOperations, ClientAuthent
    * Sends requests to the platform's metadata service, without Vault's namespace, TLS settings and
    * timeouts.
    */
-  private static RestClient metadataRequests() {
+  private static RestTemplate metadataRequests() {
     HttpClient client =
         HttpClient.newBuilder()
             .followRedirects(Redirect.NEVER)
             .connectTimeout(METADATA_TIMEOUT)
             .build();
-    return RestClient.create(new RestTemplate(new HttpRequests(client, METADATA_TIMEOUT)));
+    return new RestTemplate(new HttpRequests(client, METADATA_TIMEOUT));
   }
 
   /** Distinguishes an unavailable platform from an unavailable Vault server. */
