@@ -47,6 +47,14 @@ groups:
         annotations:
           summary: 'Secret {{ $labels.secret }} is stale on {{ $labels.instance }}'
           description: 'The store did not confirm it for longer than its max-age, so Latchkey refuses to serve it.'
+      - alert: LatchkeyLookupStuck
+        expr: latchkey_lookup_stuck == 1
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'Lookup {{ $labels.reference }} keeps its last value on {{ $labels.instance }}'
+          description: 'Its newest version cannot be read or used. The rotation endpoint shows why. Do not revoke the old secret.'
       - alert: LatchkeyLeaseExpiring
         expr: latchkey_secret_lease_seconds < 0.2 * max_over_time(latchkey_secret_lease_seconds[1d])
         labels:

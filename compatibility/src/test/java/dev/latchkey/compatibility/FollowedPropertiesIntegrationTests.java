@@ -182,7 +182,8 @@ final class FollowedPropertiesIntegrationTests {
       assertThat(attention(context))
           .singleElement()
           .asString()
-          .startsWith("Bean scopedTarget.port cannot be created after a secret changed");
+          .contains("keeps its last value: Bean scopedTarget.port does not accept the newest");
+      assertThat(context.getBean("port", Pair.class).text()).isEqualTo("port:1");
       assertThat(attention(context) + output.toString()).doesNotContain("canary");
 
       server.post(mount + "/data/port", Map.of("data", Map.of("port", "2")));
@@ -197,11 +198,9 @@ final class FollowedPropertiesIntegrationTests {
       RefreshEndpoint endpoint = context.getBean(RefreshEndpoint.class);
       write(1);
 
-      assertThatThrownBy(endpoint::refresh)
-          .satisfies(
-              failure ->
-                  assertThat(trace(failure)).contains("app.password").doesNotContain("canary"));
-      assertThat(attention(context)).anyMatch(text -> text.startsWith("Spring Cloud failed"));
+      assertThat(endpoint.refresh()).doesNotContain("app.password");
+      assertThat(context.getBean(Checked.class).getPassword()).endsWith("-0");
+      assertThat(attention(context)).singleElement().asString().contains("'app.password'");
       assertThat(attention(context) + output.toString()).doesNotContain("canary");
 
       write(2);
@@ -252,12 +251,6 @@ final class FollowedPropertiesIntegrationTests {
           .containsOnly("GET /v1/%s/metadata/db".formatted(mount));
       assertThat(attention(context)).isEmpty();
     }
-  }
-
-  private static String trace(Throwable failure) {
-    StringWriter text = new StringWriter();
-    failure.printStackTrace(new PrintWriter(text));
-    return text.toString();
   }
 
   private static List<Pair> pairs(ConfigurableApplicationContext context) {

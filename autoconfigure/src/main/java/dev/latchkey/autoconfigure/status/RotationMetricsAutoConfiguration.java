@@ -1,5 +1,6 @@
 package dev.latchkey.autoconfigure.status;
 
+import dev.latchkey.actuate.internal.StuckLookupMetrics;
 import dev.latchkey.actuate.internal.LookupMetrics;
 import dev.latchkey.actuate.internal.RotationMetrics;
 import dev.latchkey.actuate.internal.SecretMetrics;
@@ -43,6 +44,13 @@ public final class RotationMetricsAutoConfiguration {
   MeterBinder latchkeyLookupMetrics(ObjectProvider<PropertyLookups> lookups) {
     return ApplicationStatus.followed(lookups)
         .<MeterBinder>map(followed -> new LookupMetrics(followed::onHolders, followed::isOutdated))
+        .orElse(registry -> {});
+  }
+
+  @Bean
+  MeterBinder latchkeyStuckLookupMetrics(ObjectProvider<PropertyLookups> lookups) {
+    return ApplicationStatus.followed(lookups)
+        .<MeterBinder>map(followed -> new StuckLookupMetrics(followed::onPaths, followed::isStuck))
         .orElse(registry -> {});
   }
 }

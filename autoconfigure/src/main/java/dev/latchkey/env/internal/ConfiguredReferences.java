@@ -76,14 +76,10 @@ public record ConfiguredReferences(
     return new ConfiguredReferences(known, lookups, optional, followed);
   }
 
-  /** Returns which lookups follow their source while the application runs. */
+  /** Returns which lookups are polled while the application runs. */
   public Predicate<SecretReference> following() {
-    if (!FollowedReferences.areWantedIn(environment)) {
-      return reference -> false;
-    }
-    FollowedReferences references = new FollowedReferences(new RawProperties(environment));
-    references.survey();
-    return references::contain;
+    boolean isWanted = FollowedReferences.areWantedIn(environment);
+    return reference -> isWanted && reference.version() == null;
   }
 
   private static ConfigurableEnvironment withoutSecrets(ConfigurableEnvironment environment) {

@@ -1,5 +1,11 @@
 package dev.latchkey.env.internal;
 
+import org.jspecify.annotations.Nullable;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Future;
+import dev.latchkey.env.internal.follow.BeanRefresh;
 import dev.latchkey.env.internal.follow.OutdatedHolders;
 import dev.latchkey.env.internal.follow.SpringCloudRefresh;
 import dev.latchkey.env.internal.imports.SecretConfigDataResource;
@@ -46,19 +52,26 @@ public final class FollowedLookups {
 
   private static final Logger logger = LoggerFactory.getLogger(FollowedLookups.class);
 
+  private static final int MAX_DOUBLINGS = 6;
+
   private final ConfigurableApplicationContext context;
   private final StartupReader reader;
   private final Supplier<Polling> polling;
   private final Consumer<String> requireQuotable;
   private final FollowedReferences references;
   private final FollowedValues values;
-  private final SpringCloudRefresh beans;
+  private final PathChanges changes;
+  private final Lock refreshing = new ReentrantLock();
   private final Map<SecretReference, FollowedPath> paths = new ConcurrentHashMap<>();
   private final List<Consumer<Holder>> listeners = new CopyOnWriteArrayList<>();
+  private final List<Consumer<SecretReference>> pathListeners = new CopyOnWriteArrayList<>();
   private final ScheduledThreadPoolExecutor applier =
       DaemonThreads.executor("latchkey-properties", 1);
 
   private volatile boolean running;
+
+  /** The next attempt with versions that beans have rejected. Guarded by {@link #refreshing}. */
+  private @Nullable Future<?> retry;
 
   /**
    * @param requireQuotable throws if a text cannot be the value of a property
@@ -75,7 +88,7 @@ public final class FollowedLookups {
     this.requireQuotable = requireQuotable;
     this.references = new FollowedReferences(reader.properties());
     this.values = new FollowedValues(reader, references, secrets, context.getBeanFactory());
-    this.beans = new SpringCloudRefresh(context, this::readNow, this::takeChanges, this::report);
+    this.changes = new PathChanges(values, new BeanRefresh(context, values.holders()));
     applier.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
   }
 
@@ -88,7 +101,7 @@ public final class FollowedLookups {
   void join() {
     survey();
     values.observe(context.getBeanFactory());
-    context.getBeanFactory().addBeanPostProcessor(beans);
+    context.getBeanFactory().addBeanPostProcessor(new SpringCloudRefresh(context, refreshing, this::followNow));
     context.addApplicationListener(this::on);
   }
 
@@ -100,6 +113,7 @@ public final class FollowedLookups {
   private void on(ApplicationEvent event) {
     if (event instanceof ContextRefreshedEvent && event.getSource() == context) {
       running = true;
+      values.noteFixed();
       values.properties().keySet().stream().filter(reader::hasRead).forEach(this::follow);
       values.holders().references().forEach(this::follow);
       references.imports().forEach(each -> follow(each.imported().path()));
@@ -129,7 +143,8 @@ public final class FollowedLookups {
   private synchronized void start(SecretReference path, FollowedPath followed) {
     if (running && !paths.containsKey(path)) {
       paths.put(path, followed);
-      followed.start(() -> applier.execute(this::applyChanges));
+      followed.start(() -> applier.execute(() -> applyInBackground(0)));
+      pathListeners.forEach(each -> each.accept(path));
     } else {
       followed.close();
     }
@@ -171,29 +186,44 @@ public final class FollowedLookups {
     }
   }
 
+  /** Notes that the current thread asks an import for a property that it does not have. */
+  void missed(String name) {
+    values.missed(name);
+  }
+
   Optional<LookupStatus> status(String property, SecretReference reference) {
     return values.status(property, reference);
   }
 
-  private void readNow() {
+  private Set<String> followNow() {
     Parallel.withThreads(
         threads ->
             Parallel.failuresOf(List.copyOf(paths.values()), FollowedPath::readNow, threads)
                 .forEach(
                     unexpected ->
                         logger.error("A lookup failed: {}", unexpected.getClass().getName())));
+    return applyChanges(1);
   }
 
-  private void applyChanges() {
+  private void applyInBackground(int attempt) {
     Thread.currentThread().setContextClassLoader(context.getClassLoader());
+    refreshing.lock();
     try {
-      beans.applyChanges();
+      applyChanges(attempt);
     } catch (RuntimeException ex) {
       logger.error("Changed secrets were not applied: {}", ex.getClass().getName());
+    } finally {
+      refreshing.unlock();
     }
   }
 
-  private Set<String> takeChanges() {
+  /**
+   * Starts using what the polls have found. Unlike a refresh of Spring Cloud, it does not load
+   * configuration files again.
+   *
+   * @param attempt how often the rejected versions were tried, or 0 to leave them
+   */
+  private Set<String> applyChanges(int attempt) {
     Map<SecretReference, LookupVersion> versions = new HashMap<>();
     paths.forEach(
         (path, followed) ->
@@ -202,11 +232,27 @@ public final class FollowedLookups {
                 .filter(value -> !values.isInUse(path, value))
                 .map(value -> new LookupVersion(value, followed.hasVersions()))
                 .ifPresent(version -> versions.put(path, version)));
-    Set<String> keys = running && !versions.isEmpty() ? values.replace(versions) : Set.of();
-    if (!keys.isEmpty()) {
-      logger.info("Properties follow their secrets: changed {}", String.join(", ", keys));
+    if (!running || versions.isEmpty()) {
+      return Set.of();
     }
+    Map<SecretReference, LookupVersion> before = values.inUse();
+    Set<String> keys = changes.apply(versions, attempt > 0);
+    if (!values.inUse().equals(before)) {
+      report();
+    }
+    scheduleRetry(attempt + 1);
     return keys;
+  }
+
+  private void scheduleRetry(int attempt) {
+    if (retry != null) {
+      retry.cancel(false);
+    }
+    long delay = polling.get().interval().toMillis() << Math.min(attempt, MAX_DOUBLINGS);
+    retry =
+        changes.mayPassLater()
+            ? applier.schedule(() -> applyInBackground(attempt), delay, TimeUnit.MILLISECONDS)
+            : null;
   }
 
   private void report() {
@@ -218,6 +264,23 @@ public final class FollowedLookups {
   public void onHolders(Consumer<Holder> listener) {
     listeners.add(listener);
     values.holders().lasting().forEach(listener);
+  }
+
+  /** Passes each polled path to a listener, at least once. */
+  public void onPaths(Consumer<SecretReference> listener) {
+    pathListeners.add(listener);
+    paths.keySet().forEach(listener);
+  }
+
+  /** Whether a path keeps its last value, because the newest cannot be read or used. */
+  public boolean isStuck(SecretReference path) {
+    return problem(path).isPresent();
+  }
+
+  private Optional<String> problem(SecretReference path) {
+    return Optional.ofNullable(paths.get(path))
+        .flatMap(FollowedPath::problem)
+        .or(() -> changes.problem(path));
   }
 
   /** Whether a holder got another text than the one that its reference has now. */
@@ -239,20 +302,19 @@ public final class FollowedLookups {
                 new OutdatedHolders(
                     each.getKey(),
                     properties.getOrDefault(each.getKey(), Collections.emptySortedSet()),
-                    each.getValue()))
+                    each.getValue().stream().filter(it -> !values.holders().isFrozen(it)).toList(),
+                    each.getValue().stream().filter(values.holders()::isFrozen).map(Holder::name).toList()))
         .toList();
   }
 
   /** What requires the attention of a person, each with its fix. */
   public List<String> problems() {
     List<String> problems = new ArrayList<>();
-    paths.forEach(
-        (path, followed) ->
-            followed
-                .problem()
-                .map(text -> "Lookup %s keeps its last value: %s".formatted(path, text))
-                .ifPresent(problems::add));
-    problems.addAll(beans.problems());
+    for (SecretReference path : paths.keySet()) {
+      problem(path)
+          .map(text -> "Lookup %s keeps its last value: %s".formatted(path, text))
+          .ifPresent(problems::add);
+    }
     outdated().forEach(each -> problems.add(each.text()));
     return problems;
   }

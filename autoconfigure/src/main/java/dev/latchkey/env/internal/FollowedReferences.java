@@ -1,5 +1,6 @@
 package dev.latchkey.env.internal;
 
+import java.util.stream.Stream;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.env.internal.follow.FixedProperties;
 import dev.latchkey.env.internal.imports.ImportedPropertySource;
@@ -29,6 +30,7 @@ final class FollowedReferences {
 
   private final RawProperties properties;
   private final Set<SecretReference> annotated = ConcurrentHashMap.newKeySet();
+  private final Set<SecretReference> named = ConcurrentHashMap.newKeySet();
   private final Map<SecretImport, Boolean> imports = new ConcurrentHashMap<>();
 
   private volatile FixedProperties fixed = new FixedProperties(List.of(), Set.of());
@@ -69,6 +71,19 @@ final class FollowedReferences {
   /** Notes the references in a text that is not a property, for example in an annotation. */
   void noteIn(String text) {
     Placeholders.in(text).forEach(each -> parse(each.name()).ifPresent(annotated::add));
+    if (!properties.imports().isEmpty()) {
+      properties.references(text).forEach(each -> parse(each).ifPresent(named::add));
+    }
+  }
+
+  /** Notes a reference that was resolved. */
+  void note(SecretReference reference) {
+    named.add(reference.withoutOptions());
+  }
+
+  /** Returns the fields that a placeholder names, and that a new version therefore must have. */
+  Stream<SecretReference> needed() {
+    return Stream.concat(properties().keySet().stream(), named.stream());
   }
 
   boolean contain(SecretReference reference) {
@@ -86,24 +101,40 @@ final class FollowedReferences {
   }
 
   List<SecretConfigDataResource> imports() {
-    return properties.imports().stream()
-        .map(ImportedPropertySource::getSource)
-        .filter(each -> contain(each.imported()))
-        .toList();
+    return unpinnedImports().stream().filter(each -> contain(each.imported())).toList();
   }
 
   /** Returns the properties that resolve to each followed reference, also through others. */
   Map<SecretReference, SortedSet<String>> properties() {
+    Map<SecretReference, SortedSet<String>> found = resolvingTo(false);
+    found.keySet().removeIf(each -> !contain(each));
+    return found;
+  }
+
+  /** Returns the fixed properties that resolve to each reference. */
+  Map<SecretReference, SortedSet<String>> fixedProperties() {
+    return resolvingTo(true);
+  }
+
+  /** Returns the imports whose paths can change, followed or not. */
+  List<SecretConfigDataResource> unpinnedImports() {
+    return properties.imports().stream()
+        .map(ImportedPropertySource::getSource)
+        .filter(each -> each.imported().path().version() == null)
+        .filter(each -> properties.overrides(each.imported().path()).isEmpty())
+        .toList();
+  }
+
+  private Map<SecretReference, SortedSet<String>> resolvingTo(boolean areFixed) {
     Map<SecretReference, SortedSet<String>> found = new HashMap<>();
     ReferenceUses.in(properties)
         .texts()
         .forEach(
             (property, text) -> {
               for (String each :
-                  fixed.contain(property) ? Set.<String>of() : properties.references(text)) {
+                  fixed.contain(property) == areFixed ? properties.references(text) : Set.<String>of()) {
                 parse(each)
                     .filter(reference -> properties.override(reference) == null)
-                    .filter(this::contain)
                     .ifPresent(
                         it -> found.computeIfAbsent(it, key -> new TreeSet<>()).add(property));
               }

@@ -1,5 +1,6 @@
 package dev.latchkey.env.internal;
 
+import dev.latchkey.env.internal.follow.PropertyChange;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.env.internal.follow.BeanRequests;
 import dev.latchkey.env.internal.follow.Holders;
@@ -39,6 +40,11 @@ final class FollowedValues {
   /** The paths that have changed since startup. */
   private volatile Map<SecretReference, LookupVersion> later = Map.of();
 
+  /** What a thread gets instead while it tries other versions. */
+  @SuppressWarnings("ThreadLocalUsage") // one for each application, and empty between trials
+  private final ThreadLocal<@Nullable Map<SecretReference, LookupVersion>> tried =
+      new ThreadLocal<>();
+
   FollowedValues(
       StartupReader reader,
       FollowedReferences references,
@@ -60,13 +66,35 @@ final class FollowedValues {
         .forEach(each -> holders.gotEarly(each.withoutOptions(), current(each)));
   }
 
+  /** Notes what the fixed properties hold, so that a change of their secrets is reported. */
+  void noteFixed() {
+    Map<SecretReference, SortedSet<String>> fixed = references.fixedProperties();
+    fixed.keySet().removeIf(each -> !reader.hasRead(each) && reader.found(each) == null);
+    for (SecretConfigDataResource each : references.unpinnedImports()) {
+      reader.imported(each.imported()).keySet().stream()
+          .filter(references.fixed()::contain)
+          .forEach(
+              name ->
+                  fixed
+                      .computeIfAbsent(each.imported().field(name), key -> new TreeSet<>())
+                      .add(name));
+    }
+    fixed.forEach(
+        (reference, names) ->
+            names.forEach(
+                name ->
+                    holders.froze(
+                        reference, name, LookupVersion.textIn(reader.found(reference), reference))));
+  }
+
   Holders holders() {
     return holders;
   }
 
   /** Returns the text of a followed reference, and notes who gets it. */
   String get(SecretReference reference) {
-    LookupVersion version = requests.pinned(later).get(reference.at(null));
+    references.note(reference);
+    LookupVersion version = visible().get(reference.at(null));
     try {
       String text =
           version != null && version.answers(reference)
@@ -80,12 +108,21 @@ final class FollowedValues {
     }
   }
 
+  private Map<SecretReference, LookupVersion> visible() {
+    Map<SecretReference, LookupVersion> trial = tried.get();
+    return trial != null ? trial : requests.pinned(later);
+  }
+
+  void missed(String property) {
+    holders.missed(property, requests.creating());
+  }
+
   void got(SecretReference reference, Optional<String> text) {
     holders.got(reference.withoutOptions(), text, requests.creating());
   }
 
   Map<String, Imports.Text> imported(SecretConfigDataResource resource) {
-    return imported(resource, requests.pinned(later).get(resource.imported().path()));
+    return imported(resource, visible().get(resource.imported().path()));
   }
 
   private Map<String, Imports.Text> imported(
@@ -98,7 +135,12 @@ final class FollowedValues {
 
   /** Returns the text that a reference has now, or empty if its fallback applies. */
   Optional<String> current(SecretReference reference) {
-    LookupVersion version = later.get(reference.at(null));
+    return textIn(later, reference);
+  }
+
+  private Optional<String> textIn(
+      Map<SecretReference, LookupVersion> versions, SecretReference reference) {
+    LookupVersion version = versions.get(reference.at(null));
     return LookupVersion.textIn(
         version != null ? version.value() : reader.found(reference), reference);
   }
@@ -116,12 +158,12 @@ final class FollowedValues {
    * Checks another version of a path as startup would.
    *
    * @param requireQuotable checks the text of a field
-   * @throws LatchkeyException if it lacks a field that is in use, has something other than a text
+   * @throws LatchkeyException if it lacks a field that a placeholder names, has something other than a text
    *     in place of a fallback, or cannot be imported
    */
   void requireUsable(
       SecretReference path, SecretValue held, SecretValue next, Consumer<String> requireQuotable) {
-    Stream.concat(references.properties().keySet().stream(), holders.references())
+    references.needed()
         .filter(each -> each.at(null).equals(path))
         .filter(
             each ->
@@ -143,36 +185,59 @@ final class FollowedValues {
     return version != null && version.value() == value;
   }
 
-  /**
-   * Starts using other versions.
-   *
-   * @return the properties that have other values now, and the references that only annotations or
-   *     code use
-   */
-  SortedSet<String> replace(Map<SecretReference, LookupVersion> versions) {
-    Map<SecretReference, Optional<String>> before = new HashMap<>();
-    Stream.concat(references.properties().keySet().stream(), holders.references())
-        .filter(each -> versions.containsKey(each.at(null)))
-        .forEach(each -> before.put(each, current(each)));
-    Map<SecretReference, LookupVersion> previous = later;
-    Map<SecretReference, LookupVersion> next = new HashMap<>(previous);
-    next.putAll(versions);
-    later = next;
+  /** Returns the versions that are in use, for the paths that have changed since startup. */
+  Map<SecretReference, LookupVersion> inUse() {
+    return later;
+  }
 
-    SortedSet<String> keys = new TreeSet<>();
-    Map<SecretReference, SortedSet<String>> properties = properties();
-    before.forEach(
-        (reference, text) -> {
-          if (!text.equals(current(reference))) {
-            keys.addAll(properties.getOrDefault(reference, new TreeSet<>(Set.of(reference + ""))));
-          }
-        });
-    for (SecretConfigDataResource each : references.imports()) {
-      SecretReference path = each.imported().path();
-      keys.addAll(differences(imported(each, previous.get(path)), imported(each, next.get(path))));
+  /** Starts using other versions. */
+  void use(Map<SecretReference, LookupVersion> versions) {
+    Map<SecretReference, LookupVersion> previous = later;
+    later = versions;
+    previous.values().stream().filter(each -> !versions.containsValue(each)).forEach(this::retire);
+  }
+
+  /** Runs a task that gets other versions, while all other threads get those in use. */
+  void tryWith(Map<SecretReference, LookupVersion> versions, Runnable task) {
+    tried.set(versions);
+    try {
+      task.run();
+    } finally {
+      tried.remove();
     }
-    versions.keySet().stream().map(previous::get).filter(Objects::nonNull).forEach(this::retire);
-    return keys;
+  }
+
+  /** Returns what would change with other versions than those in use. */
+  PropertyChange changeTo(Map<SecretReference, LookupVersion> next) {
+    PropertyChange change =
+        new PropertyChange(new HashSet<>(), new TreeSet<>(), new HashSet<>(), new HashSet<>());
+    Map<SecretReference, SortedSet<String>> properties = references.properties();
+    references
+        .needed()
+        .filter(each -> !current(each).equals(textIn(next, each)))
+        .forEach(change.references()::add);
+    Set<SecretReference> withoutProperty = new HashSet<>(change.references());
+    withoutProperty.removeAll(properties.keySet());
+    change.references().stream()
+        .map(properties::get)
+        .filter(Objects::nonNull)
+        .forEach(change.keys()::addAll);
+    for (SecretConfigDataResource each : references.imports()) {
+      Map<String, Imports.Text> before = imported(each, later.get(each.imported().path()));
+      Map<String, Imports.Text> after = imported(each, next.get(each.imported().path()));
+      for (String name : differences(before, after)) {
+        change.keys().add(name);
+        change.references().add(each.imported().field(name));
+        withoutProperty.remove(each.imported().field(name));
+        if (!before.containsKey(name)) {
+          change.added().add(name);
+        } else if (!after.containsKey(name)) {
+          change.removed().add(name);
+        }
+      }
+    }
+    withoutProperty.forEach(each -> change.keys().add(each.toString()));
+    return change;
   }
 
   private static Set<String> differences(

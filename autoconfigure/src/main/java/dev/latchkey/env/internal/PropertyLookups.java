@@ -219,6 +219,7 @@ public final class PropertyLookups implements ImportedFields {
   public @Nullable String imported(SecretConfigDataResource resource, String name) {
     Imports.Text text = propertiesOf(resource).get(name);
     if (text == null) {
+      followed().ifPresent(following -> following.missed(name));
       return null;
     }
     if (!text.isSecret()) {

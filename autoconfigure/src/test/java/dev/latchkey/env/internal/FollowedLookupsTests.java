@@ -135,7 +135,14 @@ final class FollowedLookupsTests {
     assertThat(get("latchkey.vault.token")).isEqualTo("first-token");
     assertThat(get("app.leased")).isEqualTo("leased-1");
     assertThat(ConfiguredPolicies.accessIn(context.getEnvironment(), false).secrets())
-        .contains(new Secret("own", "db", true, false), new Secret("own", "login", false, false));
+        .contains(new Secret("own", "db", true, false), new Secret("own", "login", true, false));
+    await().until(() -> problems().size() == 3);
+    assertThat(String.join("\n", problems()))
+        .contains(
+            "keep the old value: latchkey.vault.token.",
+            "keep the old value: spring.data.redis.password, spring.data.redis.x.password.",
+            "keep the old value: spring.data.redis.x.user.")
+        .doesNotContain("app.leased");
   }
 
   @Test
@@ -203,7 +210,38 @@ final class FollowedLookupsTests {
   }
 
   @Test
-  void keepsAnImportedFieldThatABeanHasRead() {
+  void reportsAChangedSecretThatOnlyAFixedPropertyRefersTo() {
+    run(
+        Nothing.class,
+        "latchkey.redis.secret=cache",
+        "spring.data.redis.sentinel.password=${own@db#password}");
+    awaitPolls();
+    assertThat(problems()).isEmpty();
+
+    source.put("db", Map.of("password", "second-password"));
+
+    await().until(() -> !problems().isEmpty());
+    assertThat(problems())
+        .singleElement()
+        .asString()
+        .contains("keep the old value: spring.data.redis.sentinel.password.", "Restart");
+    assertThat(get("spring.data.redis.sentinel.password")).isEqualTo("first-password");
+  }
+
+  @Test
+  void removesAnImportedFieldThatNoPlaceholderNames() {
+    ConfigurableApplicationContext context =
+        run(Nothing.class, "spring.config.import=latchkey:own@db?prefix=app.");
+    readOnce(context.getEnvironment());
+
+    source.put("db", Map.of("user", "user-2"));
+
+    awaitValue("app.password", "(none)");
+    assertThat(get("app.user")).isEqualTo("user-2");
+  }
+
+  @Test
+  void keepsAnImportedFieldThatAPlaceholderNames() {
     run(Readers.class, "spring.config.import=latchkey:own@db?prefix=app.");
 
     source.put("db", Map.of("user", "user-2"));
@@ -234,6 +272,7 @@ final class FollowedLookupsTests {
         .contains(
             "still hold the old value: app-" + Login.class.getName() + ", field, owner.",
             "cannot determine whether these kept the old value: FollowedLookupsTests.readOnce().",
+            "names only what Latchkey knows",
             "Restart",
             "@RefreshScope",
             "RotatingValue");

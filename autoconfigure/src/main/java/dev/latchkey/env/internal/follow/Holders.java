@@ -1,5 +1,9 @@
 package dev.latchkey.env.internal.follow;
 
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import java.util.function.Function;
+import java.util.TreeSet;
+import java.util.Set;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.following.internal.Holder;
 import java.util.Arrays;
@@ -22,6 +26,8 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
  */
 public final class Holders implements BeanPostProcessor {
 
+  private static final String NO_BEAN = "";
+
   private final ConfigurableListableBeanFactory beans;
   private final Supplier<FixedProperties> fixed;
 
@@ -30,6 +36,18 @@ public final class Holders implements BeanPostProcessor {
 
   /** The bean that a thread initializes: Spring Cloud binds properties again that way. */
   private final ThreadLocal<@Nullable String> initializing = new ThreadLocal<>();
+
+  /** The bean whose properties a thread binds again, or an empty name if no bean gets them. */
+  private final ThreadLocal<@Nullable String> binding = new ThreadLocal<>();
+
+  /** The beans that asked an import for a property that it did not have. */
+  private final Map<String, Set<String>> missed = new ConcurrentHashMap<>();
+
+  /** The scoped beans that called another scoped bean while they were created. */
+  private final Map<String, Set<String>> callers = new ConcurrentHashMap<>();
+
+  /** The holders that are properties, which Latchkey keeps as they were at startup. */
+  private final Set<Holder> frozen = ConcurrentHashMap.newKeySet();
 
   public Holders(ConfigurableListableBeanFactory beans, Supplier<FixedProperties> fixed) {
     this.beans = beans;
@@ -42,11 +60,15 @@ public final class Holders implements BeanPostProcessor {
    * @param creating the bean that it is creating, if any
    */
   public void got(SecretReference reference, Optional<String> text, @Nullable String creating) {
-    CallSite site = CallSite.current().orElse(null);
+    String rebound = binding.get();
+    CallSite site = NO_BEAN.equals(rebound) ? null : CallSite.current().orElse(null);
     if (site == null) {
       return;
     }
-    String bean = creating == null && site.isBinder() ? initializing.get() : creating;
+    String bean = creating != null ? creating : rebound;
+    if (bean == null && site.isBinder()) {
+      bean = initializing.get();
+    }
     if (bean == null) {
       texts.put(new Holder(reference, site.toString(), false), text);
     } else if (!isFixed(bean)) {
@@ -57,6 +79,97 @@ public final class Holders implements BeanPostProcessor {
       }
       texts.put(holder, text);
     }
+  }
+
+  /** Notes that a bean would read an imported property if it existed. */
+  public void missed(String property, @Nullable String creating) {
+    String bean = creating != null ? creating : binding.get();
+    if (bean != null && !bean.equals(NO_BEAN)) {
+      missed.computeIfAbsent(property, key -> ConcurrentHashMap.newKeySet()).add(bean);
+    }
+  }
+
+  /** Notes that a property keeps the text that its reference had at startup. */
+  public void froze(SecretReference reference, String property, Optional<String> text) {
+    Holder holder = new Holder(reference, property, true);
+    frozen.add(holder);
+    texts.put(holder, text);
+  }
+
+  /** Whether a holder is a property that Latchkey keeps as it was at startup. */
+  public boolean isFrozen(Holder holder) {
+    return frozen.contains(holder);
+  }
+
+  /** Runs a task whose reads leave no copy. */
+  void ignoring(Runnable task) {
+    runAs(NO_BEAN, task);
+  }
+
+  /** Runs a task that binds all properties of a bean again. */
+  void rebinding(String bean, Runnable task) {
+    runAs(bean, task);
+  }
+
+  private void runAs(String bean, Runnable task) {
+    binding.set(bean);
+    try {
+      task.run();
+    } finally {
+      binding.remove();
+      initializing.remove();
+    }
+  }
+
+  /** Notes that refreshed beans no longer have the texts of fields that are gone. */
+  public void dropped(List<String> refreshed, Function<SecretReference, Optional<String>> current) {
+    texts.forEach(
+        (holder, text) -> {
+          if (refreshed.contains(holder.name())
+              && text.isPresent()
+              && current.apply(holder.reference()).isEmpty()) {
+            passOn(holder, text);
+            texts.put(holder, Optional.empty());
+          }
+        });
+  }
+
+  /** Forgets what a bean read, because another instance replaces it. */
+  void forget(String bean) {
+    texts.keySet().removeIf(each -> each.name().equals(bean));
+  }
+
+  /** The names of what read a changed reference, or would read a property that is new. */
+  Set<String> of(PropertyChange change) {
+    Set<String> names = new TreeSet<>();
+    texts.keySet().stream()
+        .filter(each -> change.references().contains(each.reference()))
+        .forEach(each -> names.add(each.name()));
+    if (!change.added().isEmpty()) {
+      List<ConfigurationPropertyName> added = change.added().stream().map(Holders::name).toList();
+      missed.forEach(
+          (property, readers) -> {
+            if (added.contains(name(property))) {
+              names.addAll(readers);
+            }
+          });
+      for (String bean : beans.getBeanDefinitionNames()) {
+        String prefix = prefixOf(bean, beans);
+        if (prefix != null && added.stream().anyMatch(name(prefix)::isAncestorOf)) {
+          names.add(bean);
+        }
+      }
+    }
+    names.removeIf(this::isFixed);
+    return names;
+  }
+
+  private static ConfigurationPropertyName name(String property) {
+    return ConfigurationPropertyName.adapt(property, '.');
+  }
+
+  Set<String> scopedCallersOf(String bean) {
+    return callers.getOrDefault(bean, Set.of());
   }
 
   /** Notes that a reference was read before there were beans, for example for logging. */
@@ -84,6 +197,9 @@ public final class Holders implements BeanPostProcessor {
 
   /** Notes that a bean, while it was created, called another one, which may have given a text. */
   public void requested(String creating, String other) {
+    if (SpringCloud.isScoped(creating, beans) && SpringCloud.isScoped(other, beans)) {
+      callers.computeIfAbsent(other, key -> ConcurrentHashMap.newKeySet()).add(creating);
+    }
     if (ScopedProxyUtils.isScopedTarget(other) && isSingleton(creating) && !isFixed(creating)) {
       texts.forEach(
           (holder, text) -> {
@@ -107,7 +223,7 @@ public final class Holders implements BeanPostProcessor {
   /** All holders, except for beans that a refresh replaces. */
   public List<Holder> lasting() {
     return texts.keySet().stream()
-        .filter(each -> !SpringCloudRefresh.replaces(each.name(), beans))
+        .filter(each -> !SpringCloud.isScoped(each.name(), beans))
         .toList();
   }
 
@@ -121,11 +237,17 @@ public final class Holders implements BeanPostProcessor {
   }
 
   private boolean isFixed(String bean) {
+    String prefix = prefixOf(bean, beans);
+    return fixed.get().isClient(bean) || (prefix != null && fixed.get().contain(prefix));
+  }
+
+  /** The prefix of a bean with {@code @ConfigurationProperties}, or null for another bean. */
+  static @Nullable String prefixOf(String bean, ConfigurableListableBeanFactory beans) {
     ConfigurationProperties bound =
-        beans.containsBeanDefinition(bean)
+        beans.containsBeanDefinition(bean) && !beans.getMergedBeanDefinition(bean).isAbstract()
             ? beans.findAnnotationOnBean(bean, ConfigurationProperties.class, false)
             : null;
-    return fixed.get().isClient(bean) || (bound != null && fixed.get().contain(bound.prefix()));
+    return bound == null ? null : bound.prefix();
   }
 
   @Override

@@ -12,9 +12,10 @@ import java.util.stream.Collectors;
  * What still has an earlier value of a reference.
  *
  * @param properties those that resolve to the reference
+ * @param frozen the properties that Latchkey keeps as they were at startup
  */
 public record OutdatedHolders(
-    SecretReference reference, Collection<String> properties, List<Holder> holders) {
+    SecretReference reference, Collection<String> properties, List<Holder> holders, List<String> frozen) {
 
   /** Says who they are, and what helps. */
   public String text() {
@@ -26,6 +27,11 @@ public record OutdatedHolders(
       text.append(" (%s)".formatted(String.join(", ", properties)));
     }
     text.append(" has changed.");
+    if (!frozen.isEmpty()) {
+      text.append(
+          " These properties of Latchkey, or of a client with a rotating secret, keep the old value: %s."
+              .formatted(String.join(", ", new TreeSet<>(frozen))));
+    }
     if (!certain.isEmpty()) {
       text.append(
           " These beans still hold the old value: %s.".formatted(String.join(", ", certain)));
@@ -35,10 +41,15 @@ public record OutdatedHolders(
           " Latchkey cannot determine whether these kept the old value: %s."
               .formatted(String.join(", ", unknown)));
     }
-    return text
-        + " Restart the application before you revoke it. To follow changes without a restart, use"
-        + " `@RefreshScope`, a `RotatingValue`, or for a pool or client its module, such as"
-        + " `latchkey-hikari`.";
+    text.append(
+        " This list names only what Latchkey knows, and other copies may exist. Restart all"
+            + " instances before you revoke the old value.");
+    if (!holders.isEmpty()) {
+      text.append(
+          " To follow changes without a restart, use `@RefreshScope`, a `RotatingValue`, or for a"
+              + " pool or client its module, such as `latchkey-hikari`.");
+    }
+    return text.toString();
   }
 
   private SortedSet<String> names(boolean certain) {
