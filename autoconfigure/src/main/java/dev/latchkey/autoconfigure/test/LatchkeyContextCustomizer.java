@@ -16,13 +16,15 @@ import org.springframework.test.context.ContextCustomizer;
 import org.springframework.test.context.MergedContextConfiguration;
 
 /**
- * Gives a test slice keys and secrets from memory instead of the developer's store, and resolves
+ * Gives a test slice, and each test with {@code @LatchkeyTest}, keys and secrets from memory instead of the developer's store, and resolves
  * references in the contexts of tests that no {@code SpringApplication} prepares.
  *
  * @param memoryOnly what {@code @LatchkeyTest} requests; null without it
  */
 record LatchkeyContextCustomizer(boolean isSlice, @Nullable MemoryOnly memoryOnly)
     implements ContextCustomizer {
+
+  private static final String BEAN = "latchkeySlice";
 
   @Override
   public void customizeContext(
@@ -36,12 +38,22 @@ record LatchkeyContextCustomizer(boolean isSlice, @Nullable MemoryOnly memoryOnl
     }
     if (isSlice) {
       preferMemory(context.getEnvironment());
+    }
+    if (isSlice || (memoryOnly != null && !inheritsLatchkey(context))) {
       ((BeanDefinitionRegistry) context)
-          .registerBeanDefinition("latchkeySlice", new RootBeanDefinition(LatchkeySlice.class));
+          .registerBeanDefinition(BEAN, new RootBeanDefinition(LatchkeySlice.class));
     }
     if (PropertyLookups.in(context.getEnvironment()).isEmpty()) {
+      if (memoryOnly != null) {
+        DeclaredKeysets.addTo(context);
+      }
       context.addBeanFactoryPostProcessor(StandaloneLookups.in(context));
     }
+  }
+
+  /** In a context hierarchy, all levels use the keys of the first. */
+  private static boolean inheritsLatchkey(ConfigurableApplicationContext context) {
+    return context.getParent() != null && context.getParent().containsBean(BEAN);
   }
 
   /** Overrides everything but the properties of the test itself. */

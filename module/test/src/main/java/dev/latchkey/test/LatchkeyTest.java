@@ -9,8 +9,7 @@ import java.lang.annotation.Target;
 
 /**
  * Gives a Spring test keys and secrets from memory, whichever store the application uses, and a
- * {@link LatchkeyTester} that rotates them. Add it next to {@code @SpringBootTest} or to the
- * annotation of a test slice.
+ * {@link LatchkeyTester} that rotates them. Add it to any Spring test: it needs no auto-configuration.
  *
  * <pre class="code">
  * &#064;SpringBootTest
