@@ -7,6 +7,7 @@ import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.KeysetStatus.Freshness;
 import dev.latchkey.key.rotation.KeysetStatus.OpenDestruction;
 import dev.latchkey.key.rotation.RotationStatus;
+import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.secret.SecretStatus;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,22 +35,34 @@ final class Attention {
       Optional<String> storeProblem) {
     List<Problem> problems = new ArrayList<>();
     storeProblem.ifPresent(text -> problems.add(new Problem(null, text, List.of(), null)));
-    rotation.keysets().forEach((name, each) -> new Attention("Keyset", name, problems).check(each));
+    List<String> ofClock =
+        rotation instanceof RotationService service ? service.withOnlyAClockProblem() : List.of();
+    rotation
+        .keysets()
+        .forEach((name, each) -> new Attention("Keyset", name, problems).check(each, ofClock));
     secrets.forEach((name, each) -> new Attention("Secret", name, problems).check(each));
     certificates.forEach(
         (name, each) -> each.problems().forEach(new Attention("Certificate", name, problems)::add));
     return problems;
   }
 
-  private void check(KeysetStatus keyset) {
-    if (keyset.problem() != null) {
+  /**
+   * @param ofClock the keysets whose problem is the same wrong clock; the first one reports it
+   */
+  private void check(KeysetStatus keyset, List<String> ofClock) {
+    int position = ofClock.size() > 1 ? ofClock.indexOf(name) : -1;
+    if (keyset.problem() != null && position < 0) {
       add(keyset.problem());
+    } else if (keyset.problem() != null && position == 0) {
+      add(
+          "%s. This concerns the keysets %s."
+              .formatted(keyset.problem(), String.join(", ", ofClock)));
     }
     Freshness freshness = keyset.freshness();
     if (freshness.state() == Freshness.State.STALE) {
       add(
           "not confirmed as current for %s, so newer keys may be missing. %s"
-              .formatted(DurationText.of(freshness.age()), adviceWhenStale(keyset)));
+              .formatted(DurationText.rounded(freshness.age()), adviceWhenStale(keyset)));
     }
     KeyMetadata active = keyset.metadata().active();
     if (active.compromised()) {

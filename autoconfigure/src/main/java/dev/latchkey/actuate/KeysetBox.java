@@ -29,7 +29,7 @@ record KeysetBox(String name, Keyset keyset, PageText text) {
         """
         <li><details class="box"%s><summary><h3>%s</h3> <span class="soft">%s%s</span></summary>
         <div class="inside"><p>%s</p>%s%s<ul>
-        %s<li class="key"><div></div>%s</li>
+        %s%s
         %s</ul></div></details></li>
         """,
         new Markup(open ? " open" : ""),
@@ -40,8 +40,28 @@ record KeysetBox(String name, Keyset keyset, PageText text) {
         Markup.of("%s%s", data(), signing()),
         reencryption(keyset.reencryption()),
         Markup.join(newestFirst.stream().map(key -> key(key, line)).toList()),
-        line.axis(text),
-        Markup.join(Suggestion.of(keyset).stream().map(it -> text.suggestion(name, it)).toList()));
+        line.hasHistory()
+            ? Markup.of("<li class=\"key\"><div></div>%s</li>", line.axis(text))
+            : Markup.NONE,
+        actions());
+  }
+
+  private Markup actions() {
+    List<Markup> actions = new ArrayList<>();
+    Suggestion.of(keyset, text.now()).forEach(each -> actions.add(text.suggestion(name, each)));
+    if (keyset.policy() != null
+        && keyset.keys().stream().anyMatch(key -> Suggestion.isUncounted(key, keyset))) {
+      actions.add(text.offer(name, Suggestion.COUNT));
+    }
+    return Markup.join(actions);
+  }
+
+  private Markup destroyable(RotationDescriptor.Key key) {
+    return key.destroyableFrom() == null
+        ? Markup.NONE
+        : Markup.of(
+            "<span class=\"step\">can be destroyed from %s</span> ",
+            text.timeWithDistance(key.destroyableFrom()));
   }
 
   private Markup next(Next next) {
@@ -72,7 +92,7 @@ record KeysetBox(String name, Keyset keyset, PageText text) {
           Markup.of(
               "%s%s%s",
               all.isEmpty() ? "" : ", ",
-              column(each.name()),
+              each.name(),
               each.acceptsPlaintext()
                   ? Markup.of(
                       " <span class=\"tag plaintext\">%s plaintext</span>",
@@ -111,7 +131,7 @@ record KeysetBox(String name, Keyset keyset, PageText text) {
             : Markup.NONE,
         Markup.of("%s%s", privateKey(key), rows(key)),
         line.draw(key, changes ? next.at() : null),
-        Markup.join(times));
+        Markup.of("%s%s", Markup.join(times), destroyable(key)));
   }
 
   private Markup rows(RotationDescriptor.Key key) {
@@ -121,28 +141,20 @@ record KeysetBox(String name, Keyset keyset, PageText text) {
         || key.state() == KeyState.DESTROYED) {
       return Markup.NONE;
     }
-    if (counted == null || (!counted.complete() && counted.count() == 0)) {
+    if (counted == null || Suggestion.isUncounted(key, keyset)) {
       return Markup.of("<div class=\"soft\">Rows not counted on this instance</div>");
     }
     List<Markup> columns =
         new TreeMap<>(counted.byData())
             .entrySet().stream()
                 .filter(each -> each.getValue() > 0)
-                .map(
-                    each ->
-                        Markup.of(
-                            "<div><b>%s</b> of %s</div>",
-                            PageText.rows(each.getValue()), column(each.getKey())))
+                .map(each -> Markup.of("<div>%s: <b>%s</b></div>", each.getKey(), each.getValue()))
                 .toList();
     return Markup.of(
         "%s<div class=\"soft\">counted %s%s</div>",
         columns.isEmpty() ? Markup.of("<div><b>No rows</b></div>") : Markup.join(columns),
         text.time(counted.countedAt()),
         counted.complete() ? "" : ", not in all columns");
-  }
-
-  private static String column(String data) {
-    return data.replaceFirst("^rows of ", "");
   }
 
   private Markup reencryption(@Nullable Reencryption run) {

@@ -37,16 +37,26 @@ record PageText(Instant now, String url) {
 
   /** The command that sends a body to a keyset, secret or certificate. */
   Markup request(String name, String body) {
-    return command(
-        Shell.command(
-            "curl -H 'Content-Type: application/json' -d %s %s",
-            body, url + "/" + UriUtils.encodePathSegment(name, StandardCharsets.UTF_8)));
+    return command(curl(url, name, body));
+  }
+
+  static String curl(String url, String name, String body) {
+    return Shell.command(
+        "curl -H 'Content-Type: application/json' -d %s %s",
+        body, url + "/" + UriUtils.encodePathSegment(name, StandardCharsets.UTF_8));
   }
 
   Markup suggestion(String name, Suggestion suggestion) {
     return Markup.of(
         "<li class=\"action\"><b>%s.</b> %s<br>%s</li>\n",
         suggestion.title(), suggestion.effect(), request(name, suggestion.request()));
+  }
+
+  /** An action that is possible, but not necessary. Its command shows on request. */
+  Markup offer(String name, Suggestion offer) {
+    return Markup.of(
+        "<li class=\"action soft\"><details><summary>%s</summary>%s<br>%s</details></li>\n",
+        offer.title(), offer.effect(), request(name, offer.request()));
   }
 
   Markup timeWithDistance(@Nullable Instant time) {
@@ -73,9 +83,5 @@ record PageText(Instant now, String url) {
             duration.toDays() > 1
                 ? ChronoUnit.DAYS
                 : duration.toHours() > 0 ? ChronoUnit.MINUTES : ChronoUnit.SECONDS));
-  }
-
-  static String rows(long count) {
-    return count == 1 ? "1 row" : count + " rows";
   }
 }

@@ -314,7 +314,8 @@ public record RotationDescriptor(
                           key,
                           status.usage().getOrDefault(key.id(), KeyUsage.NONE),
                           status.openDestructions().get(key.id()),
-                          status.references().get(key.id())))
+                          status.references().get(key.id()),
+                          status.access().owns() ? status.policy().destructionWait() : null))
               .toList(),
           Kms.of(status.wrapping()),
           status.closingCommands().isEmpty() ? null : status.closingCommands(),
@@ -420,6 +421,8 @@ public record RotationDescriptor(
    * @param destruction progress of the destruction, or null if none was requested
    * @param references the last count of the data that is encrypted with the key, or null if this
    *     instance has none
+   * @param destroyableFrom when the waiting time of a key that is scheduled for destruction is
+   *     over; null for any other key
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Key(
@@ -432,7 +435,34 @@ public record RotationDescriptor(
       Map<String, Instant> times,
       Operations operations,
       @Nullable Destruction destruction,
-      KeysetStatus.@Nullable References references) {
+      KeysetStatus.@Nullable References references,
+      @Nullable Instant destroyableFrom) {
+
+    /** A key that is not scheduled for destruction. */
+    public Key(
+        String id,
+        @Nullable String kid,
+        KeyState state,
+        boolean compromised,
+        String template,
+        String propagation,
+        Map<String, Instant> times,
+        Operations operations,
+        @Nullable Destruction destruction,
+        KeysetStatus.@Nullable References references) {
+      this(
+          id,
+          kid,
+          state,
+          compromised,
+          template,
+          propagation,
+          times,
+          operations,
+          destruction,
+          references,
+          null);
+    }
 
     /** A key whose data was not counted. */
     public Key(
@@ -453,7 +483,9 @@ public record RotationDescriptor(
         KeyMetadata key,
         KeyUsage usage,
         @Nullable OpenDestruction open,
-        KeysetStatus.@Nullable References references) {
+        KeysetStatus.@Nullable References references,
+        @Nullable Duration wait) {
+      Instant scheduled = key.state() == KeyState.DESTROY_SCHEDULED ? key.since() : null;
       Map<String, Instant> times = new LinkedHashMap<>();
       key.times().forEach((state, time) -> times.put(kebab(state), time));
       return new Key(
@@ -466,7 +498,8 @@ public record RotationDescriptor(
           times,
           new Operations(usage.protectedCount(), usage.processedCount(), usage.lastProcessed()),
           Destruction.of(key.destruction(), open),
-          references);
+          references,
+          scheduled == null || wait == null ? null : scheduled.plus(wait));
     }
 
     private static boolean signsTokens(KeysetTemplate template) {

@@ -1,5 +1,6 @@
 package dev.latchkey.actuate;
 
+import dev.latchkey.actuate.internal.text.DestructionProcedure;
 import dev.latchkey.actuate.internal.text.EndpointAddress;
 import dev.latchkey.actuate.internal.text.Outages;
 import dev.latchkey.actuate.internal.text.Outcome;
@@ -162,6 +163,16 @@ public class RotationEndpoint implements EnvironmentAware {
             rotation, status, lookups.get(), bundles, problems, application()),
         problems,
         new PageText(now, EndpointAddress.of(environment)));
+  }
+
+  /** The steps that destroy a key, or empty if the application does not own such a keyset. */
+  Optional<String> destruction(String name) {
+    String url = EndpointAddress.of(environment);
+    return rotation.find(name).orElse(null) instanceof KeysetOwner owner
+        ? Optional.of(
+            DestructionProcedure.of(
+                owner.status(), owner.erasureSteps(), body -> PageText.curl(url, name, body)))
+        : Optional.empty();
   }
 
   private @Nullable String application() {

@@ -60,10 +60,14 @@ public class RotationEndpointWebExtension {
   /**
    * Returns the policy for a holder at {@code policies/<holder>}, with the application's own names,
    * as accepted by {@code vault policy write}. Responds with 404 and the holders if there is none,
-   * and with 409 and the reason if the configuration is invalid.
+   * and with 409 and the reason if the configuration is invalid. At {@code destruction/<keyset>},
+   * it returns the steps that destroy a key.
    */
   @ReadOperation(produces = "text/plain")
   public WebEndpointResponse<String> policy(@Selector String section, @Selector String holder) {
+    if (section.equals("destruction")) {
+      return destruction(holder);
+    }
     Map<String, String> texts;
     try {
       texts = policies.get();
@@ -81,6 +85,17 @@ public class RotationEndpointWebExtension {
                 : "There are these policies: policies/%s.\n"
                     .formatted(String.join(", policies/", new TreeSet<>(texts.keySet()))),
             WebEndpointResponse.STATUS_NOT_FOUND);
+  }
+
+  private WebEndpointResponse<String> destruction(String keyset) {
+    return endpoint
+        .destruction(keyset)
+        .map(WebEndpointResponse::new)
+        .orElseGet(
+            () ->
+                new WebEndpointResponse<>(
+                    "The application does not own a keyset with this name.\n",
+                    WebEndpointResponse.STATUS_NOT_FOUND));
   }
 
   /**

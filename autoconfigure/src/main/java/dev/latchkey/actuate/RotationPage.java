@@ -80,7 +80,9 @@ final class RotationPage {
         text.time(text.now()),
         section("Requires attention", "problems", problems, this::problem),
         named("Keysets", status.keysets(), this::keyset),
-        status.keysets().isEmpty() ? Markup.NONE : TimeLine.legend(),
+        status.keysets().values().stream().anyMatch(it -> TimeLine.of(it, text.now()).hasHistory())
+            ? TimeLine.legend()
+            : Markup.NONE,
         named("Secrets", status.secrets(), this::secret),
         named("Certificates", status.certificates(), this::certificate),
         section("Lookups at startup", "", status.lookups(), this::lookup),
@@ -156,7 +158,7 @@ final class RotationPage {
         secret.stale() ? ", stale" : "",
         text.timeWithDistance(secret.times().get("confirmed")),
         lease(secret.lease()),
-        text.suggestion(name, Suggestion.READ_SECRET));
+        troubled.contains(name) ? text.suggestion(name, Suggestion.READ_SECRET) : Markup.NONE);
   }
 
   private Markup lease(@Nullable Lease lease) {
@@ -194,7 +196,7 @@ final class RotationPage {
                 text.timeWithDistance(certificate.expires()),
                 text.timeWithDistance(certificate.nextRenewal())),
         certificate.trusts().isEmpty() ? "no issuer" : String.join("; ", certificate.trusts()),
-        certificate.serial() == null
+        certificate.serial() == null || !troubled.contains(name)
             ? Markup.NONE
             : text.suggestion(name, Suggestion.RENEW_CERTIFICATE));
   }
@@ -214,7 +216,15 @@ final class RotationPage {
             && status.certificates().isEmpty()
         ? Markup.NONE
         : Markup.of(
-            "<p class=\"soft\">This page cannot act. Its commands need %s, and your credentials if the endpoint is secured.</p>",
-            PageText.command("management.endpoint.rotation.access=unrestricted"));
+            "<p class=\"soft\">This page cannot act. Its commands need %s, and your credentials if the endpoint is secured.%s</p>",
+            PageText.command("management.endpoint.rotation.access=unrestricted"), procedure());
+  }
+
+  private Markup procedure() {
+    return status.keysets().values().stream().allMatch(each -> each.policy() == null)
+        ? Markup.NONE
+        : Markup.of(
+            " The steps that destroy a key in your store are at %s.",
+            PageText.command(text.url() + "/destruction/{keyset}"));
   }
 }

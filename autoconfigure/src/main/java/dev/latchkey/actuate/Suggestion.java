@@ -6,12 +6,13 @@ import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus.Data;
 import dev.latchkey.key.rotation.KeysetStatus.Reencryption;
 import dev.latchkey.key.rotation.KeysetStatus.References;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * An action that makes sense now.
+ * An action that is to be done now.
  *
  * @param effect what it does, in whole sentences
  * @param request the body to send to the endpoint
@@ -24,38 +25,34 @@ record Suggestion(String title, String effect, String request) {
   static final Suggestion RENEW_CERTIFICATE =
       of(KeyAction.ROTATE, "Renew it now", "Only this instance gets a new certificate.");
 
+  static final Suggestion COUNT =
+      of(
+          KeyAction.COUNT,
+          "To count the rows of each key",
+          "This reads the tables, and changes nothing.");
+
   private static final int MOST = 2;
 
-  /** The open tasks of a keyset, or else a rotation. Nothing while it cannot be changed. */
-  static List<Suggestion> of(Keyset keyset) {
+  /** The open tasks of a keyset. Nothing while it cannot be changed. */
+  static List<Suggestion> of(Keyset keyset, Instant now) {
     Reencryption run = keyset.reencryption();
     boolean isRunning = run != null && !run.complete() && !run.outdated() && run.problem() == null;
     if (keyset.policy() == null || keyset.problem() != null || isRunning) {
       return List.of();
     }
-    List<Suggestion> left =
-        Stream.of(reencryption(keyset), cancellation(keyset), destruction(keyset))
-            .flatMap(Optional::stream)
-            .limit(MOST)
-            .toList();
-    return left.isEmpty() ? rotation(keyset).stream().toList() : left;
+    return Stream.of(erasure(keyset, now), reencryption(keyset), destruction(keyset))
+        .flatMap(Optional::stream)
+        .limit(MOST)
+        .toList();
   }
 
-  private static Optional<Suggestion> rotation(Keyset keyset) {
-    return keys(keyset, KeyState.PENDING)
-        .findFirst()
-        .map(
-            next ->
-                of(
-                    KeyAction.ROTATE,
-                    "Rotate now",
-                    "Key %s becomes active, and older data stays usable.%s"
-                        .formatted(
-                            next.id(),
-                            next.propagation().equals("0s")
-                                ? ""
-                                : " A key must be %s old for that, so that every instance knows it."
-                                    .formatted(next.propagation()))));
+  /** Whether the number of a key's rows is unknown on this instance. */
+  static boolean isUncounted(RotationDescriptor.Key key, Keyset keyset) {
+    References counted = key.references();
+    return !keyset.data().isEmpty()
+        && key.state() != KeyState.PENDING
+        && key.state() != KeyState.DESTROYED
+        && (counted == null || (!counted.complete() && counted.count() == 0));
   }
 
   private static Optional<Suggestion> reencryption(Keyset keyset) {
@@ -79,16 +76,20 @@ record Suggestion(String title, String effect, String request) {
         : Optional.empty();
   }
 
-  private static Optional<Suggestion> cancellation(Keyset keyset) {
+  /** With {@code destroy-after}, Latchkey takes this step on its own. */
+  private static Optional<Suggestion> erasure(Keyset keyset, Instant now) {
     return keys(keyset, KeyState.DESTROY_SCHEDULED)
+        .filter(key -> key.destruction() == null)
+        .filter(key -> keyset.policy() != null && keyset.policy().destroyAfter() == null)
+        .filter(key -> key.destroyableFrom() != null && !now.isBefore(key.destroyableFrom()))
         .findFirst()
         .map(
             key ->
                 of(
-                    KeyAction.CANCEL_DESTROY,
+                    KeyAction.DESTROY,
                     key,
-                    "Keep key " + key.id(),
-                    "Cancels the destruction, in case some data still needs the key."));
+                    "Destroy key " + key.id(),
+                    "Its waiting time is over. This cannot be undone. To keep the key, send \"cancel-destroy\" instead."));
   }
 
   /** Without a count, only the operator knows whether a key is needed. */

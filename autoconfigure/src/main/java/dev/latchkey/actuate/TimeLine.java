@@ -32,12 +32,20 @@ record TimeLine(Instant from, Instant to, Instant now) {
     return new TimeLine(first, last.plusSeconds(1), now);
   }
 
+  /** Whether enough of the time line has passed for its bars to show anything. */
+  boolean hasHistory() {
+    return x(now) >= WIDTH / 20 && Duration.between(from, now).toMinutes() > 0;
+  }
+
   /**
    * Draws the states of a key.
    *
    * @param until when its state changes next, or null if that is unknown
    */
   Markup draw(Key key, @Nullable Instant until) {
+    if (!hasHistory()) {
+      return Markup.NONE;
+    }
     List<Markup> bars = new ArrayList<>();
     List<Map.Entry<String, Instant>> states =
         key.times().entrySet().stream().sorted(Map.Entry.comparingByValue()).toList();

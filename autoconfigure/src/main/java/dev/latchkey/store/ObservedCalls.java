@@ -1,6 +1,5 @@
 package dev.latchkey.store;
 
-import org.springframework.util.ReflectionUtils;
 import com.google.crypto.tink.Aead;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.WriteConflictException;
@@ -13,6 +12,7 @@ import java.lang.reflect.Proxy;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * Observes calls to stores and KMS, which become spans and timers. They name what was called and

@@ -221,6 +221,7 @@ class RotationEndpointWebTests {
     start(UNRESTRICTED, "spring.application.name=shop");
     URI endpoint = uri("/actuator/rotation");
     JsonNode rotation = get(endpoint.getPath(), 200);
+    post("/actuator/rotation/orders", "{\"action\":\"compromise\"}", 200);
     HttpRequest browser = HttpRequest.newBuilder(endpoint).header("Accept", "text/html").build();
 
     String page =

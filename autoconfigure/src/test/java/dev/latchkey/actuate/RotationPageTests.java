@@ -87,18 +87,20 @@ class RotationPageTests {
   }
 
   @Test
-  void offersOnlyActionsThatApply() {
-    assertThat(page(example())).contains("Rotate now").doesNotContain("schedule-destroy");
-    assertThat(page(withoutKeysets(example().secrets())))
-        .contains("Read it now", "This page cannot act")
-        .doesNotContain("Rotate now");
+  void advisesACommandOnlyIfSomethingIsToBeDone() {
+    RotationDescriptor healthy =
+        new RotationDescriptor(
+            "ok", List.of(), null, null, example().keysets(), example().secrets(), List.of());
+
+    assertThat(page(healthy)).contains("This page cannot act").doesNotContain("curl");
+    assertThat(page(example())).containsOnlyOnce("Read it now").doesNotContain("schedule-destroy");
     assertThat(page(withoutKeysets(Map.of()))).doesNotContain("curl", "This page cannot act");
   }
 
   @Test
   void offersToReencryptWhileARetiredKeyHasRowsAndThenToDestroyIt() {
     assertThat(pageWithRetiredRows(1200))
-        .contains("<b>1200 rows</b> of customer.iban", "still accepts plaintext", "reencrypt")
+        .contains("rows of customer.iban: <b>1200</b>", "still accepts plaintext", "reencrypt")
         .contains("to key 1", "<b>outdated</b>")
         .doesNotContain("done", "schedule-destroy", "Rotate now");
     assertThat(pageWithRetiredRows(0)).contains("<b>No rows</b>", "Schedule key 1 for destruction");

@@ -1,6 +1,7 @@
 package dev.latchkey.internal;
 
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 
 /**
  * Writes durations as properties do, such as {@code 90d} and {@code 12h20m}.
@@ -24,6 +25,19 @@ public final class DurationText {
             + part(length.toSecondsPart(), "s")
             + part(length.toMillisPart(), "ms");
     return text.isEmpty() ? "0s" : (duration.isNegative() ? "-" : "") + text;
+  }
+
+  /** The text of a measured duration, rounded to a unit that suits its length. */
+  public static String rounded(Duration duration) {
+    Duration length = duration.abs();
+    ChronoUnit unit =
+        length.compareTo(SHORTEST_IN_DAYS) >= 0
+            ? ChronoUnit.HOURS
+            : length.toHours() > 0
+                ? ChronoUnit.MINUTES
+                : length.toSeconds() > 0 ? ChronoUnit.SECONDS : ChronoUnit.MILLIS;
+    Duration rounded = length.plus(unit.getDuration().dividedBy(2)).truncatedTo(unit);
+    return of(duration.isNegative() ? rounded.negated() : rounded);
   }
 
   private static String part(long number, String unit) {

@@ -1,9 +1,9 @@
 package dev.latchkey.autoconfigure.status;
 
-import dev.latchkey.actuate.internal.StuckLookupMetrics;
 import dev.latchkey.actuate.internal.LookupMetrics;
 import dev.latchkey.actuate.internal.RotationMetrics;
 import dev.latchkey.actuate.internal.SecretMetrics;
+import dev.latchkey.actuate.internal.StuckLookupMetrics;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import dev.latchkey.autoconfigure.secret.RotatingSecretAutoConfiguration;
 import dev.latchkey.env.internal.PropertyLookups;

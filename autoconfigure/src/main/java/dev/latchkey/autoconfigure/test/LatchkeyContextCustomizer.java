@@ -16,8 +16,9 @@ import org.springframework.test.context.ContextCustomizer;
 import org.springframework.test.context.MergedContextConfiguration;
 
 /**
- * Gives a test slice, and each test with {@code @LatchkeyTest}, keys and secrets from memory instead of the developer's store, and resolves
- * references in the contexts of tests that no {@code SpringApplication} prepares.
+ * Gives a test slice, and each test with {@code @LatchkeyTest}, keys and secrets from memory
+ * instead of the developer's store, and resolves references in the contexts of tests that no {@code
+ * SpringApplication} prepares.
  *
  * @param memoryOnly what {@code @LatchkeyTest} requests; null without it
  */

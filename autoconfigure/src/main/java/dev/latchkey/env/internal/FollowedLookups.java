@@ -1,10 +1,5 @@
 package dev.latchkey.env.internal;
 
-import org.jspecify.annotations.Nullable;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.Future;
 import dev.latchkey.env.internal.follow.BeanRefresh;
 import dev.latchkey.env.internal.follow.OutdatedHolders;
 import dev.latchkey.env.internal.follow.SpringCloudRefresh;
@@ -30,11 +25,16 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.ApplicationEvent;
@@ -101,7 +101,9 @@ public final class FollowedLookups {
   void join() {
     survey();
     values.observe(context.getBeanFactory());
-    context.getBeanFactory().addBeanPostProcessor(new SpringCloudRefresh(context, refreshing, this::followNow));
+    context
+        .getBeanFactory()
+        .addBeanPostProcessor(new SpringCloudRefresh(context, refreshing, this::followNow));
     context.addApplicationListener(this::on);
   }
 
@@ -303,7 +305,10 @@ public final class FollowedLookups {
                     each.getKey(),
                     properties.getOrDefault(each.getKey(), Collections.emptySortedSet()),
                     each.getValue().stream().filter(it -> !values.holders().isFrozen(it)).toList(),
-                    each.getValue().stream().filter(values.holders()::isFrozen).map(Holder::name).toList()))
+                    each.getValue().stream()
+                        .filter(values.holders()::isFrozen)
+                        .map(Holder::name)
+                        .toList()))
         .toList();
   }
 

@@ -1,6 +1,5 @@
 package dev.latchkey.env.internal;
 
-import java.util.stream.Stream;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.env.internal.follow.FixedProperties;
 import dev.latchkey.env.internal.imports.ImportedPropertySource;
@@ -20,6 +19,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.core.env.ConfigurableEnvironment;
 
@@ -132,7 +132,9 @@ final class FollowedReferences {
         .forEach(
             (property, text) -> {
               for (String each :
-                  fixed.contain(property) == areFixed ? properties.references(text) : Set.<String>of()) {
+                  fixed.contain(property) == areFixed
+                      ? properties.references(text)
+                      : Set.<String>of()) {
                 parse(each)
                     .filter(reference -> properties.override(reference) == null)
                     .ifPresent(

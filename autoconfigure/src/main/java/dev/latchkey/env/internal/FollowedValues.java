@@ -1,9 +1,9 @@
 package dev.latchkey.env.internal;
 
-import dev.latchkey.env.internal.follow.PropertyChange;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.env.internal.follow.BeanRequests;
 import dev.latchkey.env.internal.follow.Holders;
+import dev.latchkey.env.internal.follow.PropertyChange;
 import dev.latchkey.env.internal.follow.ReplacedTexts;
 import dev.latchkey.env.internal.imports.SecretConfigDataResource;
 import dev.latchkey.env.internal.text.SecretTexts;
@@ -12,7 +12,6 @@ import dev.latchkey.secret.LookupStatus;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretValue;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
@@ -21,7 +20,6 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
@@ -84,7 +82,9 @@ final class FollowedValues {
             names.forEach(
                 name ->
                     holders.froze(
-                        reference, name, LookupVersion.textIn(reader.found(reference), reference))));
+                        reference,
+                        name,
+                        LookupVersion.textIn(reader.found(reference), reference))));
   }
 
   Holders holders() {
@@ -158,12 +158,13 @@ final class FollowedValues {
    * Checks another version of a path as startup would.
    *
    * @param requireQuotable checks the text of a field
-   * @throws LatchkeyException if it lacks a field that a placeholder names, has something other than a text
-   *     in place of a fallback, or cannot be imported
+   * @throws LatchkeyException if it lacks a field that a placeholder names, has something other
+   *     than a text in place of a fallback, or cannot be imported
    */
   void requireUsable(
       SecretReference path, SecretValue held, SecretValue next, Consumer<String> requireQuotable) {
-    references.needed()
+    references
+        .needed()
         .filter(each -> each.at(null).equals(path))
         .filter(
             each ->

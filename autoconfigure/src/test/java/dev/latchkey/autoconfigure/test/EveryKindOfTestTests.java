@@ -29,7 +29,12 @@ final class EveryKindOfTestTests {
   private static final String APPLICATION =
       "spring.config.location=classpath:dev/latchkey/env/slice.properties";
 
-  @LatchkeyTest(secrets = {"vault@secret/db#password=test", "vault@secret/db#user=shop", "vault@secret/mail#password=mailed"})
+  @LatchkeyTest(
+      secrets = {
+        "vault@secret/db#password=test",
+        "vault@secret/db#user=shop",
+        "vault@secret/mail#password=mailed"
+      })
   abstract static class AnyKind {
 
     @Test

@@ -114,7 +114,7 @@ class WithoutServletsTests {
     assertThat(JWKSet.parse(get("/jwks", "application/json")).getKeys()).hasSizeGreaterThan(1);
     assertThat(get("/actuator/rotation", "text/html"))
         .contains("<html", "customers", "CN=localhost")
-        .contains("http://localhost:%d/actuator/rotation/customers".formatted(port));
+        .contains("http://localhost:%d/actuator/rotation/destruction/".formatted(port));
     assertThat(get("/actuator/rotation/customers", "application/json")).contains("AES256_GCM");
     assertThat(get("/actuator/health", "application/json")).contains("UP");
   }

@@ -143,7 +143,8 @@ final class EverythingTogetherIntegrationTests {
       assertThat(alice.get("/iban")).isEqualTo("canary-iban");
       assertThat(Visitor.of(shop, "alice").get("/iban")).isEqualTo("canary-iban");
       assertThat(
-              shop.getBean(JdbcTemplate.class).queryForList("select iban from customer", String.class))
+              shop.getBean(JdbcTemplate.class)
+                  .queryForList("select iban from customer", String.class))
           .singleElement()
           .asString()
           .startsWith("lk:");

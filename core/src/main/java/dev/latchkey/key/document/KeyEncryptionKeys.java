@@ -123,6 +123,16 @@ public interface KeyEncryptionKeys {
                 + " them"));
   }
 
+  /** What {@link #fence} may need from an operator. Changes nothing. */
+  default List<ErasureStep> stepsToFence(KeysetId keyset) {
+    return List.of();
+  }
+
+  /** What {@link #end} may need from an operator. Changes nothing. */
+  default List<ErasureStep> stepsToEnd(KeysetId keyset) {
+    return List.of();
+  }
+
   /**
    * Whether a generation from before a time could still be restored, for example one in which a
    * compromised key is a good one. By default, nothing prevents it.

@@ -51,6 +51,11 @@ public interface KeysetStore {
     return new Erased(List.of(), List.of("older generations in the store: " + location(keyset)));
   }
 
+  /** What {@link #erase} may need from an operator. Sends no request. */
+  default List<ErasureStep> stepsToErase(KeysetId keyset) {
+    return List.of();
+  }
+
   /**
    * Shows by one small request which documents of an owner changed, so that an instance at rest
    * need not read each of them. The response only saves reads: it proves nothing about the keys,

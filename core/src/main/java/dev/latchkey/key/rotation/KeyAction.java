@@ -35,7 +35,9 @@ public enum KeyAction {
    */
   FORGET(false),
   /** Turn the columns that are written as plaintext back into plaintext; needs force. */
-  DECRYPT(false);
+  DECRYPT(false),
+  /** Count the stored data of each key on this instance, for its status. Changes nothing. */
+  COUNT(false);
 
   private final boolean needsKey;
 

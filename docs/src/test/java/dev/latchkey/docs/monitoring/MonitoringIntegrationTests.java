@@ -38,14 +38,21 @@ class MonitoringIntegrationTests {
       Map.ofEntries(
           Map.entry("LatchkeyKeysetStale", new Sample("latchkey_stale", "1+0x120")),
           Map.entry("LatchkeyKeysetFrozen", new Sample("latchkey_frozen", "1+0x120")),
-          Map.entry("LatchkeyRotationOverdue", new Sample("latchkey_next_step_seconds", "-7200+0x120")),
-          Map.entry("LatchkeyDestructionWaiting", new Sample("latchkey_destructions_waiting", "1+0x120")),
+          Map.entry(
+              "LatchkeyRotationOverdue", new Sample("latchkey_next_step_seconds", "-7200+0x120")),
+          Map.entry(
+              "LatchkeyDestructionWaiting", new Sample("latchkey_destructions_waiting", "1+0x120")),
           Map.entry("LatchkeyUsageLimitNear", new Sample("latchkey_usage", "0.8+0x120")),
           Map.entry("LatchkeySecretStale", new Sample("latchkey_secret_stale", "1+0x120")),
           Map.entry("LatchkeyLookupStuck", new Sample("latchkey_lookup_stuck", "1+0x120")),
-Map.entry("LatchkeyLeaseExpiring", new Sample("latchkey_secret_lease_seconds", "3600-30x120")),
-          Map.entry("LatchkeyCertificateAuthorityExpiring", new Sample("latchkey_certificate_ca_remaining_seconds", "864000-60x120")),
-          Map.entry("LatchkeyCertificateExpiring", new Sample("latchkey_certificate_remaining_seconds", "14400-60x120")));
+          Map.entry(
+              "LatchkeyLeaseExpiring", new Sample("latchkey_secret_lease_seconds", "3600-30x120")),
+          Map.entry(
+              "LatchkeyCertificateAuthorityExpiring",
+              new Sample("latchkey_certificate_ca_remaining_seconds", "864000-60x120")),
+          Map.entry(
+              "LatchkeyCertificateExpiring",
+              new Sample("latchkey_certificate_remaining_seconds", "14400-60x120")));
 
   private static List<Sample> samples;
 

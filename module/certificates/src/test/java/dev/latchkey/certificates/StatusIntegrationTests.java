@@ -93,7 +93,7 @@ class StatusIntegrationTests {
     assertThat(send(request("rotation").header("Accept", "text/html")).body())
         .contains(
             "Certificates (2)", application.serial("web"), "next renewal <time", "Trusts CN=Root")
-        .contains("Signed by CN=", "/actuator/rotation/web");
+        .contains("Signed by CN=");
   }
 
   @Test

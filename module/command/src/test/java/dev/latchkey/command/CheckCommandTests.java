@@ -61,8 +61,10 @@ class CheckCommandTests {
             .formatted(project));
     String classPath = "lib/latchkey-jpa-0.1.0.jar:lib/hibernate-core-%s.Final.jar";
 
-    Run refused = Run.of("check", "--project", project, "--class-path", classPath.formatted("8.0.0"));
-    Run passed = Run.of("check", "--project", project, "--class-path", classPath.formatted("7.4.1"));
+    Run refused =
+        Run.of("check", "--project", project, "--class-path", classPath.formatted("8.0.0"));
+    Run passed =
+        Run.of("check", "--project", project, "--class-path", classPath.formatted("7.4.1"));
 
     assertThat(refused.out())
         .contains("PROBLEM  libraries: latchkey-jpa requires Hibernate 7.4", "Problems: 1");

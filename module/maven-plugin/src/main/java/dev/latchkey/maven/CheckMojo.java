@@ -1,16 +1,20 @@
 package dev.latchkey.maven;
 
-import org.jspecify.annotations.Nullable;
-import org.apache.maven.project.MavenProject;
-import org.apache.maven.plugins.annotations.ResolutionScope;
-import org.apache.maven.plugins.annotations.Parameter;
-import java.util.stream.Collectors;
-import java.util.List;
 import java.io.File;
+import java.util.List;
+import java.util.stream.Collectors;
 import org.apache.maven.plugins.annotations.Mojo;
+import org.apache.maven.plugins.annotations.Parameter;
+import org.apache.maven.plugins.annotations.ResolutionScope;
+import org.apache.maven.project.MavenProject;
+import org.jspecify.annotations.Nullable;
 
 /** Checks everything that the application needs on the server. */
-@Mojo(name = "check", requiresProject = false, requiresDependencyCollection = ResolutionScope.RUNTIME, threadSafe = true)
+@Mojo(
+    name = "check",
+    requiresProject = false,
+    requiresDependencyCollection = ResolutionScope.RUNTIME,
+    threadSafe = true)
 final class CheckMojo extends CommandMojo {
 
   @Parameter(defaultValue = "${project}", readonly = true)

@@ -9,7 +9,8 @@ import java.lang.annotation.Target;
 
 /**
  * Gives a Spring test keys and secrets from memory, whichever store the application uses, and a
- * {@link LatchkeyTester} that rotates them. Add it to any Spring test: it needs no auto-configuration.
+ * {@link LatchkeyTester} that rotates them. Add it to any Spring test: it needs no
+ * auto-configuration.
  *
  * <pre class="code">
  * &#064;SpringBootTest

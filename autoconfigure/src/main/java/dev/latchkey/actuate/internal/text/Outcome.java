@@ -47,6 +47,11 @@ public final class Outcome {
       case DECRYPT ->
           "The columns of keyset %s that are written as plaintext are being decrypted, in the background."
               .formatted(keyset);
+      case COUNT ->
+          after.data().isEmpty()
+              ? "Keyset %s has no data that this instance can count.".formatted(keyset)
+              : "This instance counted the data of keyset %s: each key shows its references."
+                  .formatted(keyset);
       case FORGET -> "Keyset %s no longer waits for a count of %s.".formatted(keyset, subject);
       case REWRAP ->
           "Keyset %s is encrypted with the newest version of its key-encryption key."

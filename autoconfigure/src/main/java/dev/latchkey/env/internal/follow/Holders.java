@@ -1,16 +1,15 @@
 package dev.latchkey.env.internal.follow;
 
-import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
-import java.util.function.Function;
-import java.util.TreeSet;
-import java.util.Set;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.following.internal.Holder;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +18,7 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.service.connection.ConnectionDetails;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
 /**
  * Remembers which text of a reference each bean, and other code, got last. What reads a reference

@@ -15,7 +15,10 @@ import java.util.stream.Collectors;
  * @param frozen the properties that Latchkey keeps as they were at startup
  */
 public record OutdatedHolders(
-    SecretReference reference, Collection<String> properties, List<Holder> holders, List<String> frozen) {
+    SecretReference reference,
+    Collection<String> properties,
+    List<Holder> holders,
+    List<String> frozen) {
 
   /** Says who they are, and what helps. */
   public String text() {

@@ -57,7 +57,8 @@ record PropertiesBean(
 
   /** Binds and validates an instance that nothing uses, if the type can be instantiated. */
   static void bindNewInstance(String name, Class<?> type, ConfigurableApplicationContext context) {
-    Object instance = Holders.prefixOf(name, context.getBeanFactory()) == null ? null : create(type);
+    Object instance =
+        Holders.prefixOf(name, context.getBeanFactory()) == null ? null : create(type);
     if (instance != null) {
       context
           .getBean(ConfigurationPropertiesBindingPostProcessor.BEAN_NAME, BeanPostProcessor.class)

@@ -13,7 +13,4 @@ import java.util.Set;
  * @param removed the imported properties that are gone
  */
 public record PropertyChange(
-    Set<SecretReference> references,
-    Set<String> keys,
-    Set<String> added,
-    Set<String> removed) {}
+    Set<SecretReference> references, Set<String> keys, Set<String> added, Set<String> removed) {}

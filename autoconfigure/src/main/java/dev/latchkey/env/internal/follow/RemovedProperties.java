@@ -38,10 +38,12 @@ final class RemovedProperties {
       for (Object key : map.keySet().toArray()) {
         removeEntry(map, key, name);
       }
-    } else if (!(object instanceof Collection<?>) && !BeanUtils.isSimpleProperty(object.getClass())) {
+    } else if (!(object instanceof Collection<?>)
+        && !BeanUtils.isSimpleProperty(object.getClass())) {
       BeanWrapper properties = new BeanWrapperImpl(object);
       for (PropertyDescriptor each : properties.getPropertyDescriptors()) {
-        removeProperty(properties, each, child(name, DataObjectPropertyName.toDashedForm(each.getName())));
+        removeProperty(
+            properties, each, child(name, DataObjectPropertyName.toDashedForm(each.getName())));
       }
     }
   }

@@ -5,6 +5,7 @@ import dev.latchkey.key.KeyDestruction;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.Closing;
 import dev.latchkey.key.document.Erased;
+import dev.latchkey.key.document.ErasureStep;
 import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.OperatorNeededException;
@@ -12,6 +13,7 @@ import dev.latchkey.key.document.StoredDocument;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Makes the older generations of a keyset unusable, in the store and in its KMS. */
 public record KeysetErasure(KeysetStore store, KeyEncryptionKeys keyEncryptionKeys) {
@@ -54,6 +56,16 @@ public record KeysetErasure(KeysetStore store, KeyEncryptionKeys keyEncryptionKe
     }
     return Optional.of(
         stored.and(keyEncryptionKeys.end(keyset, fence.retained(), onTrust)).and(fromMemory()));
+  }
+
+  /** What {@link #fence} and {@link #erase} may need from an operator, in order. */
+  public List<ErasureStep> steps(KeysetId keyset) {
+    return Stream.of(
+            keyEncryptionKeys.stepsToFence(keyset),
+            store.stepsToErase(keyset),
+            keyEncryptionKeys.stepsToEnd(keyset))
+        .flatMap(List::stream)
+        .toList();
   }
 
   private static Erased fromMemory() {

@@ -5,6 +5,7 @@ import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.DocumentVersions;
 import dev.latchkey.key.document.DocumentVersions.Version;
 import dev.latchkey.key.document.Erased;
+import dev.latchkey.key.document.ErasureStep;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.StoredDocument;
 import java.time.Clock;
@@ -151,6 +152,11 @@ public final class PolledKeysetStore implements KeysetStore {
   public StoredDocument save(KeysetId keyset, String content, long expectedGeneration) {
     reads.remove(keyset);
     return store.save(keyset, content, expectedGeneration);
+  }
+
+  @Override
+  public List<ErasureStep> stepsToErase(KeysetId keyset) {
+    return store.stepsToErase(keyset);
   }
 
   @Override

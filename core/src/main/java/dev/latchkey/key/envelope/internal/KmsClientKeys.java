@@ -3,6 +3,7 @@ package dev.latchkey.key.envelope.internal;
 import com.google.crypto.tink.KmsClient;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.KeysetId;
+import dev.latchkey.key.document.ErasureStep;
 import dev.latchkey.key.document.KekVersion;
 import dev.latchkey.key.document.OperatorNeededException;
 import java.util.List;
@@ -67,6 +68,22 @@ public final class KmsClientKeys extends EnvelopeKeyEncryptionKeys {
   @Override
   public Optional<KekVersion> newestVersion(KeysetId keyset) {
     return Optional.of(dataKeys(keyset).newest());
+  }
+
+  @Override
+  public List<ErasureStep> stepsToFence(KeysetId keyset) {
+    return List.of(
+        new ErasureStep(
+            "An operator creates another KMS key, and deploys the application with its URI first and the former URI after it.",
+            List.of()));
+  }
+
+  @Override
+  public List<ErasureStep> stepsToEnd(KeysetId keyset) {
+    return List.of(
+        new ErasureStep(
+            "An operator deletes all versions of the former KMS key, and confirms that by sending \"destroy\" again with \"force\": true.",
+            List.of()));
   }
 
   @Override

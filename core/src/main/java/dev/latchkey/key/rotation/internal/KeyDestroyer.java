@@ -9,6 +9,7 @@ import dev.latchkey.key.KeyDestruction.Receipt;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.document.Erased;
+import dev.latchkey.key.document.ErasureStep;
 import dev.latchkey.key.document.OperatorNeededException;
 import dev.latchkey.key.document.internal.KeysetErasure;
 import dev.latchkey.key.rotation.KeysetStatus.OpenDestruction;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,6 +60,20 @@ final class KeyDestroyer {
     this.remoteKeys = remoteKeys;
     this.events = events;
     this.clock = clock;
+  }
+
+  /** What the destruction of the active key would need from the store and the KMS, in order. */
+  List<ErasureStep> steps() {
+    if (!remoteKeys.contains(keyset.metadata().active().id())) {
+      return erasure.steps(keyset.id());
+    }
+    ErasureStep inKms =
+        new ErasureStep(
+            "The private key is deleted in the KMS. If the application may not do that, the response"
+                + " has the command for an operator. Further steps for an operator apply only to a"
+                + " compromised key, or to a key that was stored in the document.",
+            List.of());
+    return Stream.concat(Stream.of(inKms), erasure.steps(keyset.id()).stream()).toList();
   }
 
   /** What the destruction of each key waits for, as far as this instance has tried. */
@@ -148,7 +164,7 @@ final class KeyDestroyer {
     boolean erasesDocuments = !inKms || key(key).compromised();
     Fence fence = fence(key);
     if (fence == null) {
-      requireUnreferenced(verdict);
+      requireUnreferenced(key, verdict);
       String retained = erasesDocuments ? erasure.fence(keyset.id()) : "";
       writer.write(editor -> editor.destroy(key, by, retained));
       fence = Objects.requireNonNull(fence(key));
@@ -183,14 +199,19 @@ final class KeyDestroyer {
     return key(key).state() == KeyState.DESTROYED ? Verdict.YES : data.mayEnd(key);
   }
 
-  private void requireUnreferenced(Verdict verdict) {
+  private void requireUnreferenced(long key, Verdict verdict) {
+    String undo =
+        key(key).state() == KeyState.DESTROY_SCHEDULED
+            ? " A key that is scheduled for destruction does not decrypt: if data needs it, send"
+                + " \"cancel-destroy\" before you re-encrypt, and schedule the key again afterwards."
+            : "";
     verdict
         .objection()
         .ifPresent(
             found -> {
               throw new Step.Block(
                       found.reason(),
-                      found.fix() + " Force does not override this: the data would be lost.")
+                      found.fix() + undo + " Force does not override this: the data would be lost.")
                   .refusal(keyset.id());
             });
   }

@@ -5,6 +5,7 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.WriteConflictException;
 import dev.latchkey.internal.NewerFormatException;
 import dev.latchkey.key.KeysetMetadata;
+import dev.latchkey.key.document.ErasureStep;
 import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.internal.KeysetErasure;
 import dev.latchkey.key.document.internal.KeysetRepository;
@@ -313,6 +314,10 @@ public final class KeysetOwner implements Rotator {
 
   @Override
   public Optional<String> perform(KeyAction action, @Nullable Long key, boolean force, String by) {
+    if (action == KeyAction.COUNT) {
+      data.countAll(); // without the lock, since it may take long
+      return Optional.empty();
+    }
     Inquiry inquiry = requests.prepare(action, key, force);
     synchronized (this) {
       try {
@@ -403,6 +408,11 @@ public final class KeysetOwner implements Rotator {
     data.forget(name, by);
   }
 
+  /** What the destruction of a key needs from the store and the KMS, in order. Changes nothing. */
+  public List<ErasureStep> erasureSteps() {
+    return destroyer.steps();
+  }
+
   /** The data that is encrypted with the keyset. */
   public KeysetData data() {
     return data;
@@ -485,15 +495,23 @@ public final class KeysetOwner implements Rotator {
         .toList();
   }
 
+  /** Whether the problem in the status is a wrong clock, which other keysets have too. */
+  boolean hasOnlyAClockProblem() {
+    return trust.doubt() != null && keyset.frozen() == null && failures(newerFormats()).isEmpty();
+  }
+
+  private String failures(List<String> newerFormats) {
+    return Stream.of(
+            stranded.problems(keyset.metadata()).stream(),
+            Stream.ofNullable(rewrapper.problemBeside(events.problem())),
+            newerFormats.stream())
+        .flatMap(texts -> texts)
+        .distinct()
+        .collect(Collectors.joining("\n"));
+  }
+
   private @Nullable String problem(List<String> newerFormats) {
-    String failures =
-        Stream.of(
-                stranded.problems(keyset.metadata()).stream(),
-                Stream.ofNullable(rewrapper.problemBeside(events.problem())),
-                newerFormats.stream())
-            .flatMap(texts -> texts)
-            .distinct()
-            .collect(Collectors.joining("\n"));
+    String failures = failures(newerFormats);
     if (!failures.isEmpty()) {
       return failures;
     }

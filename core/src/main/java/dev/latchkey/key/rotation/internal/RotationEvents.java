@@ -28,6 +28,7 @@ import dev.latchkey.key.rotation.RotationEvent.KeysetRewrapped;
 import dev.latchkey.key.rotation.RotationEvent.KeysetRotated;
 import dev.latchkey.key.rotation.RotationEvent.PublicHalfChanged;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
@@ -300,7 +301,7 @@ final class RotationEvents {
                   + " max-staleness ({}). The keys stay in use; newer ones may be"
                   + " missing",
               keyset.name(),
-              DurationText.of(now.age()),
+              DurationText.of(now.age().truncatedTo(ChronoUnit.SECONDS)),
               maxStaleness == null ? "" : DurationText.of(maxStaleness));
     }
   }

@@ -274,4 +274,12 @@ public final class RotationService implements RotationStatus {
   public Optional<KeysetStatus> keyset(String name) {
     return find(name).map(Rotator::status);
   }
+
+  /** The names of the keysets whose only problem is a wrong clock. */
+  public List<String> withOnlyAClockProblem() {
+    return keysets().keySet().stream()
+        .filter(
+            name -> find(name).orElse(null) instanceof KeysetOwner it && it.hasOnlyAClockProblem())
+        .toList();
+  }
 }

@@ -2,6 +2,7 @@ package dev.latchkey.awskms.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.KeysetId;
+import dev.latchkey.key.document.ErasureStep;
 import dev.latchkey.key.document.KekVersion;
 import dev.latchkey.key.document.OperatorNeededException;
 import dev.latchkey.key.envelope.internal.EnvelopeKeyEncryptionKeys;
@@ -74,6 +75,23 @@ public final class AwsKeyEncryptionKeys extends EnvelopeKeyEncryptionKeys {
   public Optional<KekVersion> newestVersion(KeysetId keyset) {
     KeyMetadata key = dataKeys(keyset).describe();
     return Optional.of(new KekVersion(TYPE, key.keyId(), key.currentKeyMaterialId()));
+  }
+
+  @Override
+  public List<ErasureStep> stepsToFence(KeysetId keyset) {
+    return List.of(
+        new ErasureStep(
+            "An operator replaces the KMS key. Latchkey then writes the keyset without the key, and encrypts it with the new KMS key.",
+            dataKeys(keyset).commandsToReplace()));
+  }
+
+  @Override
+  public List<ErasureStep> stepsToEnd(KeysetId keyset) {
+    return List.of(
+        new ErasureStep(
+            "An operator schedules the deletion of the older KMS keys, in every Region. AWS deletes them after seven days.",
+            List.of(
+                KeyDeletion.command(dataKeys(keyset), "OLD_KEY_ID", dataKeys(keyset).region()))));
   }
 
   @Override

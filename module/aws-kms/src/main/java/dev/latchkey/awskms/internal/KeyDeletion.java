@@ -54,10 +54,11 @@ record KeyDeletion(AwsDataKeys keys, String key, List<String> arns) {
     throw new OperatorNeededException(
         "KMS key %s must be deleted: it opens copies of documents that hold the destroyed key"
             .formatted(key),
-        regions(found)
-            .map(region -> keys.command("schedule-key-deletion", key, region))
-            .map(command -> command + " --pending-window-in-days 7")
-            .toList());
+        regions(found).map(region -> command(keys, key, region)).toList());
+  }
+
+  static String command(AwsDataKeys keys, String key, String region) {
+    return keys.command("schedule-key-deletion", key, region) + " --pending-window-in-days 7";
   }
 
   /** AWS reports a key of another account or Region as absent, too. */

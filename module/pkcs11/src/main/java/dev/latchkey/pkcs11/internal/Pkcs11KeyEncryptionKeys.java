@@ -1,6 +1,7 @@
 package dev.latchkey.pkcs11.internal;
 
 import dev.latchkey.key.KeysetId;
+import dev.latchkey.key.document.ErasureStep;
 import dev.latchkey.key.document.KekVersion;
 import dev.latchkey.key.envelope.internal.EnvelopeKeyEncryptionKeys;
 import java.util.List;
@@ -41,6 +42,22 @@ public final class Pkcs11KeyEncryptionKeys extends EnvelopeKeyEncryptionKeys {
   @Override
   public Optional<KekVersion> newestVersion(KeysetId keyset) {
     return Optional.of(new KekVersion(TYPE, key(keyset).newest(), null));
+  }
+
+  @Override
+  public List<ErasureStep> stepsToFence(KeysetId keyset) {
+    return List.of(
+        new ErasureStep(
+            "Latchkey generates another key in the HSM, and encrypts the keyset with it. If the token does not allow that, the response has the command for an operator.",
+            List.of()));
+  }
+
+  @Override
+  public List<ErasureStep> stepsToEnd(KeysetId keyset) {
+    return List.of(
+        new ErasureStep(
+            "An operator deletes the older keys in the HSM, and in its backups.",
+            List.of(settings.commandToDelete("OLD_LABEL"))));
   }
 
   @Override

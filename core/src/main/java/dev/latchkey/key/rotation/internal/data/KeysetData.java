@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -139,9 +140,18 @@ public final class KeysetData implements DataReencryption.Keyset {
 
   /** Counts the data of each key that may have some, for the status. */
   public void count() {
+    count(ReferenceSource::isColumn);
+  }
+
+  /** The same on request, also for data that is not in a column. */
+  public void countAll() {
+    count(source -> true);
+  }
+
+  private void count(Predicate<ReferenceSource> isCounted) {
     metadata().keys().stream()
         .filter(key -> key.state() != KeyState.PENDING && key.state() != KeyState.DESTROYED)
-        .forEach(key -> references.countForDisplay(key.id()));
+        .forEach(key -> references.countForDisplay(key.id(), isCounted));
   }
 
   /** Keeps keys in use from now on as long as the source counts references to them. */

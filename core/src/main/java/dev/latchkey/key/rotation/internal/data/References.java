@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -143,16 +144,16 @@ final class References {
             keyset.name(),
             what,
             key,
-            DurationText.of(taken));
+            DurationText.rounded(taken));
       }
     }
   }
 
-  /** Counts columns for the status alone: no step waits for it, or learns anything from it. */
-  void countForDisplay(long key) {
+  /** Counts some sources for the status alone: no step waits for it, or learns anything from it. */
+  void countForDisplay(long key, Predicate<ReferenceSource> isCounted) {
     Map<String, Long> counted = new HashMap<>();
     Collection<ReferenceSource> all = listed.values();
-    List<ReferenceSource> columns = all.stream().filter(ReferenceSource::isColumn).toList();
+    List<ReferenceSource> columns = all.stream().filter(isCounted).toList();
     if (columns.isEmpty()) {
       return;
     }

@@ -99,13 +99,14 @@ public final class ClockTrust {
     if (exceeds(difference)) {
       return "the store's clock is %s %s this instance's"
           .formatted(
-              DurationText.of(difference.abs()), difference.isNegative() ? "behind" : "ahead of");
+              DurationText.rounded(difference.abs()),
+              difference.isNegative() ? "behind" : "ahead of");
     }
     if (jumpedAt != null && nanoTime.getAsLong() - jumpedAt < QUIET.toNanos()) {
       return jump.isNegative()
-          ? "the clock was set back by %s".formatted(DurationText.of(jump.abs()))
+          ? "the clock was set back by %s".formatted(DurationText.rounded(jump.abs()))
           : "the clock went forward by %s: it was set, or this application did not run"
-              .formatted(DurationText.of(jump));
+              .formatted(DurationText.rounded(jump));
     }
     return null;
   }

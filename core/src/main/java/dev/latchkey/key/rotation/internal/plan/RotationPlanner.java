@@ -269,7 +269,7 @@ public record RotationPlanner(
       case CANCEL_DESTROY ->
           move(key, EnumSet.of(DESTROY_SCHEDULED), key.stateBeforeDestroyScheduled());
       case DESTROY -> destroy(key);
-      case ROTATE, RESTORE, REWRAP, REENCRYPT, FORGET, DECRYPT ->
+      case ROTATE, RESTORE, REWRAP, REENCRYPT, FORGET, DECRYPT, COUNT ->
           throw new IllegalArgumentException(action + " concerns no key");
     };
   }

@@ -124,7 +124,7 @@ class PlannedStepsTests {
     trust.observe(clock.instant().minus(SKEW).minusSeconds(1));
 
     assertThat(next().isDue(clock.instant())).isFalse();
-    assertRefused(next(), "the store's clock is 1h1s behind this instance's");
+    assertRefused(next(), "the store's clock is 1h behind this instance's");
   }
 
   @Test

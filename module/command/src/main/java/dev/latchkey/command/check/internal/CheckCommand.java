@@ -1,12 +1,11 @@
 package dev.latchkey.command.check.internal;
 
-import dev.latchkey.autoconfigure.internal.check.RequiredLibrary;
-import picocli.CommandLine.Option;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.autoconfigure.internal.ConfiguredPolicies;
 import dev.latchkey.autoconfigure.internal.UnknownProperties;
 import dev.latchkey.autoconfigure.internal.check.ModuleChecks;
+import dev.latchkey.autoconfigure.internal.check.RequiredLibrary;
 import dev.latchkey.command.internal.Advice;
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.Project;
@@ -39,6 +38,7 @@ import java.util.stream.Stream;
 import org.springframework.core.env.ConfigurableEnvironment;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 @Command(
     name = "check",

@@ -64,9 +64,13 @@ final class DestroyVersions implements OperatorStep {
 
   @Override
   public String command() {
+    return command(joined(left()));
+  }
+
+  String command(String versions) {
     return connection
         .address()
-        .command("kv destroy", "-mount=%s -versions=%s %s", mount, joined(left()), path);
+        .command("kv destroy", "-mount=%s -versions=%s %s", mount, versions, path);
   }
 
   @Override

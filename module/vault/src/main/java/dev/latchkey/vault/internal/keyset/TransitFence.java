@@ -7,6 +7,7 @@ import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.Closing;
 import dev.latchkey.key.document.Erased;
+import dev.latchkey.key.document.ErasureStep;
 import dev.latchkey.key.document.OperatorNeededException;
 import dev.latchkey.vault.internal.client.VaultConnection;
 import java.security.GeneralSecurityException;
@@ -50,6 +51,22 @@ final class TransitFence {
       }
     }
     return retained(key, stored);
+  }
+
+  ErasureStep stepToSet(KeysetId keyset) {
+    return new ErasureStep(
+        "An operator rotates the Transit key. Latchkey then writes the keyset without the key, and"
+            + " encrypts it with the new version.",
+        List.of(versions(keyset).commandToRotate()));
+  }
+
+  ErasureStep stepToEnd(KeysetId keyset) {
+    return new ErasureStep(
+        "An operator removes the older versions of the Transit key, which could decrypt a copy of"
+            + " an older document.",
+        List.of(
+            versions(keyset).commandToRaiseMinimum("VERSION"),
+            versions(keyset).commandToTrim("VERSION")));
   }
 
   private static int newestVersion(TransitKey key) {

@@ -7,6 +7,7 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.Closing;
 import dev.latchkey.key.document.Erased;
+import dev.latchkey.key.document.ErasureStep;
 import dev.latchkey.key.document.KekVersion;
 import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.SigningKeys;
@@ -83,6 +84,16 @@ public final class TransitKeyEncryptionKeys implements KeyEncryptionKeys {
   @Override
   public boolean isBeyond(String retained, byte[] wrapped) {
     return TransitFence.isBeyond(retained, wrapped);
+  }
+
+  @Override
+  public List<ErasureStep> stepsToFence(KeysetId keyset) {
+    return List.of(fence.stepToSet(keyset));
+  }
+
+  @Override
+  public List<ErasureStep> stepsToEnd(KeysetId keyset) {
+    return List.of(fence.stepToEnd(keyset));
   }
 
   @Override

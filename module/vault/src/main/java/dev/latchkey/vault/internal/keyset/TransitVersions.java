@@ -125,7 +125,11 @@ final class TransitVersions {
     return connection.address().command("write", "-f %s/rotate", path);
   }
 
-  String commandToRaiseMinimum(int first) {
+  String commandToTrim(Object first) {
+    return command("/trim min_available_version=%s".formatted(first));
+  }
+
+  String commandToRaiseMinimum(Object first) {
     return command(
         "/config min_decryption_version=%s min_encryption_version=%s".formatted(first, first));
   }

@@ -33,7 +33,7 @@ final class TrimVersions implements OperatorStep {
 
   @Override
   public String command() {
-    return versions.command("/trim min_available_version=%s".formatted(first));
+    return versions.commandToTrim(first);
   }
 
   @Override

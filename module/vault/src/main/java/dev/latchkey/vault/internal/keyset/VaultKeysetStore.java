@@ -5,6 +5,7 @@ import dev.latchkey.ValueTooLargeException;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.DocumentVersions;
 import dev.latchkey.key.document.Erased;
+import dev.latchkey.key.document.ErasureStep;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.StoredDocument;
 import dev.latchkey.vault.internal.client.ReadProof;
@@ -166,6 +167,14 @@ public final class VaultKeysetStore implements KeysetStore {
   @Override
   public Optional<Instant> noticeableSince(KeysetId keyset, long generation, Instant writtenAt) {
     return changes.noticeableSince(keyset, generation, writtenAt);
+  }
+
+  @Override
+  public List<ErasureStep> stepsToErase(KeysetId keyset) {
+    return List.of(
+        new ErasureStep(
+            "An operator destroys the older versions of the document in Vault.",
+            List.of(new DestroyVersions(connection, mount, path(keyset), 0).command("VERSIONS"))));
   }
 
   @Override

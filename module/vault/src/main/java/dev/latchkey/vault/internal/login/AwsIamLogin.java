@@ -35,7 +35,8 @@ final class AwsIamLogin {
     map.from(properties.serverName()).whenHasText().to(options::serverName);
 
     ClientAuthentication login =
-        SpringVaultLogin.of(options.build(),  operations, AwsIamAuthentication::new, AwsIamAuthentication::new);
+        SpringVaultLogin.of(
+            options.build(), operations, AwsIamAuthentication::new, AwsIamAuthentication::new);
     return () -> {
       try {
         return login.login();

@@ -52,7 +52,10 @@ final class GcpIamLogin {
     return () -> {
       try {
         return SpringVaultLogin.of(
-                options.build(),  operations, (it, vault) -> new GcpIamCredentialsAuthentication(it, vault, google), (it, vault) -> new GcpIamCredentialsAuthentication(it, vault, google))
+                options.build(),
+                operations,
+                (it, vault) -> new GcpIamCredentialsAuthentication(it, vault, google),
+                (it, vault) -> new GcpIamCredentialsAuthentication(it, vault, google))
             .login();
       } catch (ApiException ex) {
         throw new LatchkeyException(

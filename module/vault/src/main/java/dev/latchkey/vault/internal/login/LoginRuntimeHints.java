@@ -6,10 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 
-/**
- * Keeps the types in native images whose presence the logins check, and the
- * proxies of logins.
- */
+/** Keeps the types in native images whose presence the logins check, and the proxies of logins. */
 final class LoginRuntimeHints implements RuntimeHintsRegistrar {
 
   @Override

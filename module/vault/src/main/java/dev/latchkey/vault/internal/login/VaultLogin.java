@@ -185,7 +185,9 @@ public final class VaultLogin implements Function<RestOperations, ClientAuthenti
 
   private static VaultToken logIn(
       AppRoleAuthenticationOptionsBuilder options, RestOperations operations) {
-    return SpringVaultLogin.of(options.build(),  operations, AppRoleAuthentication::new, AppRoleAuthentication::new).login();
+    return SpringVaultLogin.of(
+            options.build(), operations, AppRoleAuthentication::new, AppRoleAuthentication::new)
+        .login();
   }
 
   private ClientAuthentication certificate(RestOperations operations) {
@@ -196,7 +198,11 @@ public final class VaultLogin implements Function<RestOperations, ClientAuthenti
     ClientCertificateAuthenticationOptionsBuilder options =
         ClientCertificateAuthenticationOptions.builder().path(methods.get().cert().certPath());
     PropertyMapper.get().from(methods.get().cert().role()).whenHasText().to(options::role);
-    return SpringVaultLogin.of(options.build(),  operations, ClientCertificateAuthentication::new, ClientCertificateAuthentication::new);
+    return SpringVaultLogin.of(
+        options.build(),
+        operations,
+        ClientCertificateAuthentication::new,
+        ClientCertificateAuthentication::new);
   }
 
   private ClientAuthentication cubbyhole(RestOperations operations) {
@@ -210,7 +216,9 @@ public final class VaultLogin implements Function<RestOperations, ClientAuthenti
                     .wrapped()
                     .initialToken(VaultToken.of(wrapping.get()))
                     .build(),
-                 operations, CubbyholeAuthentication::new, CubbyholeAuthentication::new)
+                operations,
+                CubbyholeAuthentication::new,
+                CubbyholeAuthentication::new)
             .login();
   }
 
@@ -223,7 +231,9 @@ public final class VaultLogin implements Function<RestOperations, ClientAuthenti
                 credentials.require(
                     "github.token", gitHub.token(), gitHub.tokenFile(), "GitHub token"))
             .build(),
-         operations, GitHubAuthentication::new, GitHubAuthentication::new);
+        operations,
+        GitHubAuthentication::new,
+        GitHubAuthentication::new);
   }
 
   private ClientAuthentication jwt(RestOperations operations) {
@@ -233,7 +243,8 @@ public final class VaultLogin implements Function<RestOperations, ClientAuthenti
             .path(jwt.jwtPath())
             .jwtSupplier(credentials.require("jwt.token", jwt.token(), jwt.tokenFile(), "JWT"));
     PropertyMapper.get().from(jwt.role()).whenHasText().to(options::role);
-    return SpringVaultLogin.of(options.build(),  operations, JwtAuthentication::new, JwtAuthentication::new);
+    return SpringVaultLogin.of(
+        options.build(), operations, JwtAuthentication::new, JwtAuthentication::new);
   }
 
   private ClientAuthentication kubernetes(RestOperations operations) {
@@ -249,7 +260,9 @@ public final class VaultLogin implements Function<RestOperations, ClientAuthenti
                         "service account token")
                     ::get)
             .build(),
-         operations, KubernetesAuthentication::new, KubernetesAuthentication::new);
+        operations,
+        KubernetesAuthentication::new,
+        KubernetesAuthentication::new);
   }
 
   private ClientAuthentication userpass(RestOperations operations) {
@@ -263,6 +276,8 @@ public final class VaultLogin implements Function<RestOperations, ClientAuthenti
             .username(required.value("userpass.username", userpass.username(), "the username"))
             .password(password)
             .build(),
-         operations, UsernamePasswordAuthentication::new, UsernamePasswordAuthentication::new);
+        operations,
+        UsernamePasswordAuthentication::new,
+        UsernamePasswordAuthentication::new);
   }
 }

@@ -77,7 +77,10 @@ final class VaultPlatformLogin implements Function<RestOperations, ClientAuthent
         .as(nonce -> Nonce.provided(nonce.toCharArray()))
         .to(options::nonce);
     return SpringVaultLogin.of(
-        options.build(),  operations, (it, vault) -> new AwsEc2Authentication(it, vault, metadataRequests()), (it, vault) -> new AwsEc2Authentication(it, vault, RestClient.create(metadataRequests())));
+        options.build(),
+        operations,
+        (it, vault) -> new AwsEc2Authentication(it, vault, metadataRequests()),
+        (it, vault) -> new AwsEc2Authentication(it, vault, RestClient.create(metadataRequests())));
   }
 
   private ClientAuthentication iam(RestOperations operations) {
@@ -94,7 +97,10 @@ final class VaultPlatformLogin implements Function<RestOperations, ClientAuthent
             .instanceMetadataUri(azure.metadataService())
             .identityTokenServiceUri(azure.identityTokenService())
             .build(),
-         operations, (it, vault) -> new AzureMsiAuthentication(it, vault, metadataRequests()), (it, vault) -> new AzureMsiAuthentication(it, vault, RestClient.create(metadataRequests())));
+        operations,
+        (it, vault) -> new AzureMsiAuthentication(it, vault, metadataRequests()),
+        (it, vault) ->
+            new AzureMsiAuthentication(it, vault, RestClient.create(metadataRequests())));
   }
 
   private ClientAuthentication computeEngine(RestOperations operations) {
@@ -105,7 +111,10 @@ final class VaultPlatformLogin implements Function<RestOperations, ClientAuthent
             .role(role("gcp-gce.role", gce.role()))
             .serviceAccount(gce.serviceAccount())
             .build(),
-         operations, (it, vault) -> new GcpComputeAuthentication(it, vault, metadataRequests()), (it, vault) -> new GcpComputeAuthentication(it, vault, RestClient.create(metadataRequests())));
+        operations,
+        (it, vault) -> new GcpComputeAuthentication(it, vault, metadataRequests()),
+        (it, vault) ->
+            new GcpComputeAuthentication(it, vault, RestClient.create(metadataRequests())));
   }
 
   private ClientAuthentication serviceAccount(RestOperations operations) {
@@ -122,7 +131,8 @@ final class VaultPlatformLogin implements Function<RestOperations, ClientAuthent
     options.instanceCertificate(
         instanceFile("pcf.instance-certificate", pcf.instanceCertificate(), "CF_INSTANCE_CERT"));
     options.instanceKey(instanceFile("pcf.instance-key", pcf.instanceKey(), "CF_INSTANCE_KEY"));
-    return SpringVaultLogin.of(options.build(),  operations, PcfAuthentication::new, PcfAuthentication::new);
+    return SpringVaultLogin.of(
+        options.build(), operations, PcfAuthentication::new, PcfAuthentication::new);
   }
 
   private ResourceCredentialSupplier instanceFile(

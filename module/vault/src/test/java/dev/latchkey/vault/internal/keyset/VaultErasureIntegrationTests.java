@@ -87,9 +87,15 @@ final class VaultErasureIntegrationTests {
         VaultInstance instance = instance(server.token(server.policy(applicationPolicy())))) {
       scheduleFirstKey(owner);
       List<String> oldVersions = wrappedVersions();
+      List<String> announced =
+          instance.rotator().erasureSteps().stream()
+              .flatMap(step -> step.commands().stream())
+              .map(command -> command.replace("VERSIONS", "1,2,3,4").replace("VERSION", "2"))
+              .toList();
 
       destroy(instance, false);
       OpenDestruction open = open(instance);
+      assertThat(open.commands()).isEqualTo(announced.subList(0, 1));
       assertThat(open.commands()).containsExactly("vault write -f " + transitKey + "/rotate");
       assertThat(firstKey(instance).state()).isEqualTo(KeyState.DESTROY_SCHEDULED);
       assertThat(firstKey(instance).destruction().by()).isEqualTo("alice");
@@ -98,6 +104,7 @@ final class VaultErasureIntegrationTests {
       destroy(instance, false);
       open = open(instance);
       assertThat(open.commands())
+          .isEqualTo(announced.subList(1, announced.size()))
           .containsExactly(
               "vault kv destroy -mount=%s -versions=1,2,3,4 %s".formatted(mount, document),
               "vault write %s/config min_decryption_version=2 min_encryption_version=2"
