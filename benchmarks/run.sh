@@ -9,6 +9,7 @@
 #   benchmarks/run.sh re-encryption [rows [times]]
 #   benchmarks/run.sh re-encryption-of-text [rows [times]]
 #   benchmarks/run.sh rotations [JMH options]
+#   benchmarks/run.sh searches [rows [rounds]]
 #   benchmarks/run.sh signatures [rounds]
 #   benchmarks/run.sh start-up [rounds [paths [latency]]]
 set -eu
@@ -38,9 +39,12 @@ case $what in
     main=dev.latchkey.benchmarks.Calls
     set -- CallBenchmark -bm thrpt,sample -p size=16,256,4096 \
       -p through=tink,delegate,injected,rotating "$@" ;;
+  searches)
+    module=benchmarks/entities
+    main=dev.latchkey.benchmarks.entities.Searching ;;
   signatures) main=dev.latchkey.benchmarks.Signatures ;;
   start-up) main=dev.latchkey.benchmarks.StartUp ;;
-  *) sed -n '2,13s/^# \{0,1\}//p' "$0" >&2; exit 2 ;;
+  *) sed -n '2,14s/^# \{0,1\}//p' "$0" >&2; exit 2 ;;
 esac
 
 mvn -q -f "$root/pom.xml" -pl "$module" -am -DskipTests $profile \

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import dev.latchkey.fields.FieldCipherAutoConfiguration;
+import dev.latchkey.fields.annotation.BlindIndex;
 import dev.latchkey.fields.annotation.Encrypted;
 import dev.latchkey.reencryption.ReencryptionSource;
 import java.util.List;
@@ -165,6 +166,15 @@ class IgnoredAnnotationTests {
                   .anyMatch(it -> it.what().equalsIgnoreCase("rows of \"node\".\"iban\""));
               assertThat(output).containsOnlyOnce("@Encrypted has no effect on Node.draft");
             });
+  }
+
+  record Indexed(
+      @Id Long id,
+      @Encrypted(value = "customers", index = @BlindIndex(keyset = "index")) String mail) {}
+
+  @Test
+  void failsStartupWhenAnAttributeHasAnIndex() {
+    failsWith("which Spring Data JDBC does not support", knowing(application, Indexed.class));
   }
 
   record Plain(@Id Long id, String body) {}

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds rows by an encrypted attribute: a column of its own contains a value that is equal for
- * equal plaintext. Queries of JPA use it by themselves. For SQL of your own, inject it for a keyset
+ * equal plaintext. Queries of JPA use it automatically. For SQL of your own, inject it for a keyset
  * such as HMAC_SHA256_PRF.
  *
  * <pre class="code">

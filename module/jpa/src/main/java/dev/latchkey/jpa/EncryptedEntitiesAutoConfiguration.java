@@ -15,6 +15,7 @@ import dev.latchkey.jpa.query.internal.GuardedTranslatorFactory;
 import dev.latchkey.key.rotation.RotationEvent;
 import dev.latchkey.reencryption.ReencryptionRegistry;
 import dev.latchkey.reencryption.ReencryptionSource;
+import dev.latchkey.reencryption.internal.UnfinishedRows;
 import jakarta.persistence.EntityManagerFactory;
 import org.hibernate.cfg.QuerySettings;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -47,6 +48,7 @@ public final class EncryptedEntitiesAutoConfiguration {
   EncryptedEntitiesAutoConfiguration(
       ListableBeanFactory beans,
       ObjectProvider<ReencryptionRegistry> registry,
+      ObjectProvider<UnfinishedRows> unfinished,
       WriteChecks checks) {
     this.factories =
         new EncryptedFactories(
@@ -55,7 +57,8 @@ public final class EncryptedEntitiesAutoConfiguration {
                     .getBeansOfType(EntityManagerFactory.class, false, true)
                     .values()
                     .forEach(EntityManagerFactory::getProperties),
-            new KnownColumns(late -> registry.ifAvailable(it -> it.register(late)), () -> checks));
+            new KnownColumns(late -> registry.ifAvailable(it -> it.register(late)), () -> checks),
+            (table, column) -> unfinished.stream().mapToLong(each -> each.in(table, column)).sum());
   }
 
   /** Each session factory gets its own, since it has its own entities. */

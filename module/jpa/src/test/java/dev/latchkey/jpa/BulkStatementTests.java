@@ -118,15 +118,13 @@ class BulkStatementTests {
                   "delete from Party p where treat(p as Firm).mail <> ?1",
                   "update Firm set city = 'Oslo' where mail <> ?1",
                   "update Party p join Firm f on f.mail <> ?1 set p.city = 'Oslo'",
-                  "update Firm set mail = 'b@example.com'",
-                  "update Firm set mail = lower(?1)",
-                  "update Firm set vat = ?1",
-                  "update Firm set vat = null",
                   "update Firm set iban = ?1",
+                  "update Firm set mail = concat(city, ?1)",
+                  "update Firm set vat = city",
                   "update Firm set city = mail",
                   "insert into Firm (id, mail) values (2, ?1)",
                   "insert into Party (id, city) select 2, mail from Firm",
-                  "insert into Firm (id) values (1) on conflict (id) do update set mail = 'b'",
+                  "insert into Firm (id) values (1) on conflict (id) do update set mail = city",
                   "select f from Firm f join f.branches b where key(b) = ?1",
                   "select f from Firm f join f.branches b order by index(b)",
                   "select f from Firm f where f.branches[?1].id = 2",
@@ -176,18 +174,14 @@ class BulkStatementTests {
   }
 
   @Test
-  void refusesAParameterThatWouldAlsoBeComparedAsACiphertext() {
+  void comparesThePlaintextOfAParameterThatItAlsoAssigns() {
     withFirm(
-        application ->
-            assertThat(
-                    refusal(
-                        () ->
-                            execute(
-                                "update Firm set mail = ?1 where note = ?1",
-                                "b@example.com",
-                                application)))
-                .hasMessageContaining(
-                    "Firm.mail is encrypted: a statement needs a parameter of its own"));
+        application -> {
+          execute("update Firm set mail = ?1 where note = ?1", "b@example.com", application);
+
+          assertThat(application.find(Firm.class, 1L).mail).isEqualTo("b@example.com");
+          assertThat(stored(application)).startsWith("lk:");
+        });
   }
 
   @Test
@@ -217,8 +211,12 @@ class BulkStatementTests {
           application.save(new Firm());
 
           execute("update Firm set city = ?1", "Oslo", application);
+          execute("update Firm set vat = 'V-2' where vat = ?1", "V-1", application);
+          execute("update Firm set mail = ?1 where vat = 'V-2'", "b@example.com", application);
 
-          assertThat(application.find(Firm.class, 1L).city).isEqualTo("Oslo");
+          assertThat(application.find(Firm.class, 1L))
+              .extracting(firm -> firm.city, firm -> firm.vat, firm -> firm.mail)
+              .containsExactly("Oslo", "V-2", "b@example.com");
         });
   }
 

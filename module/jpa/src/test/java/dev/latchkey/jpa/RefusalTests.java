@@ -387,15 +387,6 @@ class RefusalTests {
   }
 
   @Test
-  void failsStartupWhenQueriesAreCached() {
-    Entities.with(Plain.class)
-        .withPropertyValues(
-            "spring.jpa.properties.hibernate.cache.use_query_cache=true",
-            "spring.jpa.properties.hibernate.cache.region.factory_class=jcache")
-        .run(context -> assertRefused(context, "the query cache is enabled"));
-  }
-
-  @Test
   void failsStartupWhenTheColumnWasMadeForPlaintext() {
     Entities.with(Plain.class)
         .withPropertyValues(

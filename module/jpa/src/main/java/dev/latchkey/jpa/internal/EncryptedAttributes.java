@@ -6,12 +6,16 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.BlindIndexes;
 import dev.latchkey.fields.internal.EncryptedType;
 import dev.latchkey.fields.internal.EncryptedTypes;
+import dev.latchkey.fields.table.internal.TableColumn;
 import dev.latchkey.fields.value.internal.ColumnCiphers;
 import dev.latchkey.jpa.column.internal.BulkWrites;
+import dev.latchkey.jpa.column.internal.ColumnNames;
+import dev.latchkey.jpa.index.internal.UnindexedRows;
 import jakarta.persistence.EntityManagerFactory;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
@@ -42,6 +46,8 @@ public final class EncryptedAttributes implements EncryptedTypes {
   private final BulkWrites bulk = new BulkWrites();
   private final Map<Member, EncryptedAttribute> shown = new HashMap<>();
   private final Set<String> refusedInQueries = ConcurrentHashMap.newKeySet();
+  private final UnindexedRows unindexed;
+  private ColumnNames names = new ColumnNames(List.of());
   private @Nullable LatchkeyException refusal;
   private @Nullable Writes writes;
 
@@ -52,6 +58,7 @@ public final class EncryptedAttributes implements EncryptedTypes {
     this.ciphers = ciphers;
     this.indexes = indexes;
     this.factories = factories;
+    this.unindexed = new UnindexedRows(factories.unfinished());
   }
 
   @Override
@@ -114,6 +121,20 @@ public final class EncryptedAttributes implements EncryptedTypes {
 
   public BulkWrites bulk() {
     return bulk;
+  }
+
+  /** Notes the columns from which entities are read. */
+  void readFrom(List<TableColumn> readable, boolean isPerTenant) {
+    names = new ColumnNames(readable);
+    unindexed.watch(readable, isPerTenant);
+  }
+
+  public ColumnNames names() {
+    return names;
+  }
+
+  public UnindexedRows unindexed() {
+    return unindexed;
   }
 
   /** Notes an attribute without the annotation that reads the column of an encrypted one. */

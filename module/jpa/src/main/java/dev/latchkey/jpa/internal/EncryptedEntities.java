@@ -2,6 +2,7 @@ package dev.latchkey.jpa.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.jpa.column.internal.Leaves;
+import dev.latchkey.jpa.index.internal.IndexChecks;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -53,19 +54,14 @@ public final class EncryptedEntities implements Integrator {
                   entity.getProperties(), null, new RowColumns(metadata, entity), shared, rows);
             });
     new HiddenAnnotations(ignored.open()).register(factory);
+    metadata.collectTableMappings().forEach(IndexMapping::moveConstraints);
     MappedTables mapped = new MappedTables(metadata, factory);
     if (mapped.readable().isEmpty()) {
       return;
     }
-    if (factory.getSessionFactoryOptions().isQueryCacheEnabled()) {
-      throw EncryptedAttribute.refused(
-          mapped.readable().get(0).declared().attribute(),
-          "the query cache is enabled (hibernate.cache.use_query_cache)");
-    }
     SqlFragments.check(metadata, attributes);
     Collection<Table> tables = metadata.collectTableMappings();
     tables.forEach(table -> table.getForeignKeyCollection().forEach(EncryptedEntities::check));
-    tables.forEach(IndexMapping::moveConstraints);
     tables.stream().filter(Table::isPhysicalTable).forEach(EncryptedEntities::check);
     GeneratedColumns.makeRoom(tables, factory.getJdbcServices().getDialect());
     register(metadata, mapped, rows, attributes, factory);
@@ -97,8 +93,10 @@ public final class EncryptedEntities implements Integrator {
       List<String> names = encrypted(entity.getPropertyClosure()).map(String::valueOf).toList();
       attributes.bulk().add(entity.getEntityName(), names, watched.writtenBy(entity));
     }
+    attributes.readFrom(mapped.readable(), FactoryDataSource.isPerTenant(factory));
+    IndexChecks indexes = new IndexChecks(mapped.indexed(), attributes.unindexed());
     EncryptedFactory encrypted =
-        new EncryptedFactory(factory, mapped.stored(), mapped.readable(), watched.all());
+        new EncryptedFactory(factory, mapped.stored(), mapped.readable(), watched.all(), indexes);
     encrypted.checkAbsentKeysets();
     new WrittenRows(metadata, watched, sessions).register(listeners);
     if (ActionGrouping.interpret(factory.getProperties()).databaseAction() == Action.VALIDATE) {

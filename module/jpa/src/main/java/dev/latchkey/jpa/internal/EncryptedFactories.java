@@ -5,6 +5,7 @@ import dev.latchkey.fields.table.internal.WriteChecks;
 import dev.latchkey.reencryption.Reencryption;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.ToLongBiFunction;
 
 /**
  * The session factories that encrypt attributes. Each adds itself, so that whatever encrypts is
@@ -15,15 +16,23 @@ public final class EncryptedFactories {
   private final List<EncryptedFactory> factories = new CopyOnWriteArrayList<>();
   private final Runnable awaitBeans;
   private final KnownColumns columns;
+  private final ToLongBiFunction<String, String> unfinished;
 
   /**
    * Creates an empty list.
    *
    * @param awaitBeans creates the factories that are lazy, and awaits those in the background
+   * @param unfinished how many rows of a table and column the last complete run had to leave
    */
-  public EncryptedFactories(Runnable awaitBeans, KnownColumns columns) {
+  public EncryptedFactories(
+      Runnable awaitBeans, KnownColumns columns, ToLongBiFunction<String, String> unfinished) {
     this.awaitBeans = awaitBeans;
     this.columns = columns;
+    this.unfinished = unfinished;
+  }
+
+  ToLongBiFunction<String, String> unfinished() {
+    return unfinished;
   }
 
   WriteChecks checks() {
@@ -48,7 +57,7 @@ public final class EncryptedFactories {
     factories.forEach(EncryptedFactory::checkRows);
   }
 
-  /** Empties the second-level caches of what is encrypted with a keyset. */
+  /** Empties the caches of entities and plans that depend on the keys of a keyset. */
   public void evict(String keyset) {
     factories.stream().filter(each -> each.factory().isOpen()).forEach(each -> each.evict(keyset));
   }

@@ -1,9 +1,11 @@
 package dev.latchkey.jpa.internal;
 
+import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.table.internal.ColumnChecks;
 import dev.latchkey.fields.table.internal.ForeignRows;
 import dev.latchkey.fields.table.internal.TableColumn;
 import dev.latchkey.fields.table.internal.WatchedColumn;
+import dev.latchkey.jpa.index.internal.IndexChecks;
 import java.util.List;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.tool.schema.Action;
@@ -20,10 +22,24 @@ record EncryptedFactory(
     SessionFactoryImplementor factory,
     List<TableColumn> stored,
     List<TableColumn> readable,
-    List<WatchedColumn> watched) {
+    List<WatchedColumn> watched,
+    IndexChecks indexes) {
 
+  /** Fails once, with the statements for the encrypted columns and for those of their indexes. */
   void checkDefinitions() {
-    ColumnChecks.checkDefinitions(watched, FactoryDataSource.of(factory));
+    LatchkeyException missing = indexes.missingColumns(FactoryDataSource.of(factory));
+    try {
+      ColumnChecks.checkDefinitions(watched, FactoryDataSource.of(factory));
+    } catch (LatchkeyException ex) {
+      throw missing == null
+          ? ex
+          : new LatchkeyException(
+              "%s%n%s".formatted(ex.getMessage(), missing.getMessage()),
+              "%s%n%n%s".formatted(ex.action(), missing.action()));
+    }
+    if (missing != null) {
+      throw missing;
+    }
   }
 
   /** Before anything uses a key. Rows that Hibernate is about to drop need none. */
@@ -36,14 +52,21 @@ record EncryptedFactory(
 
   void checkRows() {
     ColumnChecks.checkRows(readable, FactoryDataSource.of(factory));
+    indexes.warn(FactoryDataSource.of(factory));
   }
 
   /**
    * Empties the second-level cache of entities that are encrypted with a keyset. It contains
    * ciphertexts of the key that was active when they were cached, perhaps for longer than the key
-   * decrypts.
+   * decrypts. Also empties the cache of plans if the keyset computes indexes: the plan of a search
+   * has a placeholder for each key.
    */
   void evict(String keyset) {
+    if (readable.stream()
+        .map(TableColumn::index)
+        .anyMatch(each -> each != null && each.index().keyset().equals(keyset))) {
+      factory.getQueryEngine().getInterpretationCache().close(); // only empties it
+    }
     factory
         .getMappingMetamodel()
         .forEachEntityDescriptor(

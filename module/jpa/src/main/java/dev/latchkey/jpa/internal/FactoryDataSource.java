@@ -29,16 +29,21 @@ class FactoryDataSource extends AbstractDataSource {
 
   /** The application's own data source if there is one, since it may route. */
   static DataSource of(SessionFactoryImplementor factory) {
-    SessionFactoryOptions options = factory.getSessionFactoryOptions();
-    if (options.isMultiTenancyEnabled()
-        || options.getTenantSchemaMapper() != null
-        || options.getTenantCredentialsMapper() != null) {
+    if (isPerTenant(factory)) {
       return new OfTenants(factory);
     }
     ConnectionProvider provider = factory.getServiceRegistry().getService(ConnectionProvider.class);
     return provider != null && provider.isUnwrappableAs(DataSource.class)
         ? provider.unwrap(DataSource.class)
         : new FactoryDataSource(factory);
+  }
+
+  /** Whether each tenant has a database, a schema or a user of its own. */
+  static boolean isPerTenant(SessionFactoryImplementor factory) {
+    SessionFactoryOptions options = factory.getSessionFactoryOptions();
+    return options.isMultiTenancyEnabled()
+        || options.getTenantSchemaMapper() != null
+        || options.getTenantCredentialsMapper() != null;
   }
 
   @Override

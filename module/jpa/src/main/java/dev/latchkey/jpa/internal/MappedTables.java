@@ -1,12 +1,17 @@
 package dev.latchkey.jpa.internal;
 
 import dev.latchkey.fields.BlindIndex;
+import dev.latchkey.fields.annotation.Normalization;
 import dev.latchkey.fields.table.internal.TableColumn;
+import dev.latchkey.fields.value.internal.StoredForm;
+import dev.latchkey.jpa.index.internal.IndexChecks.Indexed;
+import dev.latchkey.jpa.index.internal.IndexConstraints;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.hibernate.boot.Metadata;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
@@ -20,8 +25,12 @@ import org.hibernate.type.BasicType;
 /** The encrypted columns in the tables of a session factory, as SQL names them. */
 final class MappedTables {
 
+  private static final Set<Normalization> CASE_SENSITIVE =
+      Set.of(Normalization.NONE, Normalization.UNICODE);
+
   private final SessionFactoryImplementor factory;
   private final Map<Table, List<TableColumn>> stored = new LinkedHashMap<>();
+  private final List<Indexed> indexed = new ArrayList<>();
   private final List<TableColumn> selected = new ArrayList<>();
 
   MappedTables(Metadata metadata, SessionFactoryImplementor factory) {
@@ -63,6 +72,11 @@ final class MappedTables {
     return Stream.concat(stored().stream(), selected.stream()).toList();
   }
 
+  /** Those that have a blind index. */
+  List<Indexed> indexed() {
+    return List.copyOf(indexed);
+  }
+
   /** The columns to which an entity is written, with those of its history. */
   List<TableColumn> writtenBy(PersistentClass entity) {
     List<Table> tables = new ArrayList<>();
@@ -89,7 +103,17 @@ final class MappedTables {
     for (Column column : table.getColumns()) {
       EncryptedAttribute attribute = EncryptedAttributes.find(column.getValue());
       if (attribute != null) {
-        columns.add(column(attribute, table, name, column, isWritten));
+        TableColumn mapped = column(attribute, table, name, column, isWritten);
+        columns.add(mapped);
+        if (mapped.index() != null) {
+          indexed.add(
+              new Indexed(
+                  mapped,
+                  IndexConstraints.isUnique(table, table.getColumn(attribute.indexColumn())),
+                  String.class.equals(attribute.returnedClass())
+                      && mapped.form() == StoredForm.TEXT
+                      && CASE_SENSITIVE.contains(attribute.annotation().index().normalization())));
+        }
       }
     }
     return columns;

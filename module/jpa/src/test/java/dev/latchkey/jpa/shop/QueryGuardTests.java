@@ -49,6 +49,9 @@ public class QueryGuardTests {
         "select c.home from Customer c",
         "select c.home.street from Customer c where c.home.city = 'Rome'",
         "select distinct c from Customer c",
+        "select distinct c.id, c.iban, c.home from Customer c",
+        "select c.iban, count(*) from Customer c group by c.id, c.iban",
+        "select count(c.iban) from Customer c",
         "select c from Customer c where c.id = (select max(d.id) from Customer d)"
       })
   void allowsToSelect(String query) {
@@ -71,7 +74,10 @@ public class QueryGuardTests {
         "select c.iban as x, count(c) from Customer c group by x",
         "select count(c) from Customer c group by c.born",
         "select distinct c.iban from Customer c",
-        "select count(c.iban) from Customer c",
+        "select count(distinct c.iban) from Customer c",
+        "select distinct c.name, c.iban from Customer c",
+        "select distinct c.id, d.iban from Customer c, Customer d",
+        "select c.iban from Customer c, Customer d group by d.id, c.iban",
         "select upper(c.iban) from Customer c",
         "select c.iban || '' from Customer c",
         "select coalesce(c.iban, '') from Customer c",
@@ -90,7 +96,7 @@ public class QueryGuardTests {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "update Customer c set c.iban = 'DE03'",
+        "update Customer c set c.iban = c.name",
         "update Customer c set c.name = c.iban",
         "update Customer c set c.name = 'Bob' where c.iban = 'DE02'",
         "delete from Customer c where c.iban = 'DE02'",

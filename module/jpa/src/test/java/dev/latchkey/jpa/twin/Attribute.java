@@ -92,8 +92,16 @@ record Attribute(
         extra);
   }
 
-  /** A name that Hibernate sorts before that of the attribute, or after it. */
+  /** Whether an attribute maps its index. Otherwise the index is hidden, if there is one. */
+  boolean hasIndexAttribute() {
+    return isIndexed && (name.charAt(1) + kind.name().length()) % 3 == 0;
+  }
+
+  /** The column of the index. Hibernate sorts an attribute for it before the value, or after it. */
   String index() {
+    if (!hasIndexAttribute()) {
+      return name + "_index";
+    }
     return name.charAt(1) % 2 == 0 ? name + "x" : "a" + name;
   }
 

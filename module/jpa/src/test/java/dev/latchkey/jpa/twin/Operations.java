@@ -59,6 +59,7 @@ final class Operations {
       case 5, 6 -> statements.search();
       case 7, 8, 9 -> statements.executeBulk();
       case 10 -> statements.selectObjects();
+      case 11, 12, 13 -> new Searches(side, random).perform();
       default -> side.factory.inTransaction(session -> work(session, obtain(session)));
     }
   }

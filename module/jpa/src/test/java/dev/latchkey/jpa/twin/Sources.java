@@ -190,7 +190,7 @@ record Sources(Model model, boolean isEncrypted, String text) {
   }
 
   private boolean hasIndex(Attribute attribute) {
-    return isEncrypted && attribute.isIndexed();
+    return isEncrypted && attribute.hasIndexAttribute();
   }
 
   private static String encrypted(Attribute attribute) {
@@ -199,7 +199,7 @@ record Sources(Model model, boolean isEncrypted, String text) {
             attribute.bindTo(),
             attribute.isIndexed()
                 ? ", index = @BlindIndex(attribute = \"%s\", keyset = \"index\")"
-                    .formatted(attribute.index())
+                    .formatted(attribute.hasIndexAttribute() ? attribute.index() : "")
                 : "");
   }
 

@@ -49,7 +49,7 @@ record Statements(Side side, Random random, String entity, long serial) {
     side.factory.inSession(
         session -> {
           List<?> found =
-              side.isEncrypted && attribute.isIndexed()
+              side.isEncrypted && attribute.hasIndexAttribute()
                   ? session
                       .createSelectionQuery(
                           query.formatted(
@@ -91,7 +91,13 @@ record Statements(Side side, Random random, String entity, long serial) {
         || (statement.startsWith("insert") && side.model.shape().id() != Model.Id.NUMBER)) {
       return; // not valid for the plain twin
     }
-    side.mayBeRefused = !statement.contains("'Oslo'") && !statement.contains("'Bern'");
+    boolean assigns = statement.contains("set e.%2$s");
+    boolean searches = statement.contains("where e.%2$s") && statement.contains("?1");
+    side.mayBeRefused =
+        !statement.contains("'Oslo'")
+            && !statement.contains("'Bern'")
+            && !(assigns && attribute.bindTo().isEmpty())
+            && !(searches && Searches.supports(attribute));
     String query =
         statement.formatted(entity, attribute.path(), serial, 1000 + random.nextInt(1 << 20));
     Object value = side.value(attribute, random);

@@ -2,6 +2,7 @@ package dev.latchkey.samples.fields;
 
 import dev.latchkey.fields.annotation.BlindIndex;
 import dev.latchkey.fields.annotation.Encrypted;
+import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import java.util.UUID;
@@ -15,12 +16,9 @@ class Customer {
   @Encrypted(value = "customers", bindTo = "id")
   @Nullable String iban;
 
-  @Encrypted(
-      value = "customers",
-      index = @BlindIndex(attribute = "emailIndex", keyset = "customers-index"))
+  @Column(unique = true)
+  @Encrypted(value = "customers", index = @BlindIndex(keyset = "customers-index"))
   @Nullable String email;
-
-  byte @Nullable [] emailIndex;
 
   Customer() {}
 

@@ -1,11 +1,10 @@
 package dev.latchkey.samples.fields;
 
-import java.util.Collection;
-import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.springframework.data.jpa.repository.JpaRepository;
 
 interface Customers extends JpaRepository<Customer, UUID> {
 
-  List<Customer> findByEmailIndexIn(Collection<byte[]> index);
+  Optional<Customer> findByEmail(String email);
 }

@@ -1,7 +1,5 @@
 package dev.latchkey.samples.fields;
 
-import dev.latchkey.annotation.RotatingKey;
-import dev.latchkey.fields.BlindIndex;
 import org.springframework.boot.CommandLineRunner;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
@@ -17,15 +15,14 @@ public class FieldsApplication {
   }
 
   @Bean
-  CommandLineRunner demo(
-      Customers customers, @RotatingKey("customers-index") BlindIndex emails, JdbcClient jdbc) {
+  CommandLineRunner demo(Customers customers, JdbcClient jdbc) {
     return args -> {
       customers.save(new Customer("alice@example.com", "DE02120300000000202051"));
       System.out.println(
           "The database contains " + jdbc.sql("select * from customer").query().listOfRows());
       customers
-          .findByEmailIndexIn(emails.of("alice@example.com"))
-          .forEach(found -> System.out.println("Found " + found.email + " with " + found.iban));
+          .findByEmail("alice@example.com")
+          .ifPresent(found -> System.out.println("Found " + found.email + " with " + found.iban));
     };
   }
 }

@@ -26,10 +26,10 @@ public record IndexColumn(String table, String value, String name) {
         && LiveColumn.find(connection, table, value).isPresent();
   }
 
-  /** Whether a unique constraint or index contains the column. */
-  public boolean isUnique(Connection connection) throws SQLException {
+  /** Whether the column exists, and no unique constraint or index contains it. */
+  public boolean admitsDuplicates(Connection connection) throws SQLException {
     LiveColumn live = LiveColumn.find(connection, table, name).orElse(null);
-    return live != null && live.entry().isUnique();
+    return live != null && !live.entry().isUnique();
   }
 
   /** Whether the database finds the text of the encrypted column in any case. */

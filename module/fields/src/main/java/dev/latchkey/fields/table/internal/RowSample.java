@@ -86,7 +86,7 @@ final class RowSample {
     if (index != null && first.indexedWithUnknownKeys > 0) {
       logger.warn(
           "{} of {} sampled rows of {} have a blind index of a key that keyset {} does not have. A"
-              + " search misses them, and a unique constraint accepts their values again. Send"
+              + " search cannot find them, and a unique constraint accepts their values again. Send"
               + " \"reencrypt\" to that keyset",
           first.indexedWithUnknownKeys,
           first.read,
@@ -95,7 +95,7 @@ final class RowSample {
     }
     if (index != null && first.unindexed > 0 && !column.declared().cipher().writesPlaintext()) {
       logger.warn(
-          "{} of {} sampled rows of {} have no blind index yet. A search misses them, and a unique"
+          "{} of {} sampled rows of {} have no blind index yet, so a unique"
               + " constraint on the index does not see them. Send \"reencrypt\" to keyset {}",
           first.unindexed,
           first.read,

@@ -1,6 +1,8 @@
 package dev.latchkey.jpa.query.internal;
 
 import dev.latchkey.fields.annotation.Encrypted;
+import dev.latchkey.fields.table.internal.DeclaredColumn;
+import dev.latchkey.jpa.search.internal.Searchable;
 import java.lang.reflect.AnnotatedElement;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -19,8 +21,9 @@ import org.springframework.data.repository.query.parser.PartTree;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Warns at startup of repository methods whose names compare an encrypted attribute. {@link
- * QueryGuard} refuses them only when they are called, and an application may never call them.
+ * Warns at startup of repository methods whose names use an encrypted attribute in a way that no
+ * index serves. {@link QueryGuard} refuses them only when they are called, and an application may
+ * never call them.
  */
 public final class DerivedQueries
     implements BeanPostProcessor, QueryCreationListener<PartTreeJpaQuery> {
@@ -41,26 +44,44 @@ public final class DerivedQueries
     Class<?> entity = method.getEntityInformation().getJavaType();
     PartTree tree = new PartTree(method.getName(), entity);
     Stream.concat(
-            tree.getParts().stream()
-                .filter(
-                    part ->
-                        part.getType() != Part.Type.IS_NULL
-                            && part.getType() != Part.Type.IS_NOT_NULL)
-                .map(Part::getProperty),
+            tree.getParts().stream().filter(part -> !works(part)).map(Part::getProperty),
             tree.getSort().stream().flatMap(order -> path(order.getProperty(), entity)))
         .map(PropertyPath::getLeafProperty)
-        .filter(DerivedQueries::isEncrypted)
+        .filter(attribute -> annotation(attribute).isPresent())
         .findFirst()
         .ifPresent(
             attribute ->
                 logger.warn(
                     "The repository method {} of {} will fail: {}.{} is encrypted, so queries"
-                        + " cannot compare or sort it. To search for equal values, add a"
-                        + " @BlindIndex and search by its attribute",
+                        + " can only search it for equal values. That needs index ="
+                        + " @BlindIndex(...), with CASE_FOLD to ignore case",
                     method.getName(),
                     entity.getSimpleName(),
                     attribute.getOwningType().getType().getSimpleName(),
                     attribute.getSegment()));
+  }
+
+  /** Whether a condition tests for null, or is a search that the index of its attribute serves. */
+  private static boolean works(Part part) {
+    PropertyPath attribute = part.getProperty().getLeafProperty();
+    boolean ignoresCase =
+        part.shouldIgnoreCase() != Part.IgnoreCaseType.NEVER && attribute.getType() == String.class;
+    return switch (part.getType()) {
+      case IS_NULL, IS_NOT_NULL -> true;
+      case SIMPLE_PROPERTY, NEGATING_SIMPLE_PROPERTY, IN, NOT_IN, TRUE, FALSE ->
+          annotation(attribute)
+              .filter(DeclaredColumn::hasIndex)
+              .filter(
+                  each ->
+                      Searchable.obstacle(
+                              attribute.getSegment(),
+                              attribute.getTypeInformation().getType(),
+                              each.index(),
+                              ignoresCase)
+                          .isEmpty())
+              .isPresent();
+      default -> false;
+    };
   }
 
   /** Spring Data cannot parse every path that it prints, such as one with an underscore. */
@@ -72,7 +93,7 @@ public final class DerivedQueries
     }
   }
 
-  private static boolean isEncrypted(PropertyPath attribute) {
+  private static Optional<Encrypted> annotation(PropertyPath attribute) {
     Class<?> owner = attribute.getOwningType().getType();
     Optional<AnnotatedElement> getter =
         Optional.ofNullable(BeanUtils.getPropertyDescriptor(owner, attribute.getSegment()))
@@ -80,6 +101,7 @@ public final class DerivedQueries
     return Stream.concat(
             Stream.ofNullable(ReflectionUtils.findField(owner, attribute.getSegment())),
             getter.stream())
-        .anyMatch(each -> each.isAnnotationPresent(Encrypted.class));
+        .flatMap(each -> Stream.ofNullable(each.getAnnotation(Encrypted.class)))
+        .findFirst();
   }
 }

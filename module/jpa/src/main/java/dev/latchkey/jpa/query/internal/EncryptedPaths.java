@@ -1,6 +1,7 @@
 package dev.latchkey.jpa.query.internal;
 
 import dev.latchkey.fields.annotation.Encrypted;
+import dev.latchkey.fields.table.internal.DeclaredColumn;
 import dev.latchkey.jpa.internal.EncryptedAttribute;
 import dev.latchkey.jpa.internal.EncryptedAttributes;
 import jakarta.persistence.MapKey;
@@ -64,6 +65,15 @@ final class EncryptedPaths {
     return Optional.empty();
   }
 
+  /** Whether the embeddable to which a path leads has an index without an attribute. */
+  static boolean containsHiddenIndex(SqmPath<?> path) {
+    return path.getResolvedModel().getPathType() instanceof ManagedDomainType<?> embeddable
+        && attributes(embeddable)
+            .flatMap(EncryptedPaths::leaves)
+            .flatMap(each -> annotation(each).stream())
+            .anyMatch(each -> DeclaredColumn.hasIndex(each) && each.index().attribute().isEmpty());
+  }
+
   /** With {@code @MapKey}, the key of a map is an attribute of its values. */
   private static Optional<Attribute<?, ?>> encryptedKey(MapAttribute<?, ?, ?> map) {
     return map.getJavaMember() instanceof AnnotatedElement member
@@ -77,15 +87,18 @@ final class EncryptedPaths {
   }
 
   private static Optional<Attribute<?, ?>> encrypted(Attribute<?, ?> attribute) {
-    if (annotation(attribute).isPresent() || type(attribute).isPresent()) {
-      return Optional.of(attribute);
-    }
-    if (attribute.getPersistentAttributeType() == Attribute.PersistentAttributeType.EMBEDDED
-        && attribute instanceof SingularAttribute<?, ?> embedded
-        && embedded.getType() instanceof ManagedDomainType<?> type) {
-      return attributes(type).map(EncryptedPaths::encrypted).flatMap(Optional::stream).findFirst();
-    }
-    return Optional.empty();
+    return leaves(attribute)
+        .filter(each -> annotation(each).isPresent() || type(each).isPresent())
+        .findFirst();
+  }
+
+  /** An attribute itself, or those of its embeddable, at any depth. */
+  private static Stream<Attribute<?, ?>> leaves(Attribute<?, ?> attribute) {
+    return attribute.getPersistentAttributeType() == Attribute.PersistentAttributeType.EMBEDDED
+            && attribute instanceof SingularAttribute<?, ?> embedded
+            && embedded.getType() instanceof ManagedDomainType<?> type
+        ? attributes(type).flatMap(EncryptedPaths::leaves)
+        : Stream.of(attribute);
   }
 
   /** An embeddable also has the columns of its subclasses. */

@@ -1,8 +1,9 @@
 package dev.latchkey.jpa.query.internal;
 
 import dev.latchkey.fields.internal.EncryptedTypes;
-import java.util.ArrayList;
-import java.util.List;
+import dev.latchkey.jpa.search.internal.Findings;
+import dev.latchkey.jpa.search.internal.Rewrite;
+import java.util.function.Function;
 import org.hibernate.boot.registry.StandardServiceRegistryBuilder;
 import org.hibernate.engine.jdbc.connections.spi.JdbcConnectionAccess;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
@@ -16,12 +17,13 @@ import org.hibernate.query.sqm.mutation.spi.SqmMultiTableInsertStrategy;
 import org.hibernate.query.sqm.mutation.spi.SqmMultiTableMutationStrategy;
 import org.hibernate.query.sqm.mutation.spi.SqmMultiTableMutationStrategyProvider;
 import org.hibernate.query.sqm.tree.SqmDeleteOrUpdateStatement;
+import org.hibernate.query.sqm.tree.SqmStatement;
 import org.hibernate.query.sqm.tree.insert.SqmInsertStatement;
 import org.hibernate.service.spi.ServiceContributor;
 
 /**
- * Checks a bulk statement with a {@link QueryGuard} before a strategy splits it into statements for
- * several tables. Hibernate passes every other one to {@link GuardedTranslatorFactory}.
+ * Checks and rewrites a bulk statement before a strategy splits it into statements for several
+ * tables. Hibernate passes every other one to {@link GuardedTranslatorFactory}.
  */
 public final class GuardedStrategies implements ServiceContributor {
 
@@ -30,6 +32,19 @@ public final class GuardedStrategies implements ServiceContributor {
     if (services.getSettings().containsKey(EncryptedTypes.SETTING)) {
       services.addService(SqmMultiTableMutationStrategyProvider.class, new Provider());
     }
+  }
+
+  private static <S extends SqmStatement<?>> MultiTableHandlerBuildResult build(
+      S statement,
+      DomainParameterXref parameters,
+      DomainQueryExecutionContext context,
+      Function<S, MultiTableHandlerBuildResult> strategy) {
+    Findings findings = QueryGuard.check(statement, context.getSession().getFactory());
+    if (findings.isEmpty()) {
+      return strategy.apply(statement);
+    }
+    Rewrite rewrite = new Rewrite(findings, parameters, context.getQueryParameterBindings());
+    return rewrite.complete(strategy.apply(rewrite.apply(statement)));
   }
 
   @SuppressWarnings("serial") // Hibernate does not serialize services
@@ -56,15 +71,8 @@ public final class GuardedStrategies implements ServiceContributor {
         SqmDeleteOrUpdateStatement<?> statement,
         DomainParameterXref parameters,
         DomainQueryExecutionContext context) {
-      List<String> assigned = new ArrayList<>();
-      statement.accept(new QueryGuard(context.getSession().getFactory(), assigned));
-      MultiTableHandlerBuildResult built = strategy.buildHandler(statement, parameters, context);
-      return assigned.isEmpty()
-          ? built
-          : new MultiTableHandlerBuildResult(
-              new AssignedParameters(
-                  built.multiTableHandler(), statement.getTarget().getEntityName(), assigned),
-              built.firstJdbcParameterBindings());
+      return build(
+          statement, parameters, context, each -> strategy.buildHandler(each, parameters, context));
     }
 
     @Override
@@ -86,8 +94,8 @@ public final class GuardedStrategies implements ServiceContributor {
         SqmInsertStatement<?> statement,
         DomainParameterXref parameters,
         DomainQueryExecutionContext context) {
-      statement.accept(new QueryGuard(context.getSession().getFactory()));
-      return strategy.buildHandler(statement, parameters, context);
+      return build(
+          statement, parameters, context, each -> strategy.buildHandler(each, parameters, context));
     }
 
     @Override

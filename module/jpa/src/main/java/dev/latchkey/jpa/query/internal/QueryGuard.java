@@ -7,9 +7,12 @@ import static java.util.Objects.requireNonNull;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.annotation.Encrypted;
+import dev.latchkey.fields.table.internal.DeclaredColumn;
 import dev.latchkey.fields.value.internal.StoredForm;
 import dev.latchkey.jpa.internal.EncryptedAttribute;
 import dev.latchkey.jpa.internal.EncryptedAttributes;
+import dev.latchkey.jpa.search.internal.Findings;
+import dev.latchkey.jpa.search.internal.Searchable;
 import jakarta.persistence.metamodel.Attribute;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +21,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.query.sqm.spi.BaseSemanticQueryWalker;
+import org.hibernate.query.sqm.tree.SqmStatement;
 import org.hibernate.query.sqm.tree.SqmVisitableNode;
 import org.hibernate.query.sqm.tree.cte.SqmCteStatement;
 import org.hibernate.query.sqm.tree.delete.SqmDeleteStatement;
@@ -25,6 +29,7 @@ import org.hibernate.query.sqm.tree.domain.SqmBasicValuedSimplePath;
 import org.hibernate.query.sqm.tree.domain.SqmEmbeddedValuedSimplePath;
 import org.hibernate.query.sqm.tree.domain.SqmIndexAggregateFunction;
 import org.hibernate.query.sqm.tree.domain.SqmPath;
+import org.hibernate.query.sqm.tree.expression.SqmAggregateFunction;
 import org.hibernate.query.sqm.tree.expression.SqmAliasedNodeRef;
 import org.hibernate.query.sqm.tree.expression.SqmExpression;
 import org.hibernate.query.sqm.tree.expression.SqmFunction;
@@ -38,6 +43,8 @@ import org.hibernate.query.sqm.tree.insert.SqmInsertSelectStatement;
 import org.hibernate.query.sqm.tree.insert.SqmInsertStatement;
 import org.hibernate.query.sqm.tree.insert.SqmInsertValuesStatement;
 import org.hibernate.query.sqm.tree.insert.SqmValues;
+import org.hibernate.query.sqm.tree.predicate.SqmComparisonPredicate;
+import org.hibernate.query.sqm.tree.predicate.SqmInListPredicate;
 import org.hibernate.query.sqm.tree.predicate.SqmLikePredicate;
 import org.hibernate.query.sqm.tree.predicate.SqmNullnessPredicate;
 import org.hibernate.query.sqm.tree.select.SqmDynamicInstantiation;
@@ -51,13 +58,12 @@ import org.hibernate.query.sqm.tree.select.SqmSubQuery;
 import org.hibernate.query.sqm.tree.update.SqmAssignment;
 import org.hibernate.query.sqm.tree.update.SqmSetClause;
 import org.hibernate.query.sqm.tree.update.SqmUpdateStatement;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Refuses queries that use encrypted attributes for more than selecting them or testing them for
- * null. The database would compare or change ciphertexts, and the result would be wrong.
+ * Finds the searches and assignments of encrypted attributes in a statement, and refuses every
+ * other use in which the database would compare or change ciphertexts. The result would be wrong.
  */
 final class QueryGuard extends BaseSemanticQueryWalker {
 
@@ -69,22 +75,18 @@ final class QueryGuard extends BaseSemanticQueryWalker {
   /** Whether a selected value reaches the caller as it is. */
   private boolean returnsSelection = true;
 
-  private final @Nullable List<String> parameters;
-
+  private final Findings findings = new Findings();
   private final EncryptedAttributes attributes;
 
-  QueryGuard(SessionFactoryImplementor factory) {
-    this(factory, null);
+  private QueryGuard(SessionFactoryImplementor factory) {
+    this.attributes = requireNonNull(EncryptedAttributes.of(factory));
   }
 
-  /**
-   * Creates a guard that lets an update assign parameters.
-   *
-   * @param parameters receives the names of those attributes, for {@link AssignedParameters}
-   */
-  QueryGuard(SessionFactoryImplementor factory, @Nullable List<String> parameters) {
-    this.attributes = requireNonNull(EncryptedAttributes.of(factory));
-    this.parameters = parameters;
+  /** Returns what must be rewritten before the statement is translated. */
+  static Findings check(SqmStatement<?> statement, SessionFactoryImplementor factory) {
+    QueryGuard guard = new QueryGuard(factory);
+    statement.accept(guard);
+    return guard.findings;
   }
 
   @Override
@@ -102,8 +104,11 @@ final class QueryGuard extends BaseSemanticQueryWalker {
             .flatMap(selection -> flatten(selection.getSelectableNode()))
             .toList();
     boolean before = returnsSelection;
-    returnsSelection &= !clause.isDistinct();
-    selections.forEach(this::select);
+    RowIdentity distinct = clause.isDistinct() ? new RowIdentity(selections) : null;
+    for (SqmSelectableNode<?> each : selections) {
+      returnsSelection = before && (distinct == null || distinct.decides(each));
+      select(each);
+    }
     returnsSelection = before;
     return clause;
   }
@@ -186,20 +191,50 @@ final class QueryGuard extends BaseSemanticQueryWalker {
   @Override
   public Object visitSetClause(SqmSetClause clause) {
     Assignments assignments = new Assignments(clause == null ? List.of() : clause.getAssignments());
+    if (assignments.all().stream().anyMatch(Findings::isRewritten)) {
+      return assignments;
+    }
     for (SqmAssignment<?> each : assignments.all()) {
       Assignments.requireNoBinding(each.getTargetPath());
       attributes.bulk().requireNoTrigger(each.getTargetPath().findRoot().getEntityName());
-      Attribute<?, ?> target = encrypted(each.getTargetPath()).orElse(null);
-      Encrypted annotation = target == null ? null : annotation(target).orElse(null);
-      if (target == null || annotation == null) {
-        visitAssignment(each);
-      } else if (parameters != null && Assignments.needsOnlyItsCiphertext(each, annotation)) {
-        parameters.add(name(target));
-      } else if (!assignments.clears(each, annotation)) {
+      if (!assignments.encrypts(each, findings)) {
         visitAssignment(each);
       }
     }
     return assignments;
+  }
+
+  @Override
+  public Object visitComparisonPredicate(SqmComparisonPredicate predicate) {
+    return findings.addSearch(predicate, this::isSearched)
+        ? predicate
+        : super.visitComparisonPredicate(predicate);
+  }
+
+  @Override
+  public Object visitInListPredicate(SqmInListPredicate<?> predicate) {
+    return findings.addSearch(predicate, this::isSearched)
+        ? predicate
+        : super.visitInListPredicate(predicate);
+  }
+
+  /** Whether a path has an index. Fails if that index would miss rows. */
+  private boolean isSearched(SqmPath<?> path, boolean ignoresCase) {
+    Attribute<?, ?> attribute = encrypted(path).orElse(null);
+    Encrypted annotation = attribute == null ? null : annotation(attribute).orElse(null);
+    if (attribute == null || annotation == null || !DeclaredColumn.hasIndex(annotation)) {
+      return false;
+    }
+    Searchable.obstacle(
+            name(attribute),
+            path.getResolvedModel().getBindableJavaType(),
+            annotation.index(),
+            ignoresCase)
+        .ifPresent(
+            obstacle -> {
+              throw logged(name(attribute), obstacle);
+            });
+    return true;
   }
 
   /** The condition of {@code join treat(…) on} belongs to the treat, and not to its join. */
@@ -218,7 +253,21 @@ final class QueryGuard extends BaseSemanticQueryWalker {
     if (function instanceof SqmWindowFunction<?> window && window.getFilter() != null) {
       window.getFilter().accept(this);
     }
-    return super.visitFunction(function);
+    if (!countsValues(function)) {
+      return super.visitFunction(function);
+    }
+    if (function instanceof SqmAggregateFunction<?> count && count.getFilter() != null) {
+      count.getFilter().accept(this);
+    }
+    return function;
+  }
+
+  /** Counting values, unlike counting distinct ones, only tests them for null. */
+  private static boolean countsValues(SqmFunction<?> function) {
+    return function.getFunctionName().equalsIgnoreCase("count")
+        && function.getArguments().size() == 1
+        && function.getArguments().get(0) instanceof SqmBasicValuedSimplePath<?> path
+        && encrypted(path).isPresent();
   }
 
   @Override
@@ -274,24 +323,29 @@ final class QueryGuard extends BaseSemanticQueryWalker {
 
   @Override
   public Object visitSortSpecification(SqmSortSpecification sort) {
-    requireComparable(sort.getSortExpression());
+    resolve(sort.getSortExpression()).forEach(each -> each.accept(this));
     return sort;
   }
 
   @Override
   public Object visitGroupByClause(List<SqmExpression<?>> expressions) {
     if (expressions != null) {
-      expressions.forEach(this::requireComparable);
+      List<SqmSelectableNode<?>> grouped = expressions.stream().flatMap(this::resolve).toList();
+      RowIdentity rows = new RowIdentity(grouped);
+      grouped.stream()
+          .filter(each -> encrypted(each).isEmpty() || !rows.decides(each))
+          .forEach(each -> each.accept(this));
     }
     return expressions;
   }
 
-  private void requireComparable(SqmExpression<?> expression) {
+  /** An expression itself, or the selection to which it refers. */
+  private Stream<SqmSelectableNode<?>> resolve(SqmExpression<?> expression) {
     if (!(expression instanceof SqmAliasedNodeRef reference)) {
-      expression.accept(this);
-    } else if (reference.getPosition() <= selections.size()) { // else a union, which is checked
-      selections.get(reference.getPosition() - 1).accept(this);
+      return Stream.of(expression);
     }
+    // beyond the selections, it is one of a union, which is checked
+    return selections.stream().skip(reference.getPosition() - 1L).limit(1);
   }
 
   @Override
@@ -322,18 +376,32 @@ final class QueryGuard extends BaseSemanticQueryWalker {
         .or(() -> shown(path).map(EncryptedAttribute::toString))
         .ifPresent(
             attribute -> {
-              LatchkeyException refusal =
+              boolean hasIndex =
+                  encrypted(path)
+                      .flatMap(each -> annotation(each))
+                      .filter(DeclaredColumn::hasIndex)
+                      .isPresent();
+              throw logged(
+                  attribute,
                   new LatchkeyException(
                       "%s is encrypted: queries can only select it or test it for null"
-                          .formatted(attribute),
-                      "To search for equal values, add a @BlindIndex and search by its attribute. To"
-                          + " change values, load the entities.");
-              // callers hide it: Spring Security reports only a failed login
-              if (attributes.isFirstRefusal(attribute)) {
-                logger.warn("A query is refused. {}. {}", refusal.getMessage(), refusal.action());
-              }
-              throw refusal;
+                              .formatted(attribute)
+                          + (hasIndex ? ", or search for equal values" : ""),
+                      (hasIndex
+                              ? "Compare it with parameters or literals, by =, <> or in."
+                              : "To search for equal values, add index = @BlindIndex(keyset = ...)"
+                                  + " to @Encrypted.")
+                          + " A bulk update can assign a parameter or a literal, unless the attribute"
+                          + " has bindTo. For anything else, load the entities."));
             });
     return path;
+  }
+
+  /** Callers hide a refusal: Spring Security reports only a failed login. */
+  private LatchkeyException logged(String attribute, LatchkeyException refusal) {
+    if (attributes.isFirstRefusal(attribute)) {
+      logger.warn("A query is refused. {}. {}", refusal.getMessage(), refusal.action());
+    }
+    return refusal;
   }
 }

@@ -1,0 +1,141 @@
+package dev.latchkey.jpa.index.internal;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.fields.table.internal.IndexColumn;
+import dev.latchkey.fields.table.internal.LiveColumn;
+import dev.latchkey.fields.table.internal.TableColumn;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Compares the blind indexes of a session factory with its database at startup. */
+public final class IndexChecks {
+
+  private static final Logger logger = LoggerFactory.getLogger(IndexChecks.class);
+
+  /**
+   * An indexed column and what its mapping declares.
+   *
+   * @param isUnique whether the mapping has a unique constraint for the index
+   * @param distinguishesCase whether the index is that of a text, and treats its cases as different
+   */
+  public record Indexed(TableColumn column, boolean isUnique, boolean distinguishesCase) {
+
+    IndexColumn index() {
+      return new IndexColumn(column.table(), column.name(), requireNonNull(column.index()).name());
+    }
+
+    String attribute() {
+      return column.declared().attribute();
+    }
+  }
+
+  private interface Check {
+    void run(Indexed indexed, Connection connection) throws SQLException;
+  }
+
+  private final List<Indexed> columns;
+  private final UnindexedRows unindexed;
+
+  public IndexChecks(List<Indexed> columns, UnindexedRows unindexed) {
+    this.columns = columns;
+    this.unindexed = unindexed;
+  }
+
+  /** The error with the statements that add the columns of indexes; null if none is missing. */
+  public @Nullable LatchkeyException missingColumns(DataSource database) {
+    List<String> problems = new ArrayList<>();
+    List<String> statements = new ArrayList<>();
+    each(
+        database,
+        (indexed, connection) -> {
+          if (indexed.column.mapping().isWritten() && indexed.index().isMissing(connection)) {
+            problems.add(
+                "Column %s is missing: it stores the blind index of %s"
+                    .formatted(indexed.index(), indexed.attribute()));
+            statements.addAll(indexed.index().statementsToAdd(connection));
+            if (needsUnique(indexed)) {
+              statements.set(
+                  statements.size() - 1, indexed.index().statementToMakeUnique(connection));
+            }
+          }
+        });
+    return problems.isEmpty()
+        ? null
+        : new LatchkeyException(
+            String.join(System.lineSeparator(), problems),
+            "Add the column, and a database index for searches:%n%n%s"
+                .formatted(LiveColumn.indented(statements.stream().distinct().toList())));
+  }
+
+  /** Warns of what makes searches and constraints differ from those of the plain column. */
+  public void warn(DataSource database) {
+    each(database, this::warnOfRows);
+    each(database, IndexChecks::warnOfCollation);
+    each(database, IndexChecks::warnOfDuplicates);
+  }
+
+  private void warnOfRows(Indexed indexed, Connection connection) throws SQLException {
+    LatchkeyException refusal = unindexed.check(indexed.column.declared(), connection);
+    if (refusal != null) {
+      logger.warn("{}. {}", refusal.getMessage(), refusal.action());
+    }
+  }
+
+  private static void warnOfCollation(Indexed indexed, Connection connection) throws SQLException {
+    if (indexed.distinguishesCase && indexed.index().valueIgnoresCase(connection)) {
+      logger.warn(
+          "The collation of column {} ignores case, but the index of {} does not: a search for A@x"
+              + " no longer finds a@x, and a unique constraint admits both. Set normalization ="
+              + " CASE_FOLD in @BlindIndex, or give the column a case-sensitive collation",
+          indexed.column,
+          indexed.attribute());
+    }
+  }
+
+  private static void warnOfDuplicates(Indexed indexed, Connection connection) throws SQLException {
+    if (needsUnique(indexed) && indexed.index().admitsDuplicates(connection)) {
+      logger.warn(
+          "{} is unique in the mapping, but column {} admits duplicates. Add the constraint:{}{}",
+          indexed.attribute(),
+          indexed.index(),
+          System.lineSeparator(),
+          LiveColumn.indented(List.of(indexed.index().statementToMakeUnique(connection))));
+    }
+  }
+
+  /** While plaintext is written, the constraint of the value holds, and indexes may be stale. */
+  private static boolean needsUnique(Indexed indexed) {
+    return indexed.isUnique
+        && indexed.column.mapping().isWritten()
+        && !indexed.column.declared().cipher().writesPlaintext();
+  }
+
+  /** The checks of the encrypted columns warn if the database cannot be read. */
+  private void each(DataSource database, Check check) {
+    if (columns.isEmpty()) {
+      return;
+    }
+    try (Connection connection = database.getConnection()) {
+      for (Indexed indexed : columns) {
+        try {
+          check.run(indexed, connection);
+        } catch (SQLException | LatchkeyException ex) {
+          logger.debug("The index of {} is not checked", indexed.column, ex);
+        }
+        if (!connection.getAutoCommit()) {
+          connection.rollback(); // a database may accept nothing after an error
+        }
+      }
+    } catch (SQLException | RuntimeException ex) { // a routing data source may lack a default
+      logger.debug("Blind indexes are not checked", ex);
+    }
+  }
+}

@@ -1,0 +1,102 @@
+package dev.latchkey.jpa.search.internal;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.toSet;
+
+import dev.latchkey.fields.BlindIndex;
+import dev.latchkey.fields.value.internal.StoredForm;
+import dev.latchkey.jpa.internal.EncryptedAttribute;
+import dev.latchkey.jpa.internal.EncryptedAttributes;
+import dev.latchkey.key.internal.KeyIds;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.hibernate.engine.spi.SharedSessionContractImplementor;
+import org.hibernate.query.spi.QueryParameterBindings;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The indexes by which a search looks for its values: one for each value and key. The SQL of a plan
+ * has a fixed number of placeholders, while the number of keys changes.
+ */
+final class IndexValues implements Placeholders.Values {
+
+  /** Room for the keys that are added before the plan is translated again. */
+  private static final int SURPLUS = 2;
+
+  /** A longer list gets no surplus, since databases limit the parameters of a statement. */
+  private static final int SHORT_LIST = 16;
+
+  private final EncryptedAttribute attribute;
+  private final BlindIndex index;
+  private final LetterCase ofAttribute;
+  private final List<Argument> arguments;
+  private final Set<Long> plannedKeys;
+  private final int perValue;
+
+  IndexValues(EncryptedAttribute attribute, LetterCase ofAttribute, List<Argument> arguments) {
+    this.attribute = attribute;
+    this.index = requireNonNull(attribute.index());
+    this.ofAttribute = ofAttribute;
+    this.arguments = arguments;
+    this.plannedKeys = index.of("").stream().map(KeyIds::ofPrefix).collect(toSet());
+    this.perValue = index.count() + (arguments.size() <= SHORT_LIST ? SURPLUS : 0);
+  }
+
+  int count() {
+    return arguments.size() * perValue;
+  }
+
+  @Override
+  public List<@Nullable Object> of(
+      QueryParameterBindings bindings, SharedSessionContractImplementor session) {
+    requireNonNull(EncryptedAttributes.of(session.getFactory()))
+        .unindexed()
+        .requireNone(attribute.declared(), session);
+    List<@Nullable Object> values = new ArrayList<>(count());
+    for (Argument argument : arguments) {
+      Object value = argument.valueFor(attribute, bindings);
+      List<byte[]> indexes = value == null ? List.of() : fit(indexes(value, argument), session);
+      for (int i = 0; i < perValue; i++) {
+        // a surplus placeholder repeats an index, since null would make "not in" find nothing
+        values.add(value == null ? null : indexes.get(Math.min(i, indexes.size() - 1)));
+      }
+    }
+    return values;
+  }
+
+  @SuppressWarnings("ReferenceEquality") // a marker
+  private List<byte[]> indexes(Object value, Argument argument) {
+    if (value instanceof String text) {
+      String compared = argument.letterCase().apply(text);
+      // no text in lower case equals 'Capital'
+      return compared.equals(ofAttribute.apply(compared)) ? index.of(compared) : ofNoRow();
+    }
+    return value == Argument.OUT_OF_RANGE ? ofNoRow() : index.of(value);
+  }
+
+  /** An index begins with the byte 1. */
+  private static List<byte[]> ofNoRow() {
+    return List.of(new byte[StoredForm.INDEX_SIZE]);
+  }
+
+  /**
+   * Leaves out the keys that have been added since the translation, if there is no room for them.
+   * Such a key is a spare, with which no row is indexed yet.
+   */
+  private List<byte[]> fit(List<byte[]> indexes, SharedSessionContractImplementor session) {
+    if (indexes.size() <= perValue) {
+      return indexes;
+    }
+    session.getFactory().getQueryEngine().getInterpretationCache().close(); // only empties it
+    List<byte[]> planned =
+        indexes.stream().filter(each -> plannedKeys.contains(KeyIds.ofPrefix(each))).toList();
+    if (planned.size() > perValue || !plannedKeys.contains(KeyIds.ofPrefix(index.toStore("")))) {
+      throw Searchable.refused(
+          attribute.toString(),
+          "the keys of its index changed while the query was prepared",
+          "Run the query again.");
+    }
+    return planned;
+  }
+}

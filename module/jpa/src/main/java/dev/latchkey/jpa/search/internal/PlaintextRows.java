@@ -1,0 +1,133 @@
+package dev.latchkey.jpa.search.internal;
+
+import dev.latchkey.fields.value.internal.PlaintextSpellings;
+import dev.latchkey.fields.value.internal.StoredForm;
+import dev.latchkey.jpa.internal.EncryptedAttribute;
+import java.util.ArrayList;
+import java.util.List;
+import org.hibernate.query.spi.QueryParameterBindings;
+import org.hibernate.query.sqm.ComparisonOperator;
+import org.hibernate.query.sqm.sql.SqmToSqlAstConverter;
+import org.hibernate.sql.ast.tree.expression.Expression;
+import org.hibernate.sql.ast.tree.expression.QueryLiteral;
+import org.hibernate.sql.ast.tree.predicate.ComparisonPredicate;
+import org.hibernate.sql.ast.tree.predicate.GroupedPredicate;
+import org.hibernate.sql.ast.tree.predicate.InListPredicate;
+import org.hibernate.sql.ast.tree.predicate.Junction;
+import org.hibernate.sql.ast.tree.predicate.Junction.Nature;
+import org.hibernate.sql.ast.tree.predicate.LikePredicate;
+import org.hibernate.sql.ast.tree.predicate.NullnessPredicate;
+import org.hibernate.sql.ast.tree.predicate.Predicate;
+import org.hibernate.type.BasicType;
+import org.hibernate.type.SqlTypes;
+import org.hibernate.type.descriptor.jdbc.JdbcType;
+import org.hibernate.type.spi.TypeConfiguration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Extends a search to the rows that are not encrypted yet. They are compared by their value alone,
+ * because a version without Latchkey leaves their indexes missing or stale. Ciphertexts are
+ * compared by their index alone, so that a stored ciphertext, given as the value, finds nothing.
+ */
+final class PlaintextRows {
+
+  private final SqmToSqlAstConverter converter;
+  private final TypeConfiguration types;
+  private final EncryptedOperand operand;
+  private final boolean isText;
+
+  PlaintextRows(SqmToSqlAstConverter converter, EncryptedOperand operand) {
+    this.converter = converter;
+    this.types = converter.getCreationContext().getTypeConfiguration();
+    this.operand = operand;
+    this.isText = operand.attribute().declared().form() == StoredForm.TEXT;
+  }
+
+  /** Null for a row without a value, as the comparison of a plain column is. */
+  Predicate or(Predicate byIndex, LetterCase letterCase, List<Argument> arguments) {
+    Predicate byValue =
+        new InListPredicate(
+            letterCase.apply(operand.value(), converter), spellings(letterCase, arguments));
+    return new GroupedPredicate(
+        isText
+            ? junction(
+                Nature.DISJUNCTION,
+                junction(Nature.CONJUNCTION, byIndex, hasMarker(false)),
+                junction(Nature.CONJUNCTION, byValue, hasMarker(true)))
+            : junction(
+                Nature.DISJUNCTION,
+                junction(
+                    Nature.CONJUNCTION,
+                    byIndex,
+                    new NullnessPredicate(operand.index(), true),
+                    firstByte(ComparisonOperator.GREATER_THAN_OR_EQUAL, 1),
+                    firstByte(ComparisonOperator.LESS_THAN, 2)),
+                byValue));
+  }
+
+  private List<Expression> spellings(LetterCase letterCase, List<Argument> arguments) {
+    EncryptedAttribute attribute = operand.attribute();
+    PlaintextSpellings spellings =
+        PlaintextSpellings.of(attribute.returnedClass(), attribute.declared().form());
+    boolean changesCase =
+        letterCase != LetterCase.UNCHANGED
+            || arguments.stream().anyMatch(each -> each.letterCase() != LetterCase.UNCHANGED);
+    if (spellings == null || (changesCase && !isText)) {
+      throw Searchable.refused(
+          attribute.toString(),
+          "its column accepts plaintext, which this query could miss",
+          "Encrypt the remaining rows with \"reencrypt\", and then refuse plaintext.");
+    }
+    int each = spellings.count();
+    List<Expression> placeholders =
+        new Placeholders(
+                arguments.size() * each,
+                plainType(),
+                (bindings, session) -> values(attribute, spellings, arguments, bindings))
+            .expressions();
+    List<Expression> compared = new ArrayList<>();
+    for (int i = 0; i < placeholders.size(); i++) {
+      compared.add(arguments.get(i / each).letterCase().apply(placeholders.get(i), converter));
+    }
+    return compared;
+  }
+
+  private static List<@Nullable Object> values(
+      EncryptedAttribute attribute,
+      PlaintextSpellings spellings,
+      List<Argument> arguments,
+      QueryParameterBindings bindings) {
+    List<@Nullable Object> values = new ArrayList<>();
+    for (Argument argument : arguments) {
+      values.addAll(spellings.of(argument.valueFor(attribute, bindings)));
+    }
+    return values;
+  }
+
+  private BasicType<?> plainType() {
+    if (!isText) {
+      return types.getBasicTypeForJavaType(byte[].class);
+    }
+    boolean isNational = JdbcType.isNationalized(operand.attribute().getSqlType());
+    return types
+        .getBasicTypeRegistry()
+        .resolve(String.class, isNational ? SqlTypes.NVARCHAR : SqlTypes.VARCHAR);
+  }
+
+  private Predicate hasMarker(boolean isNegated) {
+    Expression pattern =
+        new QueryLiteral<>(StoredForm.MARKER + "%", types.getBasicTypeForJavaType(String.class));
+    return new LikePredicate(operand.value(), pattern, null, isNegated);
+  }
+
+  private Predicate firstByte(ComparisonOperator operator, int value) {
+    Expression bound =
+        new QueryLiteral<>(new byte[] {(byte) value}, types.getBasicTypeForJavaType(byte[].class));
+    return new ComparisonPredicate(operand.value(), operator, bound);
+  }
+
+  private Predicate junction(Nature nature, Predicate... parts) {
+    return new Junction(
+        nature, new ArrayList<>(List.of(parts)), types.getBasicTypeForJavaType(Boolean.class));
+  }
+}

@@ -1,0 +1,38 @@
+package dev.latchkey.jpa.search.internal;
+
+import org.hibernate.query.sqm.tree.SqmTypedNode;
+import org.hibernate.query.sqm.tree.expression.AsWrapperSqmExpression;
+import org.hibernate.query.sqm.tree.expression.SqmFieldLiteral;
+import org.hibernate.query.sqm.tree.expression.SqmFunction;
+import org.hibernate.query.sqm.tree.expression.SqmLiteral;
+import org.hibernate.query.sqm.tree.expression.SqmParameter;
+
+/** One side of a comparison, without the function that changes its case. */
+record Term(SqmTypedNode<?> node, LetterCase letterCase) {
+
+  static Term of(SqmTypedNode<?> expression) {
+    if (unwrap(expression) instanceof SqmFunction<?> function
+        && function.getArguments().size() == 1
+        && LetterCase.ofFunction(function.getFunctionName()) != LetterCase.UNCHANGED) {
+      return new Term(
+          unwrap(function.getArguments().get(0)),
+          LetterCase.ofFunction(function.getFunctionName()));
+    }
+    return new Term(unwrap(expression), LetterCase.UNCHANGED);
+  }
+
+  /** Specifications often call {@code as} with the type that a path already has. */
+  private static SqmTypedNode<?> unwrap(SqmTypedNode<?> node) {
+    return node instanceof AsWrapperSqmExpression<?> wrapper
+            && wrapper.getNodeType().getJavaType().equals(wrapper.getExpression().getJavaType())
+        ? wrapper.getExpression()
+        : node;
+  }
+
+  /** Whether the application supplies it, so that its index can be computed. */
+  boolean isValue() {
+    return node instanceof SqmParameter
+        || node instanceof SqmLiteral
+        || node instanceof SqmFieldLiteral;
+  }
+}
