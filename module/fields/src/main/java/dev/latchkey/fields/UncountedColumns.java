@@ -2,7 +2,7 @@ package dev.latchkey.fields;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.autoconfigure.key.internal.EveryBean;
-import dev.latchkey.fields.value.internal.ColumnUses;
+import dev.latchkey.fields.internal.ColumnUses;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.rotation.KeyReferences;
 import dev.latchkey.key.rotation.internal.RotationService;

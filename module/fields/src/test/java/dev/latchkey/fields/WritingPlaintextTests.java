@@ -19,6 +19,7 @@ import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -71,6 +72,7 @@ class WritingPlaintextTests {
         arguments(true, "true"),
         arguments(-7L, "-7"),
         arguments(new BigDecimal("0.00000070"), "0.00000070"),
+        arguments(Locale.GERMANY, "de_DE"),
         arguments(DayOfWeek.FRIDAY, "FRIDAY"),
         arguments(new UUID(1, 2), "00000000-0000-0001-0000-000000000002"),
         arguments(LocalDate.of(2000, 2, 29), "2000-02-29"),

@@ -117,6 +117,11 @@ record Application(ApplicationContext context) {
 
   /** Runs the job to its end, or until it reports a problem. */
   KeysetStatus.Reencryption reencrypt(String name) {
+    return complete(name, KeyAction.REENCRYPT, false);
+  }
+
+  /** The same for any action that starts the job. */
+  KeysetStatus.Reencryption complete(String name, KeyAction action, boolean force) {
     Rotator keyset = keyset(name);
     KeysetStatus.Reencryption earlier = keyset.status().reencryption();
     return await()
@@ -124,8 +129,7 @@ record Application(ApplicationContext context) {
             () -> {
               KeysetStatus.Reencryption job = keyset.status().reencryption();
               if (job == null || (earlier != null && job.startedAt().equals(earlier.startedAt()))) {
-                keyset.perform(
-                    KeyAction.REENCRYPT, null, false, "unknown"); // until the last one has ended
+                keyset.perform(action, null, force, "unknown"); // until the last one has ended
                 return null;
               }
               return job;

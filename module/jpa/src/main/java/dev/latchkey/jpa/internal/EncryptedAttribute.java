@@ -42,6 +42,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.hibernate.Length;
 import org.hibernate.annotations.NaturalId;
@@ -49,6 +50,7 @@ import org.hibernate.annotations.PartitionKey;
 import org.hibernate.annotations.TenantId;
 import org.hibernate.bytecode.enhance.spi.LazyPropertyInitializer;
 import org.hibernate.engine.jdbc.spi.JdbcServices;
+import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.hibernate.mapping.BasicValue;
 import org.hibernate.mapping.Column;
@@ -100,7 +102,7 @@ public final class EncryptedAttribute implements UserType<Object> {
   private @Nullable HiddenIndex hiddenIndex;
   private @Nullable Long length;
   private @Nullable Casts casts;
-  private @Nullable RowBinding rows;
+  private Consumer<SessionFactoryImplementor> beforeReading = factory -> {};
 
   private EncryptedAttribute(
       Attribute attribute, ColumnType column, DeclaredLimits limits, @Nullable BlindIndex index) {
@@ -244,8 +246,9 @@ public final class EncryptedAttribute implements UserType<Object> {
     return limits;
   }
 
-  void boundBy(RowBinding binding) {
-    rows = binding;
+  /** Sets what runs before a value that is bound to its row is read. */
+  void beforeReading(Consumer<SessionFactoryImplementor> task) {
+    beforeReading = task;
   }
 
   boolean declaresLength() {
@@ -371,7 +374,9 @@ public final class EncryptedAttribute implements UserType<Object> {
   public @Nullable Object nullSafeGet(ResultSet row, int position, WrapperOptions options)
       throws SQLException {
     Object stored = isText() ? row.getString(position) : row.getBytes(position);
-    return stored == null ? null : requireNonNull(rows).read(stored, options.getSession());
+    SharedSessionContractImplementor session = options.getSession();
+    beforeReading.accept(session.getFactory());
+    return stored == null ? null : new RowValue.Stored(stored, session);
   }
 
   /** Encrypts a value that is bound to its row. */

@@ -120,7 +120,7 @@ public final class EncryptedEntities implements Integrator {
 
   private static void bind(
       EncryptedAttribute attribute, Property property, PersistentClass entity, RowBinding rows) {
-    attribute.boundBy(rows);
+    attribute.beforeReading(rows.opening()::stayFirst);
     BoundAccess.map(property, rows);
     entity.getPropertyClosure().stream()
         .filter(each -> attribute.declared().boundTo().contains(each.getName()))

@@ -16,7 +16,6 @@ import org.hibernate.FlushMode;
 import org.hibernate.Hibernate;
 import org.hibernate.engine.spi.EntityEntry;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
-import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.hibernate.event.spi.PreInsertEvent;
 import org.hibernate.event.spi.PreInsertEventListener;
 import org.hibernate.event.spi.PreUpdateEvent;
@@ -177,12 +176,6 @@ final class RowBinding implements PreInsertEventListener, PreUpdateEventListener
         .setParameter("id", event.getId())
         .setHint(HibernateHints.HINT_FLUSH_MODE, FlushMode.MANUAL)
         .getResultList();
-  }
-
-  /** What a column stores, until the rest of its row is known. */
-  RowValue.Stored read(Object stored, SharedSessionContractImplementor session) {
-    opening.stayFirst(session.getFactory());
-    return new RowValue.Stored(stored, session);
   }
 
   /** Sets an attribute that is bound, or that identifies the row. */

@@ -1,7 +1,9 @@
 package dev.latchkey.fields.value.internal;
 
 import dev.latchkey.fields.annotation.Plaintext;
+import dev.latchkey.fields.internal.ColumnUses;
 import dev.latchkey.fields.internal.FieldCodec;
+import dev.latchkey.fields.internal.InexactValues;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import java.lang.reflect.Type;
 import java.util.List;

@@ -2,6 +2,7 @@ package dev.latchkey.fields.value.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.latchkey.fields.internal.RowIds;
 import java.util.Arrays;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import dev.latchkey.fields.internal.FieldCodec;
+import dev.latchkey.fields.internal.InexactValues;
 import dev.latchkey.fields.internal.UnfaithfulValueException;
 import java.security.GeneralSecurityException;
 import java.time.DateTimeException;

@@ -1,4 +1,4 @@
-package dev.latchkey.fields.value.internal;
+package dev.latchkey.fields.internal;
 
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,7 +17,7 @@ public final class InexactValues {
    *
    * @param path where it is, without a value
    */
-  void report(String column, String path) {
+  public void report(String column, String path) {
     if (warned.add(column)) {
       logger.warn(
           "Column {}: {} reads back as another type, or is not stored. If that matters, declare"

@@ -1,4 +1,4 @@
-package dev.latchkey.fields.value.internal;
+package dev.latchkey.fields.internal;
 
 import static java.util.Objects.requireNonNull;
 

@@ -1,4 +1,4 @@
-package dev.latchkey.fields.value.internal;
+package dev.latchkey.fields.internal;
 
 import java.util.HexFormat;
 import java.util.regex.Pattern;
@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 
 /** The text by which a ciphertext is bound to its row. */
-final class RowIds {
+public final class RowIds {
 
   /** What {@code Object.toString} returns, also as part of the text of a record or a list. */
   private static final Pattern IDENTITY = Pattern.compile("(\\[*+[\\w.$]++;?)@\\p{XDigit}{1,8}\\b");
@@ -15,12 +15,12 @@ final class RowIds {
 
   private RowIds() {}
 
-  static String text(@Nullable Object id) {
+  public static String text(@Nullable Object id) {
     return id instanceof byte[] bytes ? HexFormat.of().formatHex(bytes) : String.valueOf(id);
   }
 
   /** Why the text does not identify the row each time that it is read; null if it does. */
-  static @Nullable String flaw(@Nullable Object id, String text) {
+  public static @Nullable String flaw(@Nullable Object id, String text) {
     if (id == null) {
       return "is null";
     }
