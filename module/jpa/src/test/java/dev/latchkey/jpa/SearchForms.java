@@ -3,6 +3,7 @@ package dev.latchkey.jpa;
 import static dev.latchkey.jpa.SearchModel.badge;
 
 import dev.latchkey.jpa.SearchModel.Member;
+import jakarta.persistence.LockModeType;
 import jakarta.persistence.Query;
 import jakarta.persistence.criteria.CriteriaBuilder;
 import jakarta.persistence.criteria.CriteriaQuery;
@@ -21,8 +22,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.hibernate.Session;
+import org.hibernate.query.SelectionQuery;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.domain.Example;
 import org.springframework.data.domain.ExampleMatcher;
@@ -97,6 +101,7 @@ final class SearchForms {
     sharedParameters();
     types();
     queries();
+    executions();
     statements();
     criteria();
     repositories();
@@ -176,6 +181,7 @@ final class SearchForms {
     select("select distinct m.id, m.phone~, m.sponsor.email~ from Member m, Pet p");
     select("select distinct s.id, s.phone~ from Member m join m.sponsored s, Pet p");
     select("select m.phone~, count(*) from Member m, Pet p group by m.id, m.phone~");
+    select("select count(*) from Member group by case when token~ = 'a' then 1 else 0 end");
     select("select id from Party where mail~ = ?1", "a");
     select("select id from Firm where mail~ <> ?1 and tax~ <> 'q'", "a");
     select("select id from Party p where treat(p as Firm).vat~ = ?1", "a");
@@ -196,6 +202,34 @@ final class SearchForms {
                 .toList());
   }
 
+  private void executions() {
+    String fetching =
+        "from Member m left join fetch m.sponsored where m.token~ <> ?1 order by m.id";
+    execution("a page of a fetch join", fetching, query -> ids(query.setMaxResults(3).list()));
+    String query = "from Member where token~ <> ?1 order by id";
+    execution("a count", query, SelectionQuery::getResultCount);
+    execution(
+        "a lock", query, each -> ids(each.setLockMode(LockModeType.PESSIMISTIC_WRITE).list()));
+    execution(
+        "a stream",
+        query,
+        each -> {
+          try (Stream<Member> members = each.getResultStream()) {
+            return ids(members.toList());
+          }
+        });
+  }
+
+  private void execution(String name, String text, Function<SelectionQuery<Member>, Object> run) {
+    all.put(
+        name,
+        (session, twin) ->
+            run.apply(
+                session
+                    .createSelectionQuery(text.replace("~", twin), Member.class)
+                    .setParameter(1, "a")));
+  }
+
   private void statements() {
     change("update Member set name = 'z' where token~ = ?1", "a");
     change("update Member set phone~ = ?1 where id = 1", "z");
@@ -210,6 +244,7 @@ final class SearchForms {
     change("update Firm set tax~ = ?1 where id in (1, 4)", "z");
     change("update Firm set vat~ = null, tax~ = null where id in (1, 4)");
     change("update Vehicle set plate~ = ?1 where plate~ in ('a', 'b')", "z");
+    change("insert into Member (id) values (1) on conflict (id) do update set email~ = ?1", "z");
     change("delete from Party where mail~ in ?1", List.of("a", "b"));
     change("delete from Vehicle where plate~ <> ?1", "a");
     change("insert into Member (id, name) select id + 50, name from Member where token~ = ?1", "a");
