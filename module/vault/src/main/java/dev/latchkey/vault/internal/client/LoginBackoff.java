@@ -1,5 +1,6 @@
 package dev.latchkey.vault.internal.client;
 
+import java.util.List;
 import dev.latchkey.internal.Backoff;
 import dev.latchkey.internal.Durations;
 import java.time.Duration;
@@ -16,9 +17,15 @@ import org.springframework.web.client.RestClientResponseException;
 final class LoginBackoff {
 
   /**
-   * Vault locks a role or user after five rejected logins, for all instances, and forgets them
-   * after 15 minutes without another.
+   * Vault locks a role or user after five invalid logins of all instances together, and forgets
+   * them only after 15 minutes without another. Four instances leave such a gap in this time.
    */
+  private static final Duration IF_INVALID = Duration.ofMinutes(64);
+
+  /** What the methods with a lockout respond to a login that counts toward it. */
+  private static final List<String> INVALID = List.of("invalid", "ldap operation failed");
+
+  /** Other rejections do not count. During a lock, Vault does not look at the credentials. */
   private static final Duration FIRST_IF_LOCKED = Duration.ofMinutes(1);
 
   private static final Duration LONGEST_IF_LOCKED = Duration.ofMinutes(16);
@@ -53,7 +60,9 @@ final class LoginBackoff {
     } catch (VaultException ex) {
       if (ex.getCause() instanceof RestClientResponseException response
           && VaultAnswer.of(response).isFinal()) {
-        rejection = new Rejection(ex, credentials, at, delayAfter(previous));
+        rejection = 
+            new Rejection(
+                ex, credentials, at, delayAfter(previous, credentials, VaultAnswer.of(response)));
       }
       throw ex;
     }
@@ -64,11 +73,14 @@ final class LoginBackoff {
     return rejection != null;
   }
 
-  private Duration delayAfter(@Nullable Rejection previous) {
+  private Duration delayAfter(@Nullable Rejection previous, int credentials, VaultAnswer answer) {
     if (method.canBeLocked()) {
-      return previous == null
-          ? FIRST_IF_LOCKED
-          : Backoff.doubled(previous.delay, 2, LONGEST_IF_LOCKED);
+      Rejection same = previous != null && previous.credentials == credentials ? previous : null;
+      if (INVALID.stream().anyMatch(answer::says)
+          || (same != null && same.delay.equals(IF_INVALID))) {
+        return IF_INVALID;
+      }
+      return same == null ? FIRST_IF_LOCKED : Backoff.doubled(same.delay, 2, LONGEST_IF_LOCKED);
     }
     return previous == null ? FIRST : Backoff.doubled(previous.delay, 1, LONGEST);
   }

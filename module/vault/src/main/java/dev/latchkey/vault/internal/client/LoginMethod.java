@@ -21,8 +21,10 @@ public record LoginMethod(
 
   /** Vault's user lockout covers the methods AppRole, userpass and LDAP. */
   public static final String LOCKOUT =
-      " After five rejected logins, Vault locks an AppRole or a user for 15 minutes, and then denies"
-          + " correct credentials, too.";
+      " After five invalid logins of all instances together, Vault locks an AppRole or a user for 15"
+          + " minutes, and then denies correct credentials, too. Stop the instances with invalid"
+          + " credentials, find the lock with `vault read sys/locked-users`, and remove it with"
+          + " `vault write -f sys/locked-users/ACCESSOR/unlock/ALIAS`.";
 
   /** By name, since some need libraries that may be absent. */
   private static final List<String> NEVER_LOCKED =

@@ -55,6 +55,7 @@ final class VaultSessionTests {
   private final List<Instant> previousExpiries = new ArrayList<>();
   private int loginCount;
   private boolean rejectsLogins;
+  private VaultLoginException rejection = invalid();
   private @Nullable Runnable duringLogin;
   private final VaultSession session = new VaultSession(this::login, scheduler, this::request);
 
@@ -222,21 +223,38 @@ final class VaultSessionTests {
       assertThat(session.getSessionToken().getToken()).isEqualTo("second");
     }
 
-    /** Vault locks a role after five rejected logins with less than 15 minutes between them. */
-    @Test
-    void triesRejectedCredentialsTooRarelyToLockTheirRole() {
-      rejectsLogins = true;
-      List<Duration> attempts = new ArrayList<>();
-      for (int minute = 0; minute <= 40; minute++) {
-        int before = loginCount;
-        assertThatExceptionOfType(VaultLoginException.class).isThrownBy(session::getSessionToken);
-        if (loginCount > before) {
-          attempts.add(Duration.ofMinutes(minute));
-        }
-        scheduler.advance("1m");
-      }
+    @ParameterizedTest
+    @CsvSource({"2, 0", "2, 8", "3, 5", "4, 0", "4, 14", "4, 16"})
+    void locksNoRoleThatAFewInstancesShare(int instances, int minutesApart) {
+      SharedRole role = new SharedRole();
 
-      assertThat(attempts).extracting(Duration::toMinutes).containsExactly(0L, 1L, 5L, 21L, 37L);
+      role.run(instances, minutesApart);
+
+      assertThat(role.lockedMinutes).isZero();
+      assertThat(role.invalidLogins).as("none gives up").isGreaterThan(20 * instances);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, 0", "10, 6", "20, 3"})
+    void letsTheLockOfALargeFleetEnd(int instances, int minutesApart) {
+      SharedRole role = new SharedRole();
+
+      role.run(instances, minutesApart);
+
+      assertThat(role.lockedMinutes).isBetween(15, SharedRole.MINUTES * 3 / 4);
+    }
+
+    @Test
+    void triesAgainAfterAMinuteWhenVaultDidNotLookAtTheCredentials() {
+      rejection = rejected(HttpStatus.FORBIDDEN, "permission denied");
+      rejectsLogins = true;
+      assertThatExceptionOfType(VaultLoginException.class).isThrownBy(session::getSessionToken);
+
+      rejectsLogins = false;
+      logins.add(token("first", "90m", true));
+      scheduler.advance("1m");
+
+      assertThat(session.getSessionToken().getToken()).isEqualTo("first");
     }
 
     @Test
@@ -263,17 +281,17 @@ final class VaultSessionTests {
 
     @Test
     void reportsARejectedLoginWhileTheTokenIsStillValid() {
-      logins.add(token("first", "3h", false));
+      logins.add(token("first", "6h", false));
       session.getSessionToken();
       rejectsLogins = true;
 
-      scheduler.advance("2h");
+      scheduler.advance("4h");
       assertThat(session.problem().orElseThrow())
           .startsWith("Vault rejects the login that must replace the token before it expires at");
 
       rejectsLogins = false;
-      logins.add(token("second", "3h", false));
-      scheduler.advance("15m");
+      logins.add(token("second", "6h", false));
+      scheduler.advance("70m");
       assertThat(session.problem()).isEmpty();
     }
 
@@ -296,7 +314,7 @@ final class VaultSessionTests {
 
       scheduler.advance("3h");
 
-      assertThat(loginCount).isBetween(3, 5);
+      assertThat(loginCount).isEqualTo(2);
     }
 
     @Test
@@ -483,19 +501,62 @@ final class VaultSessionTests {
       duringLogin.run();
     }
     if (rejectsLogins) {
-      throw new VaultLoginException(
-          "rejected",
-          HttpClientErrorException.create(
-              HttpStatus.BAD_REQUEST,
-              "",
-              HttpHeaders.EMPTY,
-              "{\"errors\":[\"invalid role or secret ID\"]}".getBytes(UTF_8),
-              UTF_8));
+      throw rejection;
     }
     if (logins.isEmpty()) {
       throw new VaultLoginException("no login prepared");
     }
     return logins.remove();
+  }
+
+  private static VaultLoginException invalid() {
+    return rejected(HttpStatus.BAD_REQUEST, "invalid role or secret ID");
+  }
+
+  private static VaultLoginException rejected(HttpStatus status, String error) {
+    byte[] body = "{\"errors\":[\"%s\"]}".formatted(error).getBytes(UTF_8);
+    return new VaultLoginException(
+        "rejected", HttpClientErrorException.create(status, "", HttpHeaders.EMPTY, body, UTF_8));
+  }
+
+  /** Vault's user lockout with its defaults, for instances that all have an invalid secret ID. */
+  private static final class SharedRole {
+
+    static final int MINUTES = 24 * 60;
+
+    int lockedMinutes;
+    int invalidLogins;
+    private int minute;
+    private int count;
+    private int lastInvalid;
+
+    void run(int instances, int minutesApart) {
+      List<LoginBackoff> fleet = new ArrayList<>();
+      for (minute = 0; minute < MINUTES; minute++) {
+        while (fleet.size() < instances && fleet.size() * minutesApart <= minute) {
+          fleet.add(new LoginBackoff(new LoginMethod(this::login, true, "Check it.", () -> 0)));
+        }
+        for (LoginBackoff each : fleet) {
+          assertThatExceptionOfType(VaultLoginException.class)
+              .isThrownBy(() -> each.login(START.plus(Duration.ofMinutes(minute))));
+        }
+        lockedMinutes += isLocked() ? 1 : 0;
+      }
+    }
+
+    private boolean isLocked() {
+      return count >= 5 && minute - lastInvalid < 15;
+    }
+
+    private VaultToken login() {
+      if (isLocked()) {
+        throw rejected(HttpStatus.FORBIDDEN, "permission denied");
+      }
+      count = minute - lastInvalid >= 15 ? 1 : count + 1;
+      lastInvalid = minute;
+      invalidLogins++;
+      throw invalid();
+    }
   }
 
   private static LoginToken token(String token, String ttl, boolean renewable) {
