@@ -257,6 +257,7 @@ public final class KeysetOwner implements Rotator {
             () -> receipts.follow(keyset.metadata()),
             oldGenerations::follow, // may fail for a long time, and nothing else waits for it
             publicHalf::requireFollowed);
+    rewrapper.refreshBegins();
     boolean succeeded = keyset.refresh(chores);
     if (!succeeded) {
       rewrapper.checkIfWriteWasRefused();

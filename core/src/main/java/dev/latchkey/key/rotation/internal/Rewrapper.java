@@ -1,5 +1,8 @@
 package dev.latchkey.key.rotation.internal;
 
+import dev.latchkey.key.document.internal.UnopenedDocumentException;
+import dev.latchkey.key.document.internal.KeysetReading;
+import java.util.Optional;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.WriteConflictException;
@@ -38,6 +41,8 @@ final class Rewrapper {
   private volatile @Nullable String problem;
   private volatile boolean refused;
   private boolean wasUnusable;
+  private boolean isRefreshing;
+  private boolean wasInterrupted;
   private long failedGeneration;
   private @Nullable Attempt attempt;
   private @Nullable Instant next;
@@ -83,11 +88,21 @@ final class Rewrapper {
   }
 
   /**
+   * Called before each refresh. If the previous one did not get as far as {@link #follow}, the
+   * server may have restarted, and lost a version of the key-encryption key that it never stored.
+   */
+  void refreshBegins() {
+    wasInterrupted |= isRefreshing;
+    isRefreshing = true;
+  }
+
+  /**
    * Looks for a newer version if it is time, and rewraps the document.
    *
    * @throws WriteConflictException if another instance wrote at the same time
    */
   void follow() {
+    isRefreshing = false;
     if (!isUsableAfterRestart()) {
       return;
     }
@@ -96,9 +111,13 @@ final class Rewrapper {
       // instances that start together do not all ask at the same time
       next = now.plusMillis(ThreadLocalRandom.current().nextLong(INTERVAL.toMillis()));
     }
-    if (now.isBefore(next) && (problem == null || failedGeneration == keyset.generation())) {
+    boolean hasReturned = wasInterrupted;
+    if (!hasReturned
+        && now.isBefore(next)
+        && (problem == null || failedGeneration == keyset.generation())) {
       return;
     }
+    wasInterrupted = false;
     try {
       look();
       Wrapping wrapping = wrapping();
@@ -107,6 +126,8 @@ final class Rewrapper {
           && (attempt == null || !attempt.isRecent(wrapping.newest(), now))) {
         writer.write(editor -> {});
         attempt = isCurrentAfterWrite() ? null : new Attempt(wrapping.newest(), now);
+      } else if (wrapping != null && (hasReturned || problem != null) && isUnopened()) {
+        writer.write(editor -> {}); // the version has the same name, but other key material
       }
       recovered();
       next = now.plus(INTERVAL);
@@ -114,6 +135,15 @@ final class Rewrapper {
       throw ex; // the next refresh tries again, unless that instance did it
     } catch (LatchkeyException ex) {
       failed(ex);
+    }
+  }
+
+  private boolean isUnopened() {
+    try {
+      Optional<KeysetReading> ignored = loader.load(keyset.id(), null);
+      return false;
+    } catch (UnopenedDocumentException ex) {
+      return true;
     }
   }
 

@@ -1,5 +1,10 @@
 package dev.latchkey.vault.internal.keyset;
 
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import dev.latchkey.LatchkeyException;
+import java.util.function.Supplier;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.key.rotation.RotationPolicy;
@@ -72,6 +77,49 @@ final class VaultTroubleIntegrationTests {
     try (TcpProxy way = TcpProxy.before(server.uri().getPort())) {
       survives(to(way), way::down, 3, "refused", way::up);
     }
+  }
+
+  /**
+   * After simultaneous rotations, a server may use a version that it has only in memory.
+   *
+   * @param isReplaced whether the stored key has another version with that number
+   */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void rewrapsWhenTheServerReturnsWithoutTheVersionThatWrapped(boolean isReplaced) {
+    String name = TransitKeyEncryptionKeys.name(VaultInstance.ORDERS);
+    String key = transit + "/keys/" + name;
+    server.post(key, Map.of("exportable", true, "allow_plaintext_backup", true));
+    Supplier<String> backup =
+        () -> server.get(transit + "/backup/" + name).at("/data/backup").asString();
+    Consumer<String> restore =
+        text -> server.post(transit + "/restore/" + name, Map.of("backup", text, "force", true));
+    String first = backup.get();
+    server.post(key + "/rotate", Map.of());
+    String stored = isReplaced ? backup.get() : first;
+    restore.accept(first);
+    server.post(key + "/rotate", Map.of());
+
+    try (VaultInstance running = byHand()) {
+      restore.accept(stored);
+      assertThatExceptionOfType(LatchkeyException.class).isThrownBy(this::byHand);
+      server.seal();
+      running.rotator().refresh();
+      server.unseal();
+
+      running.rotator().refresh();
+
+      assertThat(running.rotator().status().problem()).isNull();
+      try (VaultInstance started = byHand()) {
+        assertThat(started.activeKey()).isEqualTo(running.activeKey());
+      }
+    }
+  }
+
+  private VaultInstance byHand() {
+    return VaultInstance.of(
+            VaultTestConnection.root(server), mount, transit, VaultInstance.BY_HAND, null)
+        .opened();
   }
 
   @Test
