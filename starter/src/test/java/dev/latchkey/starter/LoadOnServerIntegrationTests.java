@@ -92,7 +92,8 @@ class LoadOnServerIntegrationTests {
 
       assertThat(requests)
           .containsEntry("GET /v1/KV/data/latchkey/shop/KEYSET", 60L * KEYSETS)
-          .containsEntry("GET /v1/KV/detailed-metadata/latchkey/shop?list=true", 2L);
+          .containsKey("POST /v1/sys/capabilities-self")
+          .doesNotContainKey("GET /v1/KV/detailed-metadata/latchkey/shop?list=true");
       assertThat(output)
           .containsOnlyOnce(missingLine(kv + "/detailed-metadata/latchkey/shop", "list"));
     }
@@ -108,7 +109,8 @@ class LoadOnServerIntegrationTests {
 
       assertThat(requests)
           .containsEntry("GET /v1/KV/data/latchkey/shop/KEYSET", 60L * KEYSETS)
-          .containsEntry("GET /v1/KV/data/latchkey/shop/.changes", 2L);
+          .containsKey("POST /v1/sys/capabilities-self")
+          .doesNotContainKey("GET /v1/KV/data/latchkey/shop/.changes");
       assertThat(output).containsOnlyOnce(missingLine(kv + "/data/latchkey/shop/.changes", "read"));
     }
   }

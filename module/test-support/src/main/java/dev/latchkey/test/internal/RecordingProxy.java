@@ -39,6 +39,7 @@ public final class RecordingProxy implements AutoCloseable {
   private final HttpClient client = HttpClient.newHttpClient();
   private final ExecutorService executor = Executors.newCachedThreadPool();
   private final List<String> requests = new CopyOnWriteArrayList<>();
+  private final List<String> denied = new CopyOnWriteArrayList<>();
   private final AtomicInteger left = new AtomicInteger(Integer.MAX_VALUE);
   private final URI target;
   private final HttpServer server;
@@ -84,6 +85,11 @@ public final class RecordingProxy implements AutoCloseable {
    */
   public List<String> requests() {
     return requests.stream().filter(it -> !it.equals(TOKEN_LOOKUP)).toList();
+  }
+
+  /** The requests that the server has denied, as its audit log would show them. */
+  public List<String> denied() {
+    return List.copyOf(denied);
   }
 
   /** How many lookups asked how long the token lives. */
@@ -145,6 +151,9 @@ public final class RecordingProxy implements AutoCloseable {
                 }
               });
       HttpResponse<byte[]> response = client.send(request.build(), BodyHandlers.ofByteArray());
+      if (response.statusCode() == 403) {
+        denied.add(exchange.getRequestMethod() + " " + exchange.getRequestURI());
+      }
       response
           .headers()
           .map()

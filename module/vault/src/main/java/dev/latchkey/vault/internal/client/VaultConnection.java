@@ -46,6 +46,7 @@ public final class VaultConnection implements AutoCloseable {
   private final StartupRetry startupRetry;
   private final MissingPermissions permissions =
       new MissingPermissions(paths -> post("sys/capabilities-self", Map.of("paths", paths)));
+  private final DeniedRequests denied = new DeniedRequests(this::post, this::login);
 
   private VaultConnection(
       VaultSettings settings,
@@ -128,7 +129,19 @@ public final class VaultConnection implements AutoCloseable {
     return send(path, body, proofs.index(), limit, Map.of());
   }
 
-  /** Posts a body in that way, or reads the path if there is none. */
+  /** Reads a path that the printed policy does not cover, without a denial in the audit log. */
+  public VaultAnswer getIfAllowed(String path, ResponseLimit limit) {
+    denied.expect(HttpMethod.GET, path);
+    return get(path, limit);
+  }
+
+  /** Posts to a path that the printed policy does not cover, without a denial in the audit log. */
+  public VaultAnswer postIfAllowed(String path, Object body, ResponseLimit limit) {
+    denied.expect(HttpMethod.POST, path);
+    return post(path, body, limit);
+  }
+
+  /** Posts a body as {@link #post} does, or reads the path if there is none. */
   VaultAnswer send(
       String path,
       @Nullable Object body,
@@ -227,7 +240,10 @@ public final class VaultConnection implements AutoCloseable {
       @Nullable String index,
       ResponseLimit limit,
       Map<String, String> headers) {
-    return startupRetry.execute(() -> exchangeOnce(method, path, body, index, limit, headers));
+    return denied.send(
+        method,
+        path,
+        () -> startupRetry.execute(() -> exchangeOnce(method, path, body, index, limit, headers)));
   }
 
   private VaultAnswer exchangeOnce(

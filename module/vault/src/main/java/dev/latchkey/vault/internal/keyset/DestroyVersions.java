@@ -51,7 +51,7 @@ final class DestroyVersions implements OperatorStep {
   @Override
   public boolean attempt() {
     String api = mount + "/destroy/" + path;
-    VaultAnswer answer = connection.post(api, Map.of("versions", left()));
+    VaultAnswer answer = connection.postIfAllowed(api, Map.of("versions", left()), ResponseLimit.STATUS);
     if (answer.isDenied()) {
       return false;
     }

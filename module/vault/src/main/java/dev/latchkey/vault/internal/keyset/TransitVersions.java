@@ -149,7 +149,7 @@ final class TransitVersions {
   }
 
   private boolean change(String operation, Object body) {
-    VaultAnswer answer = connection.post(path + operation, body, ResponseLimit.METADATA);
+    VaultAnswer answer = connection.postIfAllowed(path + operation, body, ResponseLimit.METADATA);
     if (answer.isDenied()) {
       return false;
     }

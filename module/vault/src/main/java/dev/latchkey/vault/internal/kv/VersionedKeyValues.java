@@ -210,7 +210,7 @@ public final class VersionedKeyValues {
 
   private String deletedAfter(String api) {
     return connection
-        .get(api, ResponseLimit.METADATA)
+        .getIfAllowed(api, ResponseLimit.METADATA)
         .body()
         .at("/data/delete_version_after")
         .asString("0s");

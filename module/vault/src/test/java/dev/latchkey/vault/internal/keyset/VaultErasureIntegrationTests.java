@@ -286,7 +286,7 @@ final class VaultErasureIntegrationTests {
         }
       }
     }
-    assertThat(steps).isBetween(15, 40);
+    assertThat(steps).isBetween(15, 44);
   }
 
   @Test
@@ -301,11 +301,12 @@ final class VaultErasureIntegrationTests {
               .skip(before)
               .filter(request -> !request.endsWith("/.changes"))
               .toList();
-      assertThat(requests).hasSizeLessThanOrEqualTo(31);
+      assertThat(requests).filteredOn(request -> request.contains("capabilities")).hasSize(4);
+      assertThat(requests).hasSizeLessThanOrEqualTo(31 + 4);
       assertThat(requests)
           .filteredOn(
               request -> request.startsWith("POST") && !request.matches(".*/(en|de)crypt/.*"))
-          .filteredOn(request -> !request.contains("cubbyhole"))
+          .filteredOn(request -> !request.matches(".*/(cubbyhole/.*|capabilities-self)"))
           .as("in this order")
           .containsExactly(
               "POST /v1/%s/rotate".formatted(transitKey),
