@@ -33,26 +33,32 @@ class AuthoritiesIntegrationTests {
   private final BaoServer server = BaoServer.shared();
   private final Pki pki = Pki.on(server);
 
-  @Test
-  void sendsTheLongestLastingPathOfACrossSignedCa() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"Next", "Root"})
+  void sendsThePathOfTheIssuerThatSignedWhenACaIsCrossSigned(String nextRoot) throws Exception {
     try (Application running = Application.start(pki.properties("web"))) {
-      String next = root("Next", "500h");
+      X509Certificate byOld = chain(running).get(1);
+      String next = root(nextRoot, "500h");
       String csr = existingKey(pki.mount(), "Services");
       List<String> imported = importAll(pki.mount(), sign(next, csr, "Services", "300h"));
       server.post(
           pki.mount() + "/issuer/default",
-          Map.of("manual_chain", List.of("self", parentIn(pki), imported.get(0), imported.get(1))));
+          Map.of("manual_chain", List.of("self", imported.get(0), imported.get(1))));
 
       running.rotate("web");
 
       try (Application started = Application.start(pki.properties("web"))) {
         for (Application each : List.of(running, started)) {
-          assertThat(chain(each))
-              .extracting(it -> it.getIssuerX500Principal().getName())
-              .containsExactly("CN=Services", "CN=Next");
+          assertThat(chain(each)).hasSize(2).endsWith(byOld);
           assertThat(each.status("web").problems()).isEmpty();
         }
         assertThat(call(running, started)).endsWith("ok");
+
+        pki.signWith(imported.get(0));
+        running.rotate("web");
+
+        assertThat(chain(running)).hasSize(2).doesNotContain(byOld);
+        assertThat(call(started, running)).endsWith("ok");
       }
     }
   }

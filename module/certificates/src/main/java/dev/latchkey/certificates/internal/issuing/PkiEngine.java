@@ -110,10 +110,10 @@ public final class PkiEngine implements CertificateAuthority {
     JsonNode data = answer.body().path("data");
     List<X509Certificate> chain =
         new ArrayList<>(List.of(certificate(data.path("certificate"), path)));
-    data.path("ca_chain").forEach(each -> chain.add(certificate(each, path)));
     if (data.hasNonNull("issuing_ca")) {
       chain.add(certificate(data.path("issuing_ca"), path));
     }
+    data.path("ca_chain").forEach(each -> chain.add(certificate(each, path)));
     boolean isLeased = !answer.body().path("lease_id").asString("").isEmpty();
     return new Signed(
         chain.stream().distinct().toList(), answer.date(), isLeased ? leased(request) : null);
