@@ -1,5 +1,9 @@
 package dev.latchkey.hikari;
 
+import dev.latchkey.secret.SecretValue;
+import dev.latchkey.client.internal.PrivilegeWatch;
+import java.sql.ResultSet;
+import java.time.Clock;
 import dev.latchkey.client.RotatingCredentials;
 import dev.latchkey.client.UsernamePassword;
 import dev.latchkey.internal.DaemonThreads;
@@ -17,11 +21,13 @@ final class LoginProbe {
 
   private final RotatingDataSource target;
   private final RotatingCredentials credentials;
+  private final PrivilegeWatch privileges;
   private final AtomicBoolean running = new AtomicBoolean();
 
-  LoginProbe(RotatingDataSource target, RotatingCredentials credentials) {
+  LoginProbe(RotatingDataSource target, RotatingCredentials credentials, Clock clock) {
     this.target = target;
     this.credentials = credentials;
+    this.privileges = new PrivilegeWatch(credentials.secret(), clock, this::start);
   }
 
   /** On a thread of its own, since a login may hang. */
@@ -32,20 +38,34 @@ final class LoginProbe {
   }
 
   private void run() {
+    SecretValue value;
+    long tables;
     try {
-      credentials.login(this::logIn, RotatingDataSource::isRejection);
+      value = credentials.secret().current();
+      tables = credentials.login(this::logIn, RotatingDataSource::isRejection);
     } catch (SQLException | RuntimeException ex) {
       logger.debug("{}: a trial login failed: {}", credentials, ex.getClass().getName());
+      return;
     } finally {
       running.set(false);
     }
+    privileges.loggedIn(value, tables);
   }
 
   /** MariaDB may accept an expired password, and then reject each query. */
-  private boolean logIn(UsernamePassword used) throws SQLException {
+  private long logIn(UsernamePassword used) throws SQLException {
     try (Connection connection = target.connect(used);
         Statement statement = connection.createStatement()) {
-      return statement.execute("SELECT 1");
+      statement.execute("SELECT 1");
+      return tables(statement);
+    }
+  }
+
+  private static long tables(Statement statement) {
+    try (ResultSet count = statement.executeQuery(PrivilegeWatch.COUNT_TABLES)) {
+      return count.next() ? count.getLong(1) : PrivilegeWatch.UNKNOWN;
+    } catch (SQLException ex) {
+      return PrivilegeWatch.UNKNOWN;
     }
   }
 }

@@ -104,7 +104,7 @@ final class RotatingPool {
     if (target != null) {
       RotatingDataSource logins = new RotatingDataSource(target, credentials, role);
       pool.setDataSource(logins);
-      probe = new LoginProbe(logins, credentials)::start;
+      probe = new LoginProbe(logins, credentials, clock)::start;
     }
     pool.setExceptionOverride(
         new SessionWatch(secret, rotatingPool::hurry, probe, clock, pool.getExceptionOverride()));

@@ -1,5 +1,7 @@
 package dev.latchkey.hikari;
 
+import dev.latchkey.secret.rotating.internal.RotatingSecrets;
+import org.jspecify.annotations.Nullable;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.latchkey.autoconfigure.LookupAutoConfiguration;
 import dev.latchkey.autoconfigure.RotatingKeyAutoConfiguration;
@@ -70,6 +72,14 @@ final class PoolApplication implements AutoCloseable {
 
   RotatingSecret secret() {
     return secret;
+  }
+
+  @Nullable String problem() {
+    return context.getBean(RotatingSecrets.class).status().get(secret.name()).problem();
+  }
+
+  void rotate() {
+    context.getBean(RotatingSecrets.class).rotate(secret.name());
   }
 
   void awaitRotations(int count) {

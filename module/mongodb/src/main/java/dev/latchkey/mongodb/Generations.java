@@ -1,5 +1,6 @@
 package dev.latchkey.mongodb;
 
+import dev.latchkey.client.internal.PrivilegeWatch;
 import com.mongodb.session.ClientSession;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.client.RotatingCredentials;
@@ -26,6 +27,7 @@ final class Generations {
   private final Function<UsernamePassword, Generation> opener;
   private final Duration drain;
   private final SessionFailures denials;
+  private final PrivilegeWatch privileges;
   private final Deque<Generation> open = new ConcurrentLinkedDeque<>();
   private final ScheduledExecutorService closer;
   private volatile Generation latest;
@@ -38,6 +40,7 @@ final class Generations {
     this.opener = opener;
     this.drain = drain;
     this.denials = new SessionFailures(credentials.secret(), Clock.systemUTC());
+    this.privileges = new PrivilegeWatch(credentials.secret(), Clock.systemUTC(), () -> {});
     CustomizableThreadFactory threads = new CustomizableThreadFactory("latchkey-mongodb-");
     threads.setDaemon(true);
     this.closer = Executors.newSingleThreadScheduledExecutor(threads);
@@ -92,7 +95,9 @@ final class Generations {
    * The user may have lost its roles in a rotation, or never had them: the caller does not wait.
    */
   Generation afterDenial() {
-    denials.report();
+    if (denials.report()) {
+      privileges.loggedIn(credentials.secret().current(), PrivilegeWatch.UNKNOWN);
+    }
     return current();
   }
 

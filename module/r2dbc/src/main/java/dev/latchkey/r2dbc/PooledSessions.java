@@ -1,5 +1,7 @@
 package dev.latchkey.r2dbc;
 
+import reactor.core.publisher.Flux;
+import dev.latchkey.client.internal.PrivilegeWatch;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.client.RotatingCredentials;
 import dev.latchkey.client.UsernamePassword;
@@ -21,6 +23,7 @@ final class PooledSessions implements ConnectionFactory, Wrapped<ConnectionFacto
   private final ConnectionFactory factory;
   private final RotatingCredentials credentials;
   private final SessionFailures failures;
+  private final PrivilegeWatch privileges;
   private final Map<Connection, UsernamePassword> logins =
       Collections.synchronizedMap(new WeakHashMap<>());
 
@@ -28,6 +31,7 @@ final class PooledSessions implements ConnectionFactory, Wrapped<ConnectionFacto
     this.factory = factory;
     this.credentials = credentials;
     this.failures = new SessionFailures(credentials.secret(), Clock.systemUTC());
+    this.privileges = new PrivilegeWatch(credentials.secret(), Clock.systemUTC(), this::probe);
   }
 
   /** If the secret rotates during a login, the connection counts as outdated. */
@@ -61,10 +65,23 @@ final class PooledSessions implements ConnectionFactory, Wrapped<ConnectionFacto
   /** The factory reports the result of the login to the secret. */
   private void doubt() {
     if (failures.report()) {
-      Mono.usingWhen(factory.create(), connection -> Mono.empty(), Connection::close)
-          .onErrorComplete()
-          .subscribe();
+      probe();
     }
+  }
+
+  private void probe() {
+    Mono.fromSupplier(credentials.secret()::current)
+        .zipWhen(value -> Mono.usingWhen(factory.create(), PooledSessions::tables, Connection::close))
+        .publishOn(Schedulers.boundedElastic())
+        .onErrorComplete()
+        .subscribe(result -> privileges.loggedIn(result.getT1(), result.getT2()));
+  }
+
+  private static Mono<Long> tables(Connection connection) {
+    return Flux.defer(() -> connection.createStatement(PrivilegeWatch.COUNT_TABLES).execute())
+        .concatMap(result -> result.map(row -> Long.valueOf(String.valueOf(row.get(0)))))
+        .single()
+        .onErrorReturn(PrivilegeWatch.UNKNOWN);
   }
 
   boolean isOutdated(Connection connection) {

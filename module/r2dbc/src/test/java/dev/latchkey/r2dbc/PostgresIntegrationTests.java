@@ -1,5 +1,7 @@
 package dev.latchkey.r2dbc;
 
+import dev.latchkey.secret.rotating.internal.RotatingSecrets;
+import dev.latchkey.secret.SecretStatus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -95,6 +97,27 @@ class PostgresIntegrationTests extends DatabaseContract {
               await().atMost(TIMEOUT).until(() -> secret.get("username").equals(user(1)));
               assertThat(read(context)).isEqualTo(user(1));
             });
+  }
+
+  @Test
+  void reportsAUserThatLogsInWithoutPrivileges() throws Exception {
+    publish(0);
+    database.execute("REVOKE %s FROM %s".formatted(PostgresServer.READERS, user(0)));
+    recorded("r2dbc:recording:%s")
+        .run(
+            context ->
+                await()
+                    .atMost(TIMEOUT)
+                    .untilAsserted(
+                        () -> {
+                          assertThatThrownBy(() -> read(context))
+                              .isInstanceOf(R2dbcPermissionDeniedException.class);
+                          assertThat(context.getBean(RotatingSecrets.class).status().values())
+                              .extracting(SecretStatus::problem)
+                              .singleElement()
+                              .asString()
+                              .contains("no privilege on any table");
+                        }));
   }
 
   @Test

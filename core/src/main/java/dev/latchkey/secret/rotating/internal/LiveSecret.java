@@ -1,5 +1,6 @@
 package dev.latchkey.secret.rotating.internal;
 
+import dev.latchkey.secret.internal.DeniedUsers;
 import dev.latchkey.internal.DurationText;
 import dev.latchkey.secret.RotatingSecret;
 import dev.latchkey.secret.SecretValue;
@@ -19,13 +20,14 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The secret that consumers hold: the newest value, swapped by its follower. */
-final class LiveSecret implements RotatingSecret, SecretNeeds.Holder {
+final class LiveSecret implements RotatingSecret, SecretNeeds.Holder, DeniedUsers {
 
   private final RotatingSecretDefinition definition;
   private final Clock clock;
   private final SecretEvents events;
   private final Leases leases;
   private final RejectedLogins logins;
+  private final LostPrivileges privileges;
   private final SecretNeeds needs = new SecretNeeds();
   private final List<Consumer<SecretValue>> listeners = new CopyOnWriteArrayList<>();
   private final AtomicReference<@Nullable SecretValue> rejected = new AtomicReference<>();
@@ -40,6 +42,7 @@ final class LiveSecret implements RotatingSecret, SecretNeeds.Holder {
     this.events = events;
     this.leases = leases;
     this.logins = new RejectedLogins(clock);
+    this.privileges = new LostPrivileges(clock);
     this.wantedOverlap = definition.overlap();
   }
 
@@ -128,6 +131,26 @@ final class LiveSecret implements RotatingSecret, SecretNeeds.Holder {
     return needs;
   }
 
+  @Override
+  public void replaceDenied(SecretValue value) {
+    if (isInUse(value) && value.lease().isPresent()) {
+      privileges.denied(value);
+      refresher.accept(() -> isInUse(value), Duration.ZERO);
+    }
+  }
+
+  @Override
+  public void lacksPrivileges(SecretValue value) {
+    if (isInUse(value)) {
+      privileges.areMissing(value);
+      events.loginsRejected(loginProblem());
+    }
+  }
+
+  LostPrivileges privileges() {
+    return privileges;
+  }
+
   RejectedLogins logins() {
     return logins;
   }
@@ -144,7 +167,11 @@ final class LiveSecret implements RotatingSecret, SecretNeeds.Holder {
 
   /** Which logins continue to be rejected, or null. */
   @Nullable String loginProblem() {
-    return logins.problem(definition, state().current.kind()).orElse(null);
+    SecretValue current = state().current;
+    return logins
+        .problem(definition, current.kind())
+        .or(() -> privileges.problem(definition, current))
+        .orElse(null);
   }
 
   /** Whether a server rejected the value in use since the last {@link #takeRejection}. */

@@ -43,7 +43,7 @@ final class RejectedLeases {
   /** How long until the lease in use is replaced; empty unless a server rejects its user. */
   Optional<Duration> untilReplacement() {
     SecretValue inUse = live.held();
-    return inUse == null || !live.logins().rejects(inUse)
+    return inUse == null || !(live.logins().rejects(inUse) || live.privileges().isDenied(inUse))
         ? Optional.empty()
         : leases.term().map(term -> remaining(term, wasAccepted(), clock.instant()));
   }
@@ -58,9 +58,14 @@ final class RejectedLeases {
   void replace(Runnable read) {
     LeaseTerm rejected = leases.term().orElseThrow();
     int steps = wasAccepted() ? 1 : 2;
+    boolean isRejected = live.logins().rejects(Objects.requireNonNull(live.held()));
     read.run();
     doublings += steps;
-    events.leaseRejected(rejected.lease());
+    if (isRejected) {
+      events.leaseRejected(rejected.lease());
+    } else {
+      events.leaseDenied(rejected.lease());
+    }
   }
 
   private boolean wasAccepted() {

@@ -105,6 +105,14 @@ final class SecretEvents {
         "Secret {}: replaced lease {}, because the server rejected its user", name, lease.id());
   }
 
+  void leaseDenied(Lease lease) {
+    logger.warn(
+        "Secret {}: replaced lease {}, because the server denied its statements. If they still fail,"
+            + " the role does not grant a privilege that the application uses",
+        name,
+        lease.id());
+  }
+
   /**
    * Called on any thread.
    *

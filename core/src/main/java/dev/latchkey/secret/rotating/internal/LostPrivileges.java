@@ -1,0 +1,54 @@
+package dev.latchkey.secret.rotating.internal;
+
+import dev.latchkey.internal.Durations;
+import dev.latchkey.secret.SecretValue;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** What clients have reported about a user that logs in, but whose statements are denied. */
+final class LostPrivileges {
+
+  /** While statements fail, a client repeats its report every minute. */
+  private static final Duration MEMORY = Duration.ofSeconds(90);
+
+  private final Clock clock;
+
+  private volatile @Nullable SecretValue denied;
+  private volatile @Nullable Report missing;
+
+  private record Report(SecretValue value, Instant at) {}
+
+  LostPrivileges(Clock clock) {
+    this.clock = clock;
+  }
+
+  void denied(SecretValue value) {
+    denied = value;
+  }
+
+  boolean isDenied(SecretValue value) {
+    return value.equals(denied);
+  }
+
+  void areMissing(SecretValue value) {
+    missing = new Report(value, clock.instant());
+  }
+
+  Optional<String> problem(RotatingSecretDefinition secret, SecretValue inUse) {
+    return Optional.ofNullable(missing)
+        .filter(last -> last.value().equals(inUse))
+        .filter(last -> Durations.isWithin(MEMORY, last.at(), clock.instant()))
+        .map(
+            last ->
+                "the database denies statements: the user from %s has no privilege on any table. %s"
+                    .formatted(
+                        secret.reference(),
+                        inUse.lease().isPresent()
+                            ? "Grant the privileges in the creation_statements of the role, and"
+                                + " send the action 'rotate' to the secret."
+                            : "Grant the privileges to that user."));
+  }
+}
