@@ -1,5 +1,19 @@
 package dev.latchkey.pkcs11;
 
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import java.security.GeneralSecurityException;
+import java.util.List;
+import dev.latchkey.key.rotation.KeyAction;
+import dev.latchkey.key.rotation.internal.RotationService;
+import dev.latchkey.key.SigningAlgorithm;
+import dev.latchkey.key.KeysetId;
+import dev.latchkey.store.Backend;
+import dev.latchkey.key.document.SigningKeys;
+import dev.latchkey.key.live.internal.KeysetRegistry;
+import com.google.crypto.tink.jwt.RawJwt;
+import com.google.crypto.tink.jwt.JwtValidator;
+import com.google.crypto.tink.jwt.JwtPublicKeyVerify;
+import com.google.crypto.tink.jwt.JwtPublicKeySign;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -50,6 +64,47 @@ class Pkcs11KmsProviderIntegrationTests {
               Aead aead = context.getBean("ordersAead", Aead.class);
               byte[] ciphertext = aead.encrypt("text".getBytes(UTF_8), null);
               assertThat(aead.decrypt(ciphertext, null)).asString(UTF_8).isEqualTo("text");
+            });
+  }
+
+  @Test
+  void signsTokensInTheHsmAndReplacesAKeyThatIsLost() {
+    SoftHsm hsm = SoftHsm.shared();
+    application
+        .withPropertyValues(
+            "latchkey.kms.pkcs11.library=" + hsm.library(),
+            "latchkey.kms.pkcs11.pin-file=" + hsm.pinFile(),
+            "latchkey.keysets.logins.template=JWT_ES256",
+            "latchkey.keysets.logins.private-keys=kms")
+        .run(
+            context -> {
+              KeysetRegistry registry = context.getBean(KeysetRegistry.class);
+              JwtPublicKeySign signer = registry.primitive("logins", JwtPublicKeySign.class);
+              RawJwt claims = RawJwt.newBuilder().setSubject("ada").withoutExpiration().build();
+              String before = signer.signAndEncode(claims);
+              SigningKeys keys =
+                  context.getBean(Backend.class).keyEncryptionKeys().signingKeys().orElseThrow();
+              List<SigningKeys.Listed> listed =
+                  keys.list(new KeysetId("shop", "logins"), SigningAlgorithm.ECDSA_P256_SHA256);
+              assertThat(listed).as("the active key and the next").hasSize(2);
+
+              listed.forEach(each -> hsm.delete(each.reference()));
+
+              assertThatExceptionOfType(GeneralSecurityException.class)
+                  .isThrownBy(() -> signer.signAndEncode(claims))
+                  .withMessageContaining("The HSM has no key");
+              RotationService rotation = context.getBean(RotationService.class);
+              rotation.refresh();
+              rotation.find("logins").orElseThrow().perform(KeyAction.ROTATE, null, true, "a test");
+              JwtValidator validator = JwtValidator.newBuilder().allowMissingExpiration().build();
+              for (String token : List.of(before, signer.signAndEncode(claims))) {
+                assertThat(
+                        registry
+                            .primitive("logins", JwtPublicKeyVerify.class)
+                            .verifyAndDecode(token, validator)
+                            .getSubject())
+                    .isEqualTo("ada");
+              }
             });
   }
 

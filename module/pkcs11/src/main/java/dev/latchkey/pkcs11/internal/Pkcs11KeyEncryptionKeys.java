@@ -1,5 +1,7 @@
 package dev.latchkey.pkcs11.internal;
 
+import dev.latchkey.key.document.SigningKeys;
+import java.time.Clock;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.ErasureStep;
 import dev.latchkey.key.document.KekVersion;
@@ -22,16 +24,31 @@ public final class Pkcs11KeyEncryptionKeys extends EnvelopeKeyEncryptionKeys {
   private final TokenSettings settings;
   private final Token token;
   private final String label;
+  private final SigningKeys signingKeys;
   private final Map<KeysetId, TokenDataKeys> keys = new ConcurrentHashMap<>();
 
   /**
    * @param label what the labels of the keys begin with, with placeholders for owner and keyset
    */
   public Pkcs11KeyEncryptionKeys(TokenSettings settings, String label) {
+    this(settings, label, Clock.systemUTC());
+  }
+
+  public Pkcs11KeyEncryptionKeys(TokenSettings settings, String label, Clock clock) {
     super(TYPE);
     this.settings = settings;
     this.token = new Token(settings);
     this.label = label;
+    this.signingKeys = new TokenSigningKeys(new TokenKeyPairs(token, settings), this::label, clock);
+  }
+
+  @Override
+  public Optional<SigningKeys> signingKeys() {
+    return Optional.of(signingKeys);
+  }
+
+  private String label(KeysetId keyset) {
+    return label.replace("{owner}", keyset.owner()).replace("{keyset}", keyset.name());
   }
 
   @Override
@@ -94,7 +111,7 @@ public final class Pkcs11KeyEncryptionKeys extends EnvelopeKeyEncryptionKeys {
     return keys.computeIfAbsent(
         keyset,
         it -> {
-          String prefix = label.replace("{owner}", it.owner()).replace("{keyset}", it.name()) + ".";
+          String prefix = label(it) + ".";
           return new TokenDataKeys(token, new TokenKeys(token, settings, it, prefix));
         });
   }

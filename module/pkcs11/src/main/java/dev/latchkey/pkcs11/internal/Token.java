@@ -1,5 +1,6 @@
 package dev.latchkey.pkcs11.internal;
 
+import java.util.Optional;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.internal.Outage;
@@ -28,7 +29,7 @@ final class Token {
   private final Pin pin;
   private final KeyProtection protection = new KeyProtection();
 
-  private @Nullable Login current;
+  private volatile @Nullable Login current;
 
   /** Waits for a token on a thread of its own, so that there is never a second one. */
   private @Nullable Provider withoutToken;
@@ -49,6 +50,11 @@ final class Token {
   @FunctionalInterface
   interface KeysOperation<T> {
     T with(KeyStore keys) throws GeneralSecurityException, IOException;
+  }
+
+  @FunctionalInterface
+  interface KeyOperation<T> {
+    T with(Provider provider, Key key) throws GeneralSecurityException;
   }
 
   @FunctionalInterface
@@ -73,20 +79,50 @@ final class Token {
   <T> T withCipher(String label, CipherOperation<T> operation) {
     return perform(
         login -> {
-          Key key = login.keys().get(label);
+          Key key = key(login, label);
           if (key == null) {
-            key = load(login.provider(), null).getKey(label, null);
-            if (key == null) {
-              throw new GeneralSecurityException("it has no key " + label);
-            }
-            login.keys().put(label, key);
+            throw new GeneralSecurityException("it has no key " + label);
           }
           return operation.with(new TokenCipher(login.provider(), key));
         });
   }
 
+  /**
+   * Performs an operation with one key, and takes no lock unless it has to log in.
+   *
+   * @return empty if the token has no such key
+   */
+  <T> Optional<T> withKeyIfPresent(String label, KeyOperation<T> operation) {
+    return perform(
+        login -> {
+          Key key = key(login, label);
+          return key == null ? Optional.empty() : Optional.of(operation.with(login.provider(), key));
+        });
+  }
+
+  private static @Nullable Key key(Login login, String label)
+      throws GeneralSecurityException, IOException {
+    Key key = login.keys().get(label);
+    if (key == null) {
+      key = load(login.provider(), null).getKey(label, null);
+      if (key != null) {
+        login.keys().put(label, key);
+      }
+    }
+    return key;
+  }
+
+  /** Drops the handle of a key that is deleted. */
+  void forget(String label) {
+    Login login = current;
+    if (login != null) {
+      login.keys().remove(label);
+    }
+  }
+
   private <T> T perform(Attempt<T> attempt) {
-    Login login = open(null);
+    Login known = current;
+    Login login = known != null ? known : open(null);
     try {
       return attempt.with(login);
     } catch (GeneralSecurityException | IOException | RuntimeException ex) {
@@ -145,7 +181,7 @@ final class Token {
     return protection;
   }
 
-  private static KeyStore load(Provider provider, char @Nullable [] userPin)
+  static KeyStore load(Provider provider, char @Nullable [] userPin)
       throws GeneralSecurityException, IOException {
     KeyStore keys = KeyStore.getInstance("PKCS11", provider);
     keys.load(null, userPin);

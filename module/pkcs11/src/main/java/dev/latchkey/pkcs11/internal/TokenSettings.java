@@ -1,5 +1,6 @@
 package dev.latchkey.pkcs11.internal;
 
+import java.util.List;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.latchkey.internal.Shell;
@@ -28,6 +29,32 @@ public record TokenSettings(Path library, String slot, Pin pin) {
         CKA_LABEL = 0h%s
       }
       """;
+
+  /** Private keys that only sign, and never leave the token. */
+  private static final String PAIR_TEMPLATE =
+      """
+      attributes(generate, CKO_PRIVATE_KEY, *) = {
+        CKA_TOKEN = true
+        CKA_PRIVATE = true
+        CKA_SENSITIVE = true
+        CKA_EXTRACTABLE = false
+        CKA_SIGN = true
+        CKA_DECRYPT = false
+        CKA_UNWRAP = false
+        CKA_LABEL = 0h%s
+      }
+      """;
+
+  /** The configuration of a provider whose key pair generator creates one stored private key. */
+  String pairGenerator(String label) {
+    return provider() + PAIR_TEMPLATE.formatted(HexFormat.of().formatHex(label.getBytes(UTF_8)));
+  }
+
+  /** The commands with which an operator deletes a private key and its certificate. */
+  List<String> commandsToDeletePair(String label) {
+    return List.of(
+        command("--delete-object --type privkey", label), command("--delete-object --type cert", label));
+  }
 
   /** The configuration of a provider. */
   String provider() {

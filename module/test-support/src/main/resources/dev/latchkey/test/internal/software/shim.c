@@ -15,7 +15,7 @@ typedef unsigned long ulong_t;
 typedef ulong_t (*call)();
 typedef struct { unsigned char version[2]; call functions[68]; } functions_t;
 
-enum { INITIALIZE = 0, SLOT_INFO = 5, OPEN_SESSION = 12, CLOSE_ALL_SESSIONS = 14, LOGIN = 18, FIND_INIT = 26, ENCRYPT_INIT = 29, DECRYPT_INIT = 33, GENERATE_KEY = 58 };
+enum { INITIALIZE = 0, SLOT_INFO = 5, OPEN_SESSION = 12, CLOSE_ALL_SESSIONS = 14, LOGIN = 18, FIND_INIT = 26, ENCRYPT_INIT = 29, DECRYPT_INIT = 33, SIGN_INIT = 42, GENERATE_KEY = 58 };
 
 static char directory[4096];
 static functions_t shim, *real;
@@ -72,6 +72,7 @@ static ulong_t login(ulong_t session, ulong_t user, void *pin, ulong_t length) {
 WATCHED(find_init, FIND_INIT)
 WATCHED(encrypt_init, ENCRYPT_INIT)
 WATCHED(decrypt_init, DECRYPT_INIT)
+WATCHED(sign_init, SIGN_INIT)
 WATCHED(generate_key, GENERATE_KEY)
 
 ulong_t C_GetFunctionList(functions_t **list) {
@@ -91,6 +92,7 @@ ulong_t C_GetFunctionList(functions_t **list) {
     shim.functions[FIND_INIT] = (call) find_init;
     shim.functions[ENCRYPT_INIT] = (call) encrypt_init;
     shim.functions[DECRYPT_INIT] = (call) decrypt_init;
+    shim.functions[SIGN_INIT] = (call) sign_init;
     shim.functions[GENERATE_KEY] = (call) generate_key;
   }
   *list = &shim;
