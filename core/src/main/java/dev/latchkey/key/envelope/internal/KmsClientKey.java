@@ -1,8 +1,10 @@
 package dev.latchkey.key.envelope.internal;
 
+import java.time.Duration;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.crypto.tink.Aead;
 import com.google.crypto.tink.KmsClient;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
@@ -22,7 +24,9 @@ import java.util.regex.Pattern;
  * outage unless it is known to be a rejected ciphertext.
  */
 @AccessesKeyMaterial
-record KmsClientKey(KmsClient client, String uri) {
+final class KmsClientKey {
+
+  private static final Logger logger = LoggerFactory.getLogger(KmsClientKey.class);
 
   private static final String PROBE = "latchkey probe";
 
@@ -52,14 +56,39 @@ record KmsClientKey(KmsClient client, String uri) {
           "\\b(FAILED_PRECONDITION|PERMISSION_DENIED|NOT_FOUND|RESOURCE_EXHAUSTED|INVALID_ARGUMENT"
               + "|DEADLINE_EXCEEDED|UNAUTHENTICATED|UNAVAILABLE|INTERNAL)\\b");
 
+  /** Failures that another attempt would meet again. */
+  private static final Pattern LASTING =
+      Pattern.compile(
+          "FAILED_PRECONDITION|PERMISSION_DENIED|NOT_FOUND|INVALID_ARGUMENT|UNAUTHENTICATED");
+
+  private final KmsCalls calls;
+  private final String uri;
+  private final List<Duration> startupDelays;
+
+  /** Startup is over for a key once it has decrypted. From then on, a later refresh retries. */
+  private volatile boolean hasWorked;
+
+  /**
+   * @param startupDelays the waits between the attempts of a request at startup
+   */
+  KmsClientKey(KmsCalls calls, String uri, List<Duration> startupDelays) {
+    this.calls = calls;
+    this.uri = uri;
+    this.startupDelays = startupDelays;
+  }
+
+  String uri() {
+    return uri;
+  }
+
   /** Encrypts, and decrypts again: permissions for the two may differ. */
   byte[] encryptVerified(byte[] plaintext, byte[] associatedData) {
-    Aead key = aead();
+    requireSupported();
     String attempt = "encrypt";
     try {
-      byte[] ciphertext = key.encrypt(plaintext, associatedData);
+      byte[] ciphertext = send(key -> key.encrypt(plaintext, associatedData));
       attempt = "decrypt";
-      byte[] decrypted = key.decrypt(ciphertext, associatedData);
+      byte[] decrypted = decrypted(ciphertext, associatedData);
       boolean isSame = MessageDigest.isEqual(decrypted, plaintext);
       Arrays.fill(decrypted, (byte) 0);
       if (!isSame) {
@@ -75,10 +104,10 @@ record KmsClientKey(KmsClient client, String uri) {
    * @throws GeneralSecurityException only if the KMS rejects this ciphertext
    */
   byte[] decrypt(byte[] ciphertext, byte[] associatedData) throws GeneralSecurityException {
-    Aead key = aead();
+    requireSupported();
     for (boolean works = false; ; works = true) {
       try {
-        return key.decrypt(ciphertext, associatedData);
+        return decrypted(ciphertext, associatedData);
       } catch (GeneralSecurityException | RuntimeException ex) {
         if (isRejection(ex) || (works && givesNoReason(ex))) {
           throw new GeneralSecurityException(
@@ -129,29 +158,60 @@ record KmsClientKey(KmsClient client, String uri) {
     return text.matcher(String.valueOf(failure.getMessage())).find();
   }
 
-  private Aead aead() {
+  private byte[] decrypted(byte[] ciphertext, byte[] associatedData)
+      throws GeneralSecurityException {
+    byte[] plaintext = send(key -> key.decrypt(ciphertext, associatedData));
+    hasWorked = true;
+    return plaintext;
+  }
+
+  private byte[] send(KmsCalls.Call call) throws GeneralSecurityException {
+    for (int attempt = 0; ; attempt++) {
+      try {
+        return calls.send(uri, call);
+      } catch (GeneralSecurityException ex) {
+        if (hasWorked || attempt == startupDelays.size() || !isTemporary(ex)) {
+          throw ex;
+        }
+        logger.warn("KMS key {} is not available yet (attempt {}): {}", uri, attempt + 1, reason(ex));
+        try {
+          Thread.sleep(startupDelays.get(attempt).toMillis());
+        } catch (InterruptedException interrupted) {
+          Thread.currentThread().interrupt();
+          throw ex;
+        }
+      }
+    }
+  }
+
+  private static boolean isTemporary(Exception failure) {
+    return isInTransit(failure)
+        || !(isRejection(failure)
+            || givesNoReason(failure)
+            || Causes.of(failure).anyMatch(each -> says(each, LASTING)));
+  }
+
+  private void requireSupported() {
+    KmsClient client = calls.client();
     if (!client.doesSupport(uri)) {
       throw new LatchkeyException(
           "%s does not support the key URI %s".formatted(client.getClass().getSimpleName(), uri),
           "Correct the URI, or pass a client for that KMS that is not bound to another key.");
     }
-    try {
-      return client.getAead(uri);
-    } catch (GeneralSecurityException | RuntimeException ex) {
-      throw unavailable("connect", ex);
-    }
   }
 
-  private StoreUnavailableException unavailable(String attempt, Exception failure) {
+  private static String reason(Exception failure) {
     List<Throwable> causes = Causes.of(failure).toList();
-    String reason =
-        causes.stream()
+    return causes.stream()
             .flatMap(each -> STATUS.matcher(String.valueOf(each.getMessage())).results())
             .map(MatchResult::group)
             .findFirst()
             .orElse(causes.get(causes.size() - 1).getClass().getSimpleName());
+  }
+
+  private StoreUnavailableException unavailable(String attempt, Exception failure) {
     return new StoreUnavailableException(
-        "Cannot %s with KMS key %s: %s".formatted(attempt, uri, reason),
+        "Cannot %s with KMS key %s: %s".formatted(attempt, uri, reason(failure)),
         "Check that the KMS is reachable, that the key exists and its versions are enabled, and"
             + " that the application may encrypt and decrypt with it.",
         failure);

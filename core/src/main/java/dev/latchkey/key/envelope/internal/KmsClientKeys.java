@@ -1,5 +1,7 @@
 package dev.latchkey.key.envelope.internal;
 
+import java.util.stream.Stream;
+import java.time.Duration;
 import com.google.crypto.tink.KmsClient;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.KeysetId;
@@ -22,7 +24,13 @@ public final class KmsClientKeys extends EnvelopeKeyEncryptionKeys {
   private static final Pattern URI =
       Pattern.compile("[\\w+.-]+://(?:[^\\s{}]|\\{owner}|\\{keyset})++");
 
-  private final KmsClient client;
+  private static final Duration DEADLINE = Duration.ofSeconds(15);
+
+  /** A new instance may lack its credentials or its network for the first seconds. */
+  private static final List<Duration> STARTUP_DELAYS =
+      Stream.of(500, 1000, 2000, 4000).map(Duration::ofMillis).toList();
+
+  private final KmsCalls calls;
   private final List<String> uris;
   private final Map<KeysetId, KmsClientDataKeys> keysets = new ConcurrentHashMap<>();
 
@@ -39,7 +47,7 @@ public final class KmsClientKeys extends EnvelopeKeyEncryptionKeys {
                 + " placeholders other than {owner} and {keyset}.");
       }
     }
-    this.client = client;
+    this.calls = new KmsCalls(client, DEADLINE);
     this.uris = List.copyOf(uris);
   }
 
@@ -53,7 +61,7 @@ public final class KmsClientKeys extends EnvelopeKeyEncryptionKeys {
     return uris.stream()
         .map(uri -> uri.replace("{owner}", keyset.owner()).replace("{keyset}", keyset.name()))
         .distinct()
-        .map(uri -> new KmsClientKey(client, uri))
+        .map(uri -> new KmsClientKey(calls, uri, STARTUP_DELAYS))
         .toList();
   }
 

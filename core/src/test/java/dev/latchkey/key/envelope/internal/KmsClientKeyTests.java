@@ -1,5 +1,8 @@
 package dev.latchkey.key.envelope.internal;
 
+import java.util.concurrent.locks.LockSupport;
+import java.util.List;
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -23,7 +26,12 @@ class KmsClientKeyTests {
       "400 Bad Request\nPOST /v1/key:decrypt\n{\"status\": \"INVALID_ARGUMENT\"}";
 
   private final Client client = new Client();
-  private final KmsClientKey key = new KmsClientKey(client, "kms://key");
+  private final KmsClientKey key = key(Duration.ofMinutes(1));
+
+  private KmsClientKey key(Duration deadline) {
+    return new KmsClientKey(
+        new KmsCalls(client, deadline), "kms://key", List.of(Duration.ZERO, Duration.ZERO));
+  }
 
   static Stream<@Nullable Exception> rejections() {
     return Stream.of(
@@ -94,6 +102,35 @@ class KmsClientKeyTests {
         .hasMessageStartingWith("Cannot decrypt with KMS key kms://key");
   }
 
+  @Test
+  void repeatsARequestOnlyAtStartup() throws GeneralSecurityException {
+    client.cause = new IOException("UNAVAILABLE");
+    client.failures = 2;
+    assertThat(key.decrypt(DOCUMENT, DOCUMENT)).isEqualTo(DOCUMENT);
+
+    client.failures = 1;
+    assertThatThrownBy(() -> key.decrypt(DOCUMENT, DOCUMENT)).hasMessageEndingWith("UNAVAILABLE");
+    assertThat(client.connections).isOne();
+  }
+
+  @Test
+  void doesNotRepeatADeniedRequest() {
+    client.cause = new IOException("PERMISSION_DENIED");
+    client.failures = 1;
+
+    assertThatThrownBy(() -> key.decrypt(DOCUMENT, DOCUMENT))
+        .hasMessageEndingWith("PERMISSION_DENIED");
+  }
+
+  @Test
+  void reportsAnOutageWhenACallNeverReturns() {
+    client.hangs = true;
+
+    assertThatThrownBy(() -> key(Duration.ofMillis(20)).decrypt(DOCUMENT, DOCUMENT))
+        .isInstanceOf(StoreUnavailableException.class)
+        .hasMessage("Cannot decrypt with KMS key kms://key: DEADLINE_EXCEEDED");
+  }
+
   private static final class InvalidCiphertextException extends RuntimeException {}
 
   /** Encrypts nothing, and fails to decrypt the document. */
@@ -102,6 +139,8 @@ class KmsClientKeyTests {
     @Nullable Exception cause;
     int failures = Integer.MAX_VALUE;
     boolean isDown;
+    boolean hangs;
+    int connections;
 
     @Override
     public byte[] encrypt(byte[] plaintext, byte[] associatedData) {
@@ -111,6 +150,9 @@ class KmsClientKeyTests {
     @Override
     public byte[] decrypt(byte[] ciphertext, byte[] associatedData)
         throws GeneralSecurityException {
+      while (hangs && !Thread.currentThread().isInterrupted()) {
+        LockSupport.park();
+      }
       if (isDown || (Arrays.equals(ciphertext, DOCUMENT) && failures-- > 0)) {
         throw new GeneralSecurityException("decryption failed", cause);
       }
@@ -134,6 +176,7 @@ class KmsClientKeyTests {
 
     @Override
     public Aead getAead(String uri) {
+      connections++;
       return this;
     }
   }

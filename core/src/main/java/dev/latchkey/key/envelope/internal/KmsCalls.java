@@ -1,0 +1,79 @@
+package dev.latchkey.key.envelope.internal;
+
+import dev.latchkey.key.internal.AccessesKeyMaterial;
+import com.google.crypto.tink.Aead;
+import com.google.crypto.tink.KmsClient;
+import dev.latchkey.internal.DaemonThreads;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * Calls a client of Tink, which has no deadline, and may open a connection for each {@link Aead}.
+ *
+ * <p>A call that is overdue is interrupted, and the next one gets a new {@code Aead}.
+ */
+@AccessesKeyMaterial
+final class KmsCalls {
+
+  private final KmsClient client;
+  private final Duration deadline;
+  private final ThreadFactory threads = DaemonThreads.named("latchkey-kms");
+  private final Map<String, Aead> keys = new ConcurrentHashMap<>();
+
+  KmsCalls(KmsClient client, Duration deadline) {
+    this.client = client;
+    this.deadline = deadline;
+  }
+
+  /** A request to the KMS. */
+  @FunctionalInterface
+  interface Call {
+    byte[] with(Aead key) throws GeneralSecurityException;
+  }
+
+  KmsClient client() {
+    return client;
+  }
+
+  byte[] send(String uri, Call call) throws GeneralSecurityException {
+    FutureTask<byte[]> task = new FutureTask<>(() -> call.with(key(uri)));
+    threads.newThread(task).start();
+    try {
+      return task.get(deadline.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (TimeoutException ex) {
+      keys.remove(uri);
+      throw new GeneralSecurityException("DEADLINE_EXCEEDED", ex);
+    } catch (InterruptedException ex) {
+      Thread.currentThread().interrupt();
+      throw new GeneralSecurityException("interrupted", ex);
+    } catch (ExecutionException ex) {
+      if (ex.getCause() instanceof Error error) {
+        throw error;
+      }
+      throw new GeneralSecurityException("the client failed", ex.getCause());
+    } finally {
+      task.cancel(true);
+    }
+  }
+
+  /** Without a lock, which a client that hangs would keep. */
+  private Aead key(String uri) {
+    Aead key = keys.get(uri);
+    if (key == null) {
+      try {
+        key = client.getAead(uri);
+      } catch (GeneralSecurityException ex) {
+        throw new IllegalStateException("no connection", ex); // it says nothing about a ciphertext
+      }
+      keys.put(uri, key);
+    }
+    return key;
+  }
+}
