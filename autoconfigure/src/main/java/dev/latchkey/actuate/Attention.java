@@ -1,5 +1,6 @@
 package dev.latchkey.actuate;
 
+import dev.latchkey.key.KeyUsage;
 import dev.latchkey.actuate.internal.text.Problem;
 import dev.latchkey.internal.DurationText;
 import dev.latchkey.key.KeyMetadata;
@@ -73,6 +74,7 @@ final class Attention {
           List.of(),
           "{\"action\": \"rotate\", \"force\": true}");
     }
+    checkUsage(keyset, active.id());
     if (!keyset.closingCommands().isEmpty()) {
       add(
           "a document from before the compromise could be restored. Run these commands"
@@ -82,6 +84,22 @@ final class Attention {
     }
     keyset.dataProblems().forEach(this::add);
     keyset.openDestructions().forEach(this::check);
+  }
+
+  private void checkUsage(KeysetStatus keyset, long key) {
+    Long limit = keyset.policy().maxOperations();
+    long uses =
+        keyset
+            .activeKeyTotal()
+            .orElse(keyset.usage().getOrDefault(key, KeyUsage.NONE).protectedCount());
+    if (limit != null && uses > limit && keyset.access().owns()) {
+      add(
+          ("key %s is past its usage limit (max-operations is %s) and still active. Shorten"
+                  + " rotation.propagation, or raise the limit if the template allows it. To replace the key now, send")
+              .formatted(key, limit),
+          List.of(),
+          "{\"action\": \"rotate\", \"force\": true}");
+    }
   }
 
   private static String adviceWhenStale(KeysetStatus keyset) {

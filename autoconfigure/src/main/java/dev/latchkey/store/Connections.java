@@ -27,6 +27,11 @@ public final class Connections implements AutoCloseable {
     calls.reportTo(registry);
   }
 
+  /** A call to the store, the KMS or a source of secrets that is overdue, with the fix. */
+  public Optional<String> problem() {
+    return calls.problem();
+  }
+
   ObservedCalls calls() {
     return calls;
   }

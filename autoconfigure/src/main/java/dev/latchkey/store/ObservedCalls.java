@@ -1,5 +1,8 @@
 package dev.latchkey.store;
 
+import dev.latchkey.secret.SecretSource;
+import java.util.function.LongSupplier;
+import java.util.Optional;
 import com.google.crypto.tink.Aead;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.WriteConflictException;
@@ -50,6 +53,21 @@ final class ObservedCalls {
 
   private volatile ObservationRegistry registry = ObservationRegistry.NOOP;
 
+  private final PendingCalls pending;
+
+  ObservedCalls() {
+    this(System::nanoTime);
+  }
+
+  ObservedCalls(LongSupplier nanoTime) {
+    this.pending = new PendingCalls(nanoTime);
+  }
+
+  /** The call that hangs, if any. */
+  Optional<String> problem() {
+    return pending.problem();
+  }
+
   void reportTo(ObservationRegistry registry) {
     this.registry = registry;
   }
@@ -66,16 +84,32 @@ final class ObservedCalls {
               if (ReflectionUtils.isEqualsMethod(method)) {
                 return proxy == arguments[0];
               }
+              if (method.getName().equals("problem") && target instanceof SecretSource source) {
+                return problem().or(source::problem);
+              }
               Object result =
-                  registry.isNoop() || !OPERATIONS.contains(method.getName())
-                      ? invoke(target, method, arguments)
-                      : observe(type, target, method, arguments);
+                  OPERATIONS.contains(method.getName())
+                      ? watch(type, target, method, arguments)
+                      : invoke(target, method, arguments);
               if (result instanceof Optional<?> found
                   && found.orElse(null) instanceof SigningKeys keys) {
                 return Optional.of(observe(SigningKeys.class, type, keys));
               }
               return result instanceof Aead key ? observe(Aead.class, type, key) : result;
             }));
+  }
+
+  private @Nullable Object watch(
+      String type, Object target, Method method, @Nullable Object @Nullable [] arguments)
+      throws Throwable {
+    PendingCalls.Call call = pending.begin(type, method.getName());
+    try {
+      return registry.isNoop()
+          ? invoke(target, method, arguments)
+          : observe(type, target, method, arguments);
+    } finally {
+      pending.end(call);
+    }
   }
 
   private @Nullable Object observe(

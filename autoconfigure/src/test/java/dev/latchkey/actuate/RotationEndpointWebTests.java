@@ -131,6 +131,25 @@ class RotationEndpointWebTests {
   }
 
   @Test
+  void reportsAKeyThatIsPastItsUsageLimitUntilItIsReplaced() throws Exception {
+    start(UNRESTRICTED, "latchkey.keysets.orders.rotation.max-operations=1000");
+    Aead orders = application().getBean(KeysetRegistry.class).primitive("orders", Aead.class);
+    for (int use = 0; use < 1001; use++) {
+      if (use == 400) {
+        assertThat(get("/actuator/rotation", 200).at("/attention")).isEmpty();
+      }
+      orders.encrypt(new byte[0], new byte[0]);
+    }
+
+    assertThat(get("/actuator/rotation", 200).at("/attention/0").asString())
+        .contains("is past its usage limit (max-operations is 1000)")
+        .endsWith("send {\"action\": \"rotate\", \"force\": true}.");
+
+    post("/actuator/rotation/orders", "{\"action\": \"rotate\", \"force\": true}", 200);
+    assertThat(get("/actuator/rotation", 200).at("/attention")).isEmpty();
+  }
+
+  @Test
   void showsWhatPropertiesLookedUpButNoValue() throws Exception {
     String reference = "vault@secret/orders-db?generate=20#password";
     start("app.password=${" + reference + "}", "app.fallback=${vault@secret/none#x:none}");

@@ -1,5 +1,8 @@
 package dev.latchkey.store;
 
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.Optional;
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.ArgumentMatchers.any;
@@ -150,5 +153,30 @@ class ObservedCallsTests {
         .extracting(id -> id.getTag("outcome"))
         .containsExactlyInAnyOrder("unavailable", "conflict", "failure");
     assertThat(meters.getMetersAsString()).doesNotContain("shop");
+  }
+
+  @Test
+  void reportsACallWhileItIsOverdue() {
+    AtomicLong nanoTime = new AtomicLong();
+    ObservedCalls calls = new ObservedCalls(nanoTime::get);
+    SecretSource source = calls.observe(SecretSource.class, "vault", mock(SecretSource.class));
+    KeysetStore store = mock();
+    given(store.load(any()))
+        .willAnswer(
+            call -> {
+              nanoTime.addAndGet(Duration.ofSeconds(59).toNanos());
+              assertThat(calls.problem()).isEmpty();
+              nanoTime.addAndGet(Duration.ofSeconds(70).toNanos());
+              assertThat(calls.problem().orElseThrow())
+                  .startsWith("The call 'load' to 'bean' has not returned for 2m")
+                  .contains(Thread.currentThread().getName());
+              assertThat(source.problem()).isEqualTo(calls.problem());
+              return Optional.empty();
+            });
+
+    assertThat(calls.observe(KeysetStore.class, "bean", store).load(ORDERS)).isEmpty();
+
+    assertThat(nanoTime).doesNotHaveValue(0);
+    assertThat(calls.problem()).isEmpty();
   }
 }

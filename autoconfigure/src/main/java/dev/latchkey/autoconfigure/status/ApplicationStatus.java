@@ -28,7 +28,7 @@ final class ApplicationStatus {
       ObjectProvider<Backend> backend) {
     Optional<String> problem =
         rotation.store().isPresent() || !certificates.status().isEmpty()
-            ? backend.getObject().secrets().problem()
+            ? backend.getObject().connections().problem().or(backend.getObject().secrets()::problem)
             : Optional.empty();
     return problem.or(
         () ->
