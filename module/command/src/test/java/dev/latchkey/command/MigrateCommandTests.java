@@ -1,5 +1,8 @@
 package dev.latchkey.command;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -119,6 +122,42 @@ class MigrateCommandTests {
     }
     assertThat(migrate("--path", "secret/my%20shop").out())
         .contains("${vault@secret/my%20shop#spring.datasource.password}");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {11, 150})
+  void movesEveryPasswordOfAValue(int count) throws IOException {
+    write(
+        "application.yml",
+        IntStream.range(0, count)
+            .mapToObj(i -> "amqp://shop:%s-%s@host%s".formatted(CANARY, i, i))
+            .collect(Collectors.joining(",", "shop.copy: ", "")));
+    Map<String, String> before = configuration();
+
+    assertThat(migrate("--apply").err()).isEmpty();
+
+    assertThat(read("application.yml")).doesNotContain(CANARY);
+    assertThat(configuration()).isEqualTo(before);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "application-eu.properties, UTF-8, true",
+    "application.yml, UTF-8, false",
+    "application.yml, UTF-16LE, false"
+  })
+  void movesAPasswordAfterAByteOrderMark(String name, Charset charset, boolean isIgnored)
+      throws IOException {
+    Path file = write(name, "");
+    Files.writeString(file, "\uFEFFshop.password: %s\r\na: b\r\n".formatted(CANARY), charset);
+
+    Run run = migrate("--apply");
+
+    assertThat(run.err()).isEmpty();
+    assertThat(Files.readString(file, charset))
+        .startsWith("\uFEFFshop.password: ${vault@")
+        .endsWith("#shop.password}\r\na: b\r\n");
+    assertThat(run.out().contains("byte order mark")).isEqualTo(isIgnored);
   }
 
   @Test

@@ -47,6 +47,16 @@ public record TextFile(Path path, String name, String text, Charset charset, Fil
     return new TextFile(path, name, text, charset, kind);
   }
 
+  /** Whether Spring Boot takes a byte order mark for a part of the first property's name. */
+  public boolean hidesFirstProperty() {
+    return kind == FileKind.PROPERTIES && !withoutMark(text).equals(text);
+  }
+
+  /** A text with spaces instead of its byte order mark. */
+  public static String withoutMark(String text) {
+    return Encoding.withoutMark(text);
+  }
+
   /** Why Spring Boot cannot decode this file, if it is one of the kinds that it reads. */
   public Optional<String> wrongEncoding() {
     boolean isUtf16 = text.startsWith("\uFEFF") && !text.contains("\uFFFD");

@@ -27,6 +27,15 @@ record Name(String text, List<String> words, Noun noun) {
           dev test local old new current previous
           """);
 
+  /** What may follow the word for a password, and says whose it is, as in {@code DB_PASS_ADMIN}. */
+  private static final Set<String> HOLDERS =
+      Words.set(
+          """
+          admin administrator root superuser su sa dba owner master app application guest readonly ro
+          readwrite rw reader writer read write only replica replication replicator repl backup
+          monitor monitoring migration migrator
+          """);
+
   /**
    * Several secrets. Other plurals, such as {@code secrets} and {@code tokens}, are often names or
    * amounts.
@@ -163,9 +172,21 @@ record Name(String text, List<String> words, Noun noun) {
     while (size > 1 && isQualifier(words.get(size - 1))) {
       size--;
     }
+    size = withoutHolder(words, size, text.endsWith("_USER"));
     String last = size == 0 ? "" : words.get(size - 1);
     String previous = size < 2 ? "" : words.get(size - 2);
     return new Name(text, words.subList(0, size), noun(text, previous, last));
+  }
+
+  /**
+   * @param isOfUser whether the last word is a holder too; in a property, {@code user} is a username
+   */
+  private static int withoutHolder(List<String> words, int size, boolean isOfUser) {
+    int end = isOfUser ? size - 1 : size;
+    while (end > 1 && HOLDERS.contains(Words.withoutNumber(words.get(end - 1)))) {
+      end--;
+    }
+    return end > 0 && Noun.of(words.get(end - 1)) == Noun.PASSWORD ? end : size;
   }
 
   /** Some words depend on the one before them. */

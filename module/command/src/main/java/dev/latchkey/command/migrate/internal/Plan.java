@@ -30,8 +30,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Plan {
 
-  private static final int MAX_SECRETS = 10;
-
   private final String path;
   private final SecretRules rules;
   private final @Nullable Jasypt jasypt;
@@ -141,6 +139,11 @@ public final class Plan {
         needsJasypt |= markers.occurIn(edit.value()) && !setting.name().startsWith("jasypt.");
         if (!edit.isEmpty()) {
           edits.add(edit);
+          if (file.hidesFirstProperty() && setting.line() == 1) {
+            manual.add(
+                "%s:1: Spring Boot ignores this property, since the file begins with a byte order mark; save the file without that mark"
+                    .formatted(file));
+          }
           if (edit.value().contains("${vault@") && !edit.value().equals(setting.value())) {
             deployments
                 .brokenByMoving(setting, activation)
@@ -226,7 +229,7 @@ public final class Plan {
           location + ": a part of it is encrypted with jasypt; give that a property of its own");
       return value;
     }
-    for (int i = 0; i < MAX_SECRETS; i++) {
+    for (int i = 0; i <= setting.value().length(); i++) { // each secret has a character
       Optional<PlaintextSecret> found = rules.find(setting.withValue(value));
       if (found.isEmpty()) {
         return value;
@@ -245,6 +248,7 @@ public final class Plan {
           secret.replacedBy(
               add(new Secret(target, field(setting, value), secret.text(), location)));
     }
+    manual.add(location + ": it may contain further secrets");
     return value;
   }
 
