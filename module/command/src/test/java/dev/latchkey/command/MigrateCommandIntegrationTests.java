@@ -1,5 +1,6 @@
 package dev.latchkey.command;
 
+import java.util.ArrayList;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -88,14 +89,66 @@ class MigrateCommandIntegrationTests {
         .contains("password=${vault@%s/shop#spring.datasource.password}\n#---".formatted(mount));
   }
 
+  private Run withToken(String token, Object... arguments) {
+    List<Object> all = new ArrayList<>(List.of(arguments));
+    all.addAll(List.of("--project", project));
+    return new Terminal(
+            Map.of(
+                "VAULT_ADDR", vault.uri().toString(), "VAULT_TOKEN", token, "VAULT_NAMESPACE", "other"))
+        .latchkey(all.toArray());
+  }
+
+  @Test
+  void writesWithTheOperatorsTokenWhenTheApplicationHasALoginOfItsOwn() throws IOException {
+    Files.writeString(
+        project.resolve("config/application.properties"),
+        """
+        latchkey.vault.uri=%s
+        latchkey.store.vault.mount=%s
+        latchkey.vault.authentication=approle
+        latchkey.vault.app-role.role-id=${ROLE_ID_OF_SHOP}
+        latchkey.vault.app-role.secret-id-file=not-on-this-machine
+        """
+            .formatted(vault.uri(), mount));
+
+    Run run = withToken(vault.rootToken(), "migrate", "--apply");
+
+    assertThat(run.err()).isEmpty();
+    assertThat(run.out()).contains("with the token in VAULT_TOKEN").doesNotContain("namespace");
+    assertThat(stored("shop")).contains("s3cret-of-shop");
+    assertThat(withToken(vault.rootToken(), "secret", "list", mount).out()).contains("shop/prod");
+    assertThat(withToken(vault.rootToken(), "check").err()).contains("ROLE_ID_OF_SHOP");
+  }
+
+  @Test
+  void usesTheApplicationsLoginWhenVaultRefusesTheOperatorsToken() {
+    Run run = withToken("expired", "migrate", "--apply");
+
+    assertThat(run.err()).isEmpty();
+    assertThat(run.out()).containsOnlyOnce("Trying the application's login");
+    assertThat(stored("shop")).contains("s3cret-of-shop");
+  }
+
+  @Test
+  void advisesAnOperatorsTokenInsteadOfWriteAccessForTheApplication() throws IOException {
+    login(vault.token(vault.policy("path \"%s/*\" { capabilities = [\"read\"] }".formatted(mount))));
+
+    Run run = migrate();
+
+    assertThat(run.out()).contains("with the application's login");
+    assertThat(run.err())
+        .contains("permission denied", "VAULT_TOKEN to your own token", "Nothing was changed")
+        .doesNotContain("capabilities");
+  }
+
   @Test
   void pageShowsTheOutput() throws IOException {
-    String changes = Run.of("migrate", "--project", project).out();
+    String changes = withToken(vault.rootToken(), "migrate").out();
 
     DocumentedOutput.assertIn(
         "move-plaintext-secrets.md#Move the secrets",
         forReaders(changes),
-        forReaders(migrate().out()));
+        forReaders(withToken(vault.rootToken(), "migrate", "--apply").out()));
   }
 
   private String forReaders(String output) {

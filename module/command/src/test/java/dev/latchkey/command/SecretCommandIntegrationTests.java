@@ -182,7 +182,7 @@ class SecretCommandIntegrationTests {
             .replace("token=" + server.rootToken(), "token-file=" + reader));
 
     assertThat(run(documentedMove()).out())
-        .contains("permission denied", "LATCHKEY_VAULT_TOKEN_FILE=$HOME/.vault-token");
+        .contains("permission denied", "VAULT_TOKEN to your own token");
 
     Run copy =
         new Terminal(

@@ -156,6 +156,19 @@ class VaultVariablesTests {
   }
 
   @Test
+  void replaceTheApplicationsLoginOnlyForTheSameAddress() {
+    String login = "latchkey.vault.uri=%s\nlatchkey.vault.token=own\n".formatted(address);
+    project.resource("application.properties", login + "latchkey.aws.endpoint=${latchkey.vault.token}");
+    assertThat(run("secret", "list", "secret").err()).contains("your token").doesNotContain(TOKEN);
+
+    project.resource("application.properties", login);
+    variables.put("VAULT_ADDR", "https://vault.example.org");
+    run("secret", "list", "secret");
+
+    assertThat(requests).isNotEmpty().noneMatch(each -> each.contains(TOKEN));
+  }
+
+  @Test
   void areNotVisibleToOtherProperties() {
     check("latchkey.vault.token=own\ndb=${vault@secret/${VAULT_TOKEN:hidden}#password}");
     project.resource("application.properties", "spring.application.name=${VAULT_TOKEN:hidden}");

@@ -1,5 +1,9 @@
 package dev.latchkey.command.internal;
 
+import java.util.function.Supplier;
+import java.util.function.Consumer;
+import java.util.Optional;
+import java.util.ArrayList;
 import static java.util.Objects.requireNonNull;
 
 import dev.latchkey.LatchkeyException;
@@ -156,14 +160,30 @@ public final class Project {
   }
 
   /**
-   * Opens one type of store, whatever the application is configured to use.
+   * Opens one type of store for an operator, whatever the application is configured to use.
    *
    * @param type {@code file} or {@code vault}; null for Vault if the application has its address,
    *     otherwise the embedded store
    * @param create whether to create an embedded store that does not exist
+   * @param notes receives a line if the login changes
    */
-  public Backend open(@Nullable String type, boolean create) {
+  public OperatorStore open(@Nullable String type, boolean create, Consumer<String> notes) {
     ConfigurableEnvironment environment = environment();
+    List<Supplier<Backend>> logins = new ArrayList<>();
+    withoutLogin(type, environment).ifPresent(each -> logins.add(() -> open(type, create, each)));
+    boolean isOperator = !logins.isEmpty() || !VaultVariables.namesLogin(environment);
+    logins.add(() -> open(type, create, environment));
+    return new OperatorStore(logins, isOperator, notes);
+  }
+
+  private Optional<ConfigurableEnvironment> withoutLogin(
+      @Nullable String type, ConfigurableEnvironment environment) {
+    return isVault(type, environment)
+        ? new VaultVariables(variables()).withoutLogin(environment)
+        : Optional.empty();
+  }
+
+  private Backend open(@Nullable String type, boolean create, ConfigurableEnvironment environment) {
     if (!isVault(type, environment)) {
       return open(environment, ofEmbeddedStore(embeddedStore(environment)), create);
     }
@@ -205,8 +225,16 @@ public final class Project {
     return Backend.create(create ? context : context.ofAnotherStore(Map.of()));
   }
 
-  /** Where {@link #open(String, boolean)} finds secrets. Asks no server. */
+  /** Where an operator's command finds secrets, and with which login. Asks no server. */
   public String describe(@Nullable String type, ConfigurableEnvironment environment) {
+    ConfigurableEnvironment used = withoutLogin(type, environment).orElse(environment);
+    return describeStore(type, used)
+        + (isVault(type, used) && VaultVariables.namesLogin(used)
+            ? ", with the application's login"
+            : "");
+  }
+
+  private String describeStore(@Nullable String type, ConfigurableEnvironment environment) {
     return Printable.name(
         isVault(type, environment)
             ? new VaultVariables(variables()).describe(environment)
@@ -227,9 +255,9 @@ public final class Project {
   /** Where an open store has its keysets, and its secrets if they are elsewhere. */
   public String describeOpen(Backend backend, ConfigurableEnvironment environment) {
     String type = backend.type();
-    String keysets = type.matches("vault|file") ? describe(type, environment) : type;
+    String keysets = type.matches("vault|file") ? describeStore(type, environment) : type;
     return !type.equals("vault") && isVault(null, environment)
-        ? "%s; secrets in %s".formatted(keysets, describe("vault", environment))
+        ? "%s; secrets in %s".formatted(keysets, describeStore("vault", environment))
         : keysets;
   }
 

@@ -1,5 +1,6 @@
 package dev.latchkey.command.internal;
 
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.property.internal.EffectiveProperty;
 import java.net.URI;
@@ -30,6 +31,9 @@ final class VaultVariables {
   private static final String TOKEN = "latchkey.vault.token";
   private static final String TOKEN_FILE = "latchkey.vault.token-file";
   private static final String NAMESPACE = "latchkey.vault.namespace";
+  private static final String METHOD = "latchkey.vault.authentication";
+  private static final String KEEPS_NAMESPACE = "command.keeps-namespace";
+  private static final List<String> OF_CONNECTION = List.of("ssl", "retry");
   private static final String BUNDLE = "latchkey.vault.ssl.bundle";
 
   /** Those of Vault and of OpenBao, each of which has an address of its own. */
@@ -79,6 +83,28 @@ final class VaultVariables {
       }
     }
     return with(granted, granted, environment, address);
+  }
+
+  /**
+   * The configuration without the application's login, so that the user's token replaces it.
+   *
+   * @return empty if the application has no login, or the user has no token for its server
+   */
+  Optional<ConfigurableEnvironment> withoutLogin(ConfigurableEnvironment environment) {
+    String address = environment.getProperty(ADDRESS, "");
+    if (!namesLogin(environment) || name("TOKEN", granted(guarded, address)).isEmpty()) {
+      return Optional.empty();
+    }
+    Map<String, Object> values = new HashMap<>(Map.of(METHOD, "token", TOKEN, "", TOKEN_FILE, ""));
+    // only the application's own machine sets the variables of its credentials
+    Environments.below("latchkey.vault", environment).stream()
+        .filter(each -> each.getName().getNumberOfElements() > 3)
+        .filter(each -> !OF_CONNECTION.contains(each.getName().getElement(2, Form.UNIFORM)))
+        .filter(each -> Environments.text(each, environment).contains("${"))
+        .forEach(each -> values.put(each.getName().toString(), ""));
+    // secrets belong in the namespace in which the application looks for them
+    values.put(KEEPS_NAMESPACE, "true");
+    return Optional.of(Environments.overridden(environment, values));
   }
 
   /** The configured server, its namespace, and the variable that the token is taken from. */
@@ -168,7 +194,8 @@ final class VaultVariables {
     }
     if (!namesLogin(environment)) {
       value("TOKEN", login).ifPresent(token -> values.put(TOKEN, token));
-      if (Environments.text(NAMESPACE, environment).isEmpty()) {
+      if (Environments.text(NAMESPACE, environment).isEmpty()
+          && !environment.containsProperty(KEEPS_NAMESPACE)) {
         value("NAMESPACE", login).ifPresent(namespace -> values.put(NAMESPACE, namespace));
       }
       Optional<String> certificate = value("CACERT", login);
@@ -182,10 +209,10 @@ final class VaultVariables {
     return Environments.overridden(environment, values);
   }
 
-  private static boolean namesLogin(ConfigurableEnvironment environment) {
+  static boolean namesLogin(ConfigurableEnvironment environment) {
     return !Environments.text(TOKEN, environment).isEmpty()
         || !Environments.text(TOKEN_FILE, environment).isEmpty()
-        || !Environments.text("latchkey.vault.authentication", environment).matches("(?i)(token)?");
+        || !Environments.text(METHOD, environment).matches("(?i)(token)?");
   }
 
   private static Optional<String> name(String suffix, Map<String, String> variables) {

@@ -1,5 +1,7 @@
 package dev.latchkey.command.migrate;
 
+import dev.latchkey.command.internal.OperatorStore;
+import java.util.function.Consumer;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.autoconfigure.internal.BootVersion;
 import dev.latchkey.command.internal.Console;
@@ -163,9 +165,10 @@ public final class MigrateCommand implements Callable<Integer> {
   /** Returns the next step, and adds to the steps to do by hand. */
   private String apply(Plan plan, ConfigurableEnvironment environment, List<String> manual) {
     failWithoutStore(plan, environment);
-    try (Backend backend = project.open(null, true)) {
+    Consumer<String> progress = line -> console.print(line + "\n");
+    try (OperatorStore store = project.open(null, true, progress)) {
       printTarget(project.describe(null, environment), environment);
-      new Migration(backend.secrets(), line -> console.print(line + "\n")).run(plan);
+      new Migration(store.secrets(), progress).run(plan);
     }
     warnOfOtherStores(plan);
     String step = "";

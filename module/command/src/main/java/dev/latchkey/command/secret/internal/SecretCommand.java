@@ -1,5 +1,6 @@
 package dev.latchkey.command.secret.internal;
 
+import dev.latchkey.command.internal.OperatorStore;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.Project;
@@ -50,9 +51,8 @@ public final class SecretCommand {
     Map<String, Object> values = new LinkedHashMap<>();
     Iterator<String> typed = console.prompt(fields).iterator();
     fields.forEach(field -> values.put(field, typed.next()));
-    try (Backend backend = open(console, project, store, true)) {
-      console.line(
-          "%s: %s", reference.path(), write(backend.secrets(), reference.path(), values, replace));
+    try (OperatorStore target = open(console, project, store, true)) {
+      console.line("%s: %s", reference.path(), write(target.secrets(), reference.path(), values, replace));
     }
     for (String field : fields) {
       console.line("  ${%s}", reference.at(field));
@@ -66,13 +66,13 @@ public final class SecretCommand {
       @Option(names = "--store", description = CONFIGURED) @Nullable Store store,
       @Option(names = "--reveal", description = "Shows the values.") boolean reveal,
       @Parameters(paramLabel = "PATH", description = PATH) String path) {
-    try (Backend backend = open(console, project, store, false)) {
-      SecretValue secret = read(backend, path, project);
+    try (OperatorStore source = open(console, project, store, false)) {
+      SecretValue secret = source.call(backend -> read(backend, path, project));
       secret
           .values()
           .forEach((field, value) -> console.line("%s: %s", field, reveal ? value : "******"));
       if (!reveal) {
-        secret.lease().ifPresent(backend.secrets()::revoke);
+        secret.lease().ifPresent(source.secrets()::revoke);
       }
     }
   }
@@ -84,8 +84,8 @@ public final class SecretCommand {
       @Option(names = "--store", description = CONFIGURED) @Nullable Store store,
       @Parameters(arity = "0..1", paramLabel = "PATH", defaultValue = "", description = PATH)
           String path) {
-    try (Backend backend = open(console, project, store, false)) {
-      paths(backend, path).forEach(each -> console.line("%s", each));
+    try (OperatorStore source = open(console, project, store, false)) {
+      paths(source, path).forEach(each -> console.line("%s", each));
     }
   }
 
@@ -99,11 +99,11 @@ public final class SecretCommand {
       @Parameters(arity = "0..*", paramLabel = "PATH", description = "Default: all secrets.")
           @Nullable List<String> paths) {
     int failed = 0;
-    try (Backend source = open(console, project, from, false);
-        Backend target = open(console, project, to, true)) {
+    try (OperatorStore source = open(console, project, from, false);
+        OperatorStore target = open(console, project, to, true)) {
       for (String path : paths == null ? paths(source, "") : paths) {
         try {
-          Map<String, @Nullable Object> fields = read(source, path, project).values();
+          Map<String, @Nullable Object> fields = source.call(backend -> read(backend, path, project)).values();
           console.line("%s: %s", path, write(target.secrets(), path, fields, replace));
         } catch (LatchkeyException ex) {
           failed = 1;
@@ -114,19 +114,19 @@ public final class SecretCommand {
     return failed;
   }
 
-  private static Backend open(
+  private static OperatorStore open(
       Console console, Project project, @Nullable Store store, boolean create) {
     String type = store == null ? null : store.name();
-    Backend backend = project.open(type, create);
+    OperatorStore opened = project.open(type, create, console::note);
     console.note("Store: " + project.describe(type, project.environment()));
-    return backend;
+    return opened;
   }
 
-  private static List<String> paths(Backend backend, String below) {
-    return backend.connections().all().stream()
+  private static List<String> paths(OperatorStore store, String below) {
+    return store.call(backend -> backend.connections().all().stream()
         .map((Connection each) -> each.list(below))
         .flatMap(List::stream)
-        .toList();
+        .toList());
   }
 
   private static SecretValue read(Backend backend, String path, Project project) {
@@ -145,29 +145,8 @@ public final class SecretCommand {
                                 .command("secret", "list", mount, "--store", backend.type()))));
   }
 
-  /** The advice of a denial is for an application, whose login should rarely write secrets. */
-  private static String write(
-      SecretSource target,
-      String path,
-      Map<String, ? extends @Nullable Object> fields,
-      boolean replace) {
-    try {
-      return add(target, path, fields, replace);
-    } catch (LatchkeyException ex) {
-      if (!String.valueOf(ex.getMessage()).contains("permission denied")) {
-        throw ex;
-      }
-      throw new LatchkeyException(
-          String.valueOf(ex.getMessage()),
-          "The command prefers the application's login. To write as an operator, override it, as"
-              + " with LATCHKEY_VAULT_TOKEN_FILE=$HOME/.vault-token. Otherwise: "
-              + ex.action(),
-          ex);
-    }
-  }
-
   /** Adds fields to those that the path has. */
-  private static String add(
+  private static String write(
       SecretSource target,
       String path,
       Map<String, ? extends @Nullable Object> fields,
