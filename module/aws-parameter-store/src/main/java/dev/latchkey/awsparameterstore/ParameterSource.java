@@ -1,5 +1,7 @@
 package dev.latchkey.awsparameterstore;
 
+import software.amazon.awssdk.services.ssm.model.SsmException;
+import java.util.stream.Stream;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.aws.internal.AwsErrors;
 import dev.latchkey.aws.internal.IamDocument;
@@ -47,21 +49,56 @@ final class ParameterSource implements SecretSource, StorePolicies {
     store.bindProperties();
   }
 
-  /** Returns empty only for a hierarchy without parameters, which an optional import skips. */
+  /**
+   * An import takes the parameters below a name, or else the fields of the parameter with that
+   * name. Returns empty only if there is neither, so that an optional import is skipped.
+   */
   @Override
   public Optional<SecretValue> read(String path, @Nullable String version) {
     ParameterName name = ParameterName.of(path);
     if (!name.isHierarchy()) {
       return Optional.of(parameter(name, version));
     }
+    Map<String, String> fields = hierarchy(name);
+    if (fields.isEmpty()) {
+      return imported(new ParameterName(name.text(), false), version);
+    }
     if (version != null) {
       throw new LatchkeyException(
           "%s is a hierarchy, which has no version %s".formatted(name, Printable.name(version)),
           "Remove ?version, or refer to each parameter in a property.");
     }
-    return Optional.of(hierarchy(name))
-        .filter(fields -> !fields.isEmpty())
-        .map(fields -> SecretValue.keyValue("ssm@" + path, fields, 0));
+    return Optional.of(SecretValue.keyValue("ssm@" + path, fields, 0));
+  }
+
+  private Optional<SecretValue> imported(ParameterName name, @Nullable String version) {
+    Optional<SecretValue> found =
+        request(
+            name,
+            version,
+            () -> {
+              try {
+                return Optional.of(get(name, version));
+              } catch (SsmException ex) {
+                // an older policy allows only the hierarchy
+                String code = String.valueOf(ex.awsErrorDetails().errorCode());
+                if (code.equals("ParameterNotFound")
+                    || (code.equals("AccessDeniedException") && !concernsKey(ex.getMessage()))) {
+                  return Optional.empty();
+                }
+                throw ex;
+              }
+            });
+    if (found.filter(SecretValue::isText).isPresent()) {
+      throw new LatchkeyException(
+          "%s cannot be imported: it is a single parameter, and not a JSON object".formatted(name),
+          "Refer to it in a property, as ${ssm@%s#}.".formatted(name));
+    }
+    return found;
+  }
+
+  private static boolean concernsKey(@Nullable String message) {
+    return String.valueOf(message).matches("(?s).*(kms:|KMS|Kms).*");
   }
 
   @Override
@@ -76,13 +113,16 @@ final class ParameterSource implements SecretSource, StorePolicies {
   }
 
   private SecretValue parameter(ParameterName name, @Nullable String version) {
+    return request(name, version, () -> get(name, version));
+  }
+
+  private SecretValue get(ParameterName name, @Nullable String version) {
     GetParameterRequest request =
         GetParameterRequest.builder()
             .name(version == null ? name.text() : name + ":" + version)
             .withDecryption(true)
             .build();
-    Parameter found =
-        request(name, version, () -> store.client().getParameter(request)).parameter();
+    Parameter found = store.client().getParameter(request).parameter();
     return SecretValue.ofText("ssm@" + name, found.value(), found.lastModifiedDate());
   }
 
@@ -134,7 +174,7 @@ final class ParameterSource implements SecretSource, StorePolicies {
     if (code.matches("Parameter(Version|VersionLabel)?NotFound")) {
       return version == null ? missing(name) : missing(name, version);
     }
-    if (code.equals("InvalidKeyId") || message.matches("(?s).*(kms:|KMS|Kms).*")) {
+    if (code.equals("InvalidKeyId") || concernsKey(message)) {
       return new LatchkeyException(
           "%s cannot decrypt %s: %s".formatted(description(), name, code),
           "Check that its KMS key is enabled. Allow kms:Decrypt in the key's policy and in a policy"
@@ -175,7 +215,8 @@ final class ParameterSource implements SecretSource, StorePolicies {
     ParameterName name = ParameterName.of(path);
     return Optional.of(
         name.isHierarchy()
-            ? "An import takes the parameters below a name. " + howToCreate(name + "/" + field)
+            ? "An import takes the parameters below a name, or the fields of a JSON parameter, which"
+                + " needs ssm:GetParameter. " + howToCreate(name + "/" + field)
             : "Or add '%s' to the JSON object: `%s --overwrite --value ...`."
                 .formatted(field, command("put-parameter", name.text())));
   }
@@ -192,7 +233,10 @@ final class ParameterSource implements SecretSource, StorePolicies {
   @Override
   public Map<String, String> texts(Access access) {
     List<ParameterName> names =
-        access.secrets(prefix()).stream().map(each -> ParameterName.of(each.path())).toList();
+        access.secrets(prefix()).stream()
+            .map(each -> ParameterName.of(each.path()))
+            .flatMap(each -> Stream.of(each, new ParameterName(each.text(), false)))
+            .toList();
     return names.isEmpty() ? Map.of() : Map.of("application", IamDocument.of(statements(names)));
   }
 

@@ -101,6 +101,7 @@ class ParameterSourceIntegrationTests extends SecretSourceContract {
         "a=ssm@PATH/key# | is not inside",
         "a=${ssm:PATH/key#name} | does not start with 'ssm@'",
         "spring.config.import=latchkey:ssm@PATH/empty | has no secret at PATH/empty/",
+        "spring.config.import=latchkey:ssm@PATH/key | is a single parameter, and not a JSON object",
         "spring.config.import=latchkey:ssm@PATH?version=1 | has no version 1"
       })
   void failsStartup(String property, String message) {
@@ -132,6 +133,18 @@ class ParameterSourceIntegrationTests extends SecretSourceContract {
       assertThat(environment.getProperty("app.json")).isEqualTo("{\"a\": 1}");
     }
     assertThat(source.read(path + "/", null).orElseThrow().fields()).hasSize(13);
+  }
+
+  @Test
+  void importsTheFieldsOfAJsonParameter() {
+    put(path, "{\"user\": \"one\"}");
+    put(path, "{\"db\": {\"user\": \"two\"}}");
+
+    try (ConfigurableApplicationContext application =
+        run("spring.config.import=latchkey:ssm@PATH?prefix=a.,latchkey:ssm@PATH?prefix=b.&version=1")) {
+      assertThat(application.getEnvironment().resolvePlaceholders("${a.db.user} ${b.user}"))
+          .isEqualTo("two one");
+    }
   }
 
   @Test

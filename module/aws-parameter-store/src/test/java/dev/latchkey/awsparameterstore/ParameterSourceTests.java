@@ -98,6 +98,17 @@ class ParameterSourceTests {
   }
 
   @Test
+  void findsAnEmptyHierarchyAbsentWhenThePolicyAllowsNoParameterOfItsName() {
+    answers =
+        request ->
+            request.has("Path")
+                ? Map.of("Parameters", List.of())
+                : Map.of("__type", "AccessDeniedException", "message", "not authorized");
+
+    assertThat(source.read("shop/", null)).isEmpty();
+  }
+
+  @Test
   void continuesAfterAnEmptyPage() {
     answers =
         request ->
@@ -146,7 +157,7 @@ class ParameterSourceTests {
                     .replace("arn:aws:ssm:eu-west-1:*:parameter", "")
                     .replace("\"", ""))
         .containsExactly(
-            "ssm:GetParameter [/shop/key,/key] true",
+            "ssm:GetParameter [/shop/key,/key,/config/shop] true",
             "ssm:GetParametersByPath [/config/shop] true",
             "ssm:GetParameter [/aws/service/ami] false");
     assertThat(requests).hasValue(0);
