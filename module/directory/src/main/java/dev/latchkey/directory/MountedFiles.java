@@ -49,6 +49,8 @@ record MountedFiles(
 
   private static final String HIDDEN = "..";
 
+  private static final String NO_VALUE = "<no value>";
+
   private static final int MAX_SIZE = 1 << 20;
 
   /**
@@ -124,7 +126,12 @@ record MountedFiles(
    */
   SecretValue read(String name) {
     if (!isDirectory) {
-      return SecretValue.ofText(name, text(place), changedAt()).withRevision(revision());
+      Map<String, @Nullable Object> values =
+          new LinkedHashMap<>(SecretValue.ofText(name, text(place), changedAt()).values());
+      values.replaceAll(
+          (field, value) ->
+              NO_VALUE.equals(value) ? noValue("Field '%s' of %s".formatted(field, place)) : value);
+      return SecretValue.keyValue(name, values, 0, changedAt(), true).withRevision(revision());
     }
     Map<String, Object> fields = new LinkedHashMap<>();
     for (MountedFile each : files) {
@@ -159,6 +166,9 @@ record MountedFiles(
       if (text.isEmpty()) {
         throw new LatchkeyException("%s is empty".formatted(file), "Write the secret to it.");
       }
+      if (text.strip().equals(NO_VALUE)) {
+        throw noValue(file.toString());
+      }
       return text;
     } catch (CharacterCodingException ex) {
       throw new LatchkeyException(
@@ -167,6 +177,13 @@ record MountedFiles(
     } catch (IOException ex) {
       throw unreadable(file, ex);
     }
+  }
+
+  private static LatchkeyException noValue(String subject) {
+    return new LatchkeyException(
+        "%s contains only %s, which a template renders for a missing field".formatted(subject, NO_VALUE),
+        "Correct the field's name in the template, or add the field to the secret. With"
+            + " error_on_missing_key = true, Vault Agent reports that itself.");
   }
 
   /** As Spring Boot's configuration trees do: a text of several lines keeps its last newline. */

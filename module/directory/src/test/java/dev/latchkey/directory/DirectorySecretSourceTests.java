@@ -89,6 +89,21 @@ class DirectorySecretSourceTests {
   }
 
   @Test
+  void refusesWhatATemplateRendersForAMissingField() throws IOException {
+    Files.writeString(root.resolve("password"), "\n<no value>\r\n");
+    Files.writeString(root.resolve("db"), "{\"user\": \"app\", \"password\": \"<no value>\"}");
+    Files.writeString(root.resolve("other"), "a <no value>");
+
+    for (String path : new String[] {"password", "", "db"}) {
+      assertThatExceptionOfType(LatchkeyException.class)
+          .isThrownBy(() -> read(path).get("password"))
+          .withMessageContaining("contains only <no value>");
+    }
+    assertThat(read("db").get("user")).isEqualTo("app");
+    assertThat(read("").get("other")).isEqualTo("a <no value>");
+  }
+
+  @Test
   void readsAFileAsFieldsWhenItIsAJsonObject() throws IOException {
     Files.writeString(root.resolve("orders-db"), "{\"username\":\"app\",\"port\":5432}\n");
     Files.writeString(root.resolve("api-key"), "{not json");
