@@ -1,9 +1,9 @@
 package dev.latchkey.actuate;
 
-import dev.latchkey.key.KeyUsage;
 import dev.latchkey.actuate.internal.text.Problem;
 import dev.latchkey.internal.DurationText;
 import dev.latchkey.key.KeyMetadata;
+import dev.latchkey.key.KeyUsage;
 import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.KeysetStatus.Freshness;
 import dev.latchkey.key.rotation.KeysetStatus.OpenDestruction;

@@ -1,12 +1,10 @@
 package dev.latchkey.store;
 
-import dev.latchkey.secret.SecretSource;
-import java.util.function.LongSupplier;
-import java.util.Optional;
 import com.google.crypto.tink.Aead;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.WriteConflictException;
 import dev.latchkey.key.document.SigningKeys;
+import dev.latchkey.secret.SecretSource;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import java.lang.reflect.InvocationTargetException;
@@ -14,6 +12,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ReflectionUtils;
 

@@ -8,6 +8,7 @@ import dev.latchkey.releases.keysets.KeysetRecording;
 import dev.latchkey.releases.keysets.ShiftedVault;
 import dev.latchkey.releases.stores.Store;
 import dev.latchkey.releases.tenants.TenantRecording;
+import dev.latchkey.releases.tenants.UnfinishedTableRecording;
 import dev.latchkey.test.internal.process.JavaProcess;
 import dev.latchkey.test.internal.software.Software;
 import java.io.IOException;
@@ -17,6 +18,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,7 +33,8 @@ import org.junit.jupiter.api.io.TempDir;
 class Recorder {
 
   private static final String KINDS =
-      "embedded,vault,jdbc,jdbc-aws,jdbc-pkcs11,fields,tenants,development-ca";
+      "embedded,vault,jdbc,jdbc-aws,jdbc-pkcs11,jdbc-tink,jdbc-restored,fields,tenants,"
+          + "unfinished-tables,development-ca";
 
   private final String release = Objects.requireNonNull(System.getProperty("release"), "-Drelease");
 
@@ -37,27 +43,45 @@ class Recorder {
 
   @Test
   void record(@TempDir Path work) throws Exception {
-    for (String kind : System.getProperty("kinds", KINDS).split(",", -1)) {
-      Path recording = Files.createDirectories(Recording.ROOT.resolve(release).resolve(kind));
-      assertThat(recording).as("A recording never changes").isEmptyDirectory();
-      try (Store store = Store.of(kind, release, Files.createDirectory(work.resolve(kind)))) {
-        switch (kind) {
-          case "fields" -> run(FieldRecording.class, "all", recording, store, Map.of());
-          case "tenants" -> run(TenantRecording.class, "all", recording, store, Map.of());
-          case "development-ca" ->
-              run(CertificateRecording.class, "all", recording, store, Map.of());
-          default -> {
-            run(KeysetRecording.class, "begin", recording, store, clockSetBack());
-            run(KeysetRecording.class, "end", recording, store, Map.of());
-            run(KeysetRecording.class, "describe", recording, store, Map.of());
-          }
-        }
-        store.save(recording);
+    ExecutorService threads = Executors.newFixedThreadPool(2);
+    try {
+      List<Callable<String>> tasks = new ArrayList<>();
+      for (String kind : System.getProperty("kinds", KINDS).split(",", -1)) {
+        tasks.add(() -> record(kind, work));
       }
+      for (Future<String> each : threads.invokeAll(tasks)) {
+        each.get();
+      }
+    } finally {
+      threads.shutdown();
     }
   }
 
-  private static Map<String, String> clockSetBack() throws IOException {
+  private String record(String kind, Path work) throws Exception {
+    Path recording = Files.createDirectories(Recording.ROOT.resolve(release).resolve(kind));
+    assertThat(recording).as("A recording never changes").isEmptyDirectory();
+    try (Store store = Store.of(kind, release, Files.createDirectory(work.resolve(kind)))) {
+      switch (kind) {
+        case "fields" -> run(FieldRecording.class, "all", recording, store, Map.of());
+        case "tenants" -> run(TenantRecording.class, "all", recording, store, Map.of());
+        case "unfinished-tables" ->
+            run(UnfinishedTableRecording.class, "all", recording, store, Map.of());
+        case "development-ca" -> run(CertificateRecording.class, "all", recording, store, Map.of());
+        default -> {
+          run(KeysetRecording.class, "begin", recording, store, clockSetBack());
+          run(KeysetRecording.class, "end", recording, store, Map.of());
+          if (kind.equals("jdbc-restored")) {
+            run(KeysetRecording.class, "restore", recording, store, Map.of());
+          }
+          run(KeysetRecording.class, "describe", recording, store, Map.of());
+        }
+      }
+      store.save(recording);
+    }
+    return kind;
+  }
+
+  private static synchronized Map<String, String> clockSetBack() throws IOException {
     try (Stream<Path> files = Files.walk(Software.fromApt("faketime", "libfaketime").prefix())) {
       return Map.of(
           "LD_PRELOAD",
@@ -84,7 +108,7 @@ class Recorder {
     command.addAll(
         List.of("-cp", ReleaseClassPath.of(checkout), main.getName(), step, recording.toString()));
     command.addAll(List.of(store.arguments()));
-    Path log = Path.of("target/recorder.log");
+    Path log = Path.of("target/recorder-%s.log".formatted(recording.getFileName()));
     ProcessBuilder builder =
         JavaProcess.of(command).redirectErrorStream(true).redirectOutput(log.toFile());
     builder.environment().putAll(environment);

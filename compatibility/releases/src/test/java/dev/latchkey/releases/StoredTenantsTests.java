@@ -28,7 +28,13 @@ import tools.jackson.databind.JsonNode;
 /** Opens the names of counted data, and the jobs with tenants, of each release. */
 class StoredTenantsTests {
 
+  private static final int ALL = TenantApplication.LETTERS * TenantApplication.TENANTS.size();
+
   @TempDir Path work;
+
+  static List<Recording> unfinishedTables() throws IOException {
+    return Recording.of("unfinished-tables");
+  }
 
   static List<Recording> recordings() throws IOException {
     return Recording.of("tenants");
@@ -54,6 +60,20 @@ class StoredTenantsTests {
   @ParameterizedTest
   @MethodSource("recordings")
   void resumesAJobInTheTenantWhereItStopped(Recording recording) throws Exception {
+    assertThat(rowsThatTheJobReencrypts(recording))
+        .hasSize(ALL - TenantRecording.STOPPED_AT + 1)
+        .allMatch(id -> id >= TenantRecording.STOPPED_AT);
+  }
+
+  @ParameterizedTest
+  @MethodSource("unfinishedTables")
+  void resumesAJobInTheTableThatFailed(Recording recording) throws Exception {
+    assertThat(rowsThatTheJobReencrypts(recording))
+        .hasSize(TenantApplication.LETTERS)
+        .allMatch(id -> id <= TenantApplication.LETTERS);
+  }
+
+  private Set<Long> rowsThatTheJobReencrypts(Recording recording) throws Exception {
     Set<Long> visited = ConcurrentHashMap.newKeySet();
     SpringApplication definition = TenantApplication.create("tenants");
     definition.addInitializers(
@@ -65,10 +85,6 @@ class StoredTenantsTests {
           .atMost(Duration.ofMinutes(1))
           .until(() -> job(application).path("complete").asBoolean(false));
 
-      int all = TenantApplication.LETTERS * TenantApplication.TENANTS.size();
-      assertThat(visited)
-          .hasSize(all - TenantRecording.STOPPED_AT + 1)
-          .allMatch(id -> id >= TenantRecording.STOPPED_AT);
       Aead letters = application.getBean(TenantApplication.Keys.class).letters();
       List<byte[]> bodies =
           application
@@ -76,9 +92,10 @@ class StoredTenantsTests {
               .queryForList(
                   "select body from (table acme.letter union all table globex.letter) order by id",
                   byte[].class);
-      for (int id = 1; id <= all; id++) {
+      for (int id = 1; id <= ALL; id++) {
         assertThat(letters.decrypt(bodies.get(id - 1), new byte[0])).containsExactly(id);
       }
+      return visited;
     }
   }
 

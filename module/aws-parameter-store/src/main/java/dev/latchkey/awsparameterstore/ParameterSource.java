@@ -1,7 +1,5 @@
 package dev.latchkey.awsparameterstore;
 
-import software.amazon.awssdk.services.ssm.model.SsmException;
-import java.util.stream.Stream;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.aws.internal.AwsErrors;
 import dev.latchkey.aws.internal.IamDocument;
@@ -16,12 +14,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.ssm.model.GetParameterRequest;
 import software.amazon.awssdk.services.ssm.model.GetParametersByPathRequest;
 import software.amazon.awssdk.services.ssm.model.GetParametersByPathResponse;
 import software.amazon.awssdk.services.ssm.model.Parameter;
+import software.amazon.awssdk.services.ssm.model.SsmException;
 
 /**
  * Reads the parameters of AWS Systems Manager, as in {@code ssm@shop/api-key#}.
@@ -216,7 +216,8 @@ final class ParameterSource implements SecretSource, StorePolicies {
     return Optional.of(
         name.isHierarchy()
             ? "An import takes the parameters below a name, or the fields of a JSON parameter, which"
-                + " needs ssm:GetParameter. " + howToCreate(name + "/" + field)
+                + " needs ssm:GetParameter. "
+                + howToCreate(name + "/" + field)
             : "Or add '%s' to the JSON object: `%s --overwrite --value ...`."
                 .formatted(field, command("put-parameter", name.text())));
   }

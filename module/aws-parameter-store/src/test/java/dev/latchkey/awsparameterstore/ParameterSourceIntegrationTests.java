@@ -141,7 +141,8 @@ class ParameterSourceIntegrationTests extends SecretSourceContract {
     put(path, "{\"db\": {\"user\": \"two\"}}");
 
     try (ConfigurableApplicationContext application =
-        run("spring.config.import=latchkey:ssm@PATH?prefix=a.,latchkey:ssm@PATH?prefix=b.&version=1")) {
+        run(
+            "spring.config.import=latchkey:ssm@PATH?prefix=a.,latchkey:ssm@PATH?prefix=b.&version=1")) {
       assertThat(application.getEnvironment().resolvePlaceholders("${a.db.user} ${b.user}"))
           .isEqualTo("two one");
     }

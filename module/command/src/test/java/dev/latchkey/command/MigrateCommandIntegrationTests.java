@@ -1,6 +1,5 @@
 package dev.latchkey.command;
 
-import java.util.ArrayList;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -13,6 +12,7 @@ import java.io.StringWriter;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -94,7 +94,12 @@ class MigrateCommandIntegrationTests {
     all.addAll(List.of("--project", project));
     return new Terminal(
             Map.of(
-                "VAULT_ADDR", vault.uri().toString(), "VAULT_TOKEN", token, "VAULT_NAMESPACE", "other"))
+                "VAULT_ADDR",
+                vault.uri().toString(),
+                "VAULT_TOKEN",
+                token,
+                "VAULT_NAMESPACE",
+                "other"))
         .latchkey(all.toArray());
   }
 
@@ -131,7 +136,8 @@ class MigrateCommandIntegrationTests {
 
   @Test
   void advisesAnOperatorsTokenInsteadOfWriteAccessForTheApplication() throws IOException {
-    login(vault.token(vault.policy("path \"%s/*\" { capabilities = [\"read\"] }".formatted(mount))));
+    login(
+        vault.token(vault.policy("path \"%s/*\" { capabilities = [\"read\"] }".formatted(mount))));
 
     Run run = migrate();
 

@@ -158,7 +158,8 @@ class VaultVariablesTests {
   @Test
   void replaceTheApplicationsLoginOnlyForTheSameAddress() {
     String login = "latchkey.vault.uri=%s\nlatchkey.vault.token=own\n".formatted(address);
-    project.resource("application.properties", login + "latchkey.aws.endpoint=${latchkey.vault.token}");
+    project.resource(
+        "application.properties", login + "latchkey.aws.endpoint=${latchkey.vault.token}");
     assertThat(run("secret", "list", "secret").err()).contains("your token").doesNotContain(TOKEN);
 
     project.resource("application.properties", login);

@@ -181,7 +181,8 @@ record MountedFiles(
 
   private static LatchkeyException noValue(String subject) {
     return new LatchkeyException(
-        "%s contains only %s, which a template renders for a missing field".formatted(subject, NO_VALUE),
+        "%s contains only %s, which a template renders for a missing field"
+            .formatted(subject, NO_VALUE),
         "Correct the field's name in the template, or add the field to the secret. With"
             + " error_on_missing_key = true, Vault Agent reports that itself.");
   }

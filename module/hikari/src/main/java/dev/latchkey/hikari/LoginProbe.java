@@ -1,15 +1,15 @@
 package dev.latchkey.hikari;
 
-import dev.latchkey.secret.SecretValue;
-import dev.latchkey.client.internal.PrivilegeWatch;
-import java.sql.ResultSet;
-import java.time.Clock;
 import dev.latchkey.client.RotatingCredentials;
 import dev.latchkey.client.UsernamePassword;
+import dev.latchkey.client.internal.PrivilegeWatch;
 import dev.latchkey.internal.DaemonThreads;
+import dev.latchkey.secret.SecretValue;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Clock;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

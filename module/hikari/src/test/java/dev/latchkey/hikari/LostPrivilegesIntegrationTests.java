@@ -65,12 +65,14 @@ class LostPrivilegesIntegrationTests {
 
   private void createUsers(String privileges) {
     String statement = "CREATE ROLE \"{{name}}\" LOGIN PASSWORD '{{password}}' " + privileges;
-    server.post(path.replace("/creds/", "/roles/"), Map.of("creation_statements", List.of(statement)));
+    server.post(
+        path.replace("/creds/", "/roles/"), Map.of("creation_statements", List.of(statement)));
   }
 
   private void revoke() {
     database.execute(
-        "REVOKE %s FROM \"%s\"".formatted(PostgresServer.READERS, application.secret().get("username")));
+        "REVOKE %s FROM \"%s\""
+            .formatted(PostgresServer.READERS, application.secret().get("username")));
   }
 
   private void assertDenied(String sql) {

@@ -1,7 +1,5 @@
 package dev.latchkey.hikari;
 
-import dev.latchkey.secret.rotating.internal.RotatingSecrets;
-import org.jspecify.annotations.Nullable;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.latchkey.autoconfigure.LookupAutoConfiguration;
 import dev.latchkey.autoconfigure.RotatingKeyAutoConfiguration;
@@ -9,6 +7,7 @@ import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import dev.latchkey.autoconfigure.secret.RotatingSecretAutoConfiguration;
 import dev.latchkey.client.SecretClientAutoConfiguration;
 import dev.latchkey.secret.RotatingSecret;
+import dev.latchkey.secret.rotating.internal.RotatingSecrets;
 import dev.latchkey.test.internal.database.PostgresServer;
 import java.net.URI;
 import java.time.Duration;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.Banner;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;

@@ -1,10 +1,10 @@
 package dev.latchkey.mongodb;
 
-import dev.latchkey.client.internal.PrivilegeWatch;
 import com.mongodb.session.ClientSession;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.client.RotatingCredentials;
 import dev.latchkey.client.UsernamePassword;
+import dev.latchkey.client.internal.PrivilegeWatch;
 import dev.latchkey.client.internal.SessionFailures;
 import dev.latchkey.secret.StaleSecretException;
 import java.time.Clock;

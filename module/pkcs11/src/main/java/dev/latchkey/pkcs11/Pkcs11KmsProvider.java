@@ -27,6 +27,7 @@ final class Pkcs11KmsProvider implements KmsProvider {
                   .getProperty(
                       "latchkey.vault.require-external-credentials", Boolean.class, false));
     }
-    return new Pkcs11KeyEncryptionKeys(properties.settings(), properties.keyLabel(), context.clock());
+    return new Pkcs11KeyEncryptionKeys(
+        properties.settings(), properties.keyLabel(), context.clock());
   }
 }

@@ -1,10 +1,9 @@
 package dev.latchkey.r2dbc;
 
-import reactor.core.publisher.Flux;
-import dev.latchkey.client.internal.PrivilegeWatch;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.client.RotatingCredentials;
 import dev.latchkey.client.UsernamePassword;
+import dev.latchkey.client.internal.PrivilegeWatch;
 import dev.latchkey.client.internal.SessionFailures;
 import io.r2dbc.spi.Connection;
 import io.r2dbc.spi.ConnectionFactory;
@@ -14,6 +13,7 @@ import java.time.Clock;
 import java.util.Collections;
 import java.util.Map;
 import java.util.WeakHashMap;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
@@ -71,7 +71,8 @@ final class PooledSessions implements ConnectionFactory, Wrapped<ConnectionFacto
 
   private void probe() {
     Mono.fromSupplier(credentials.secret()::current)
-        .zipWhen(value -> Mono.usingWhen(factory.create(), PooledSessions::tables, Connection::close))
+        .zipWhen(
+            value -> Mono.usingWhen(factory.create(), PooledSessions::tables, Connection::close))
         .publishOn(Schedulers.boundedElastic())
         .onErrorComplete()
         .subscribe(result -> privileges.loggedIn(result.getT1(), result.getT2()));

@@ -1,12 +1,12 @@
 package dev.latchkey.r2dbc;
 
-import dev.latchkey.secret.rotating.internal.RotatingSecrets;
-import dev.latchkey.secret.SecretStatus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.latchkey.secret.RotatingSecret;
+import dev.latchkey.secret.SecretStatus;
+import dev.latchkey.secret.rotating.internal.RotatingSecrets;
 import dev.latchkey.test.BaoServer;
 import dev.latchkey.test.internal.Workload;
 import dev.latchkey.test.internal.database.DatabaseSecrets;

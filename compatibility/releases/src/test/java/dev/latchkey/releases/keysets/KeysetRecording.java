@@ -11,6 +11,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.jdbc.core.JdbcTemplate;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -43,6 +44,7 @@ public final class KeysetRecording {
       switch (step) {
         case "begin" -> recording.begin();
         case "end" -> recording.end();
+        case "restore" -> recording.restore(arguments);
         default -> recording.describe();
       }
     }
@@ -67,10 +69,33 @@ public final class KeysetRecording {
 
   private void end() throws GeneralSecurityException {
     perform("orders", "destroy", 0);
+    useActiveKey();
+  }
+
+  private void useActiveKey() throws GeneralSecurityException {
     Aead orders = application.getBean(Primitives.class).orders();
     for (int use = 0; use < USES; use++) {
       orders.encrypt(new byte[0], new byte[0]);
     }
+  }
+
+  /**
+   * Destroys the second key. The database is then restored, and another instance uses that key
+   * again and rotates, so that the action {@code restore} keeps the key.
+   */
+  private void restore(String[] arguments) throws GeneralSecurityException {
+    JdbcTemplate database = application.getBean(JdbcTemplate.class);
+    database.execute("create table backup as select * from latchkey_keysets");
+    perform("orders", "destroy", 1);
+    database.execute("merge into latchkey_keysets select * from backup");
+    database.execute("drop table backup");
+    try (ConfigurableApplicationContext second = KeysetApplication.start(arguments)) {
+      KeysetRecording other = new KeysetRecording(second, recording);
+      other.perform("orders", "cancel-destroy", 1);
+      other.perform("orders", "rotate", null);
+    }
+    perform("orders", "restore", null);
+    useActiveKey();
   }
 
   /** Notes what the release itself reads after a restart. */

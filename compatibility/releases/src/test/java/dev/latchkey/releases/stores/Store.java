@@ -17,9 +17,11 @@ public interface Store extends AutoCloseable {
     return switch (kind) {
       case "embedded", "key-states", "development-ca" -> new EmbeddedStore(work);
       case "vault" -> new VaultStore(release);
-      case "jdbc", "fields", "tenants" -> new DatabaseStore(work);
+      case "jdbc", "jdbc-restored", "fields", "tenants", "unfinished-tables" ->
+          new DatabaseStore(work);
       case "jdbc-aws" -> new AwsStore(new DatabaseStore(work));
       case "jdbc-pkcs11" -> new HsmStore(new DatabaseStore(work));
+      case "jdbc-tink" -> new TinkStore(new DatabaseStore(work));
       default -> throw new IllegalArgumentException("There is no kind of store named " + kind);
     };
   }

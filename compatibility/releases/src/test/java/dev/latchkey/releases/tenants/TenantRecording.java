@@ -6,11 +6,13 @@ import com.google.crypto.tink.Aead;
 import dev.latchkey.actuate.RotationEndpoint;
 import dev.latchkey.actuate.RotationEndpointWebExtension;
 import dev.latchkey.releases.StoppedJob;
+import java.security.GeneralSecurityException;
 import java.time.Clock;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 
@@ -45,21 +47,25 @@ public final class TenantRecording {
                   .getStatus())
           .isEqualTo(200);
 
-      Aead letters = application.getBean(TenantApplication.Keys.class).letters();
-      JdbcTemplate database = application.getBean(JdbcTemplate.class);
-      int id = 0;
-      for (String tenant : TenantApplication.TENANTS) {
-        for (int each = 0; each < TenantApplication.LETTERS; each++) {
-          id++;
-          database.update(
-              "insert into %s.letter values (?, ?)".formatted(tenant),
-              id,
-              letters.encrypt(new byte[] {(byte) id}, new byte[0]));
-        }
-      }
+      insertLetters(application);
       endpoint.perform("letters", "rotate", null, true);
       endpoint.perform("letters", "reencrypt", null, null);
       job.await();
+    }
+  }
+
+  static void insertLetters(ApplicationContext application) throws GeneralSecurityException {
+    Aead letters = application.getBean(TenantApplication.Keys.class).letters();
+    JdbcTemplate database = application.getBean(JdbcTemplate.class);
+    int id = 0;
+    for (String tenant : TenantApplication.TENANTS) {
+      for (int each = 0; each < TenantApplication.LETTERS; each++) {
+        id++;
+        database.update(
+            "insert into %s.letter values (?, ?)".formatted(tenant),
+            id,
+            letters.encrypt(new byte[] {(byte) id}, new byte[0]));
+      }
     }
   }
 }

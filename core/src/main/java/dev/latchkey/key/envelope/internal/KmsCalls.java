@@ -1,9 +1,9 @@
 package dev.latchkey.key.envelope.internal;
 
-import dev.latchkey.key.internal.AccessesKeyMaterial;
 import com.google.crypto.tink.Aead;
 import com.google.crypto.tink.KmsClient;
 import dev.latchkey.internal.DaemonThreads;
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Map;

@@ -1,8 +1,5 @@
 package dev.latchkey.key.envelope.internal;
 
-import java.time.Duration;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.crypto.tink.KmsClient;
@@ -12,11 +9,14 @@ import dev.latchkey.internal.failure.Causes;
 import dev.latchkey.key.internal.AccessesKeyMaterial;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * One key behind a client of Tink. Those report every failure as a {@link
@@ -173,7 +173,8 @@ final class KmsClientKey {
         if (hasWorked || attempt == startupDelays.size() || !isTemporary(ex)) {
           throw ex;
         }
-        logger.warn("KMS key {} is not available yet (attempt {}): {}", uri, attempt + 1, reason(ex));
+        logger.warn(
+            "KMS key {} is not available yet (attempt {}): {}", uri, attempt + 1, reason(ex));
         try {
           Thread.sleep(startupDelays.get(attempt).toMillis());
         } catch (InterruptedException interrupted) {
@@ -203,10 +204,10 @@ final class KmsClientKey {
   private static String reason(Exception failure) {
     List<Throwable> causes = Causes.of(failure).toList();
     return causes.stream()
-            .flatMap(each -> STATUS.matcher(String.valueOf(each.getMessage())).results())
-            .map(MatchResult::group)
-            .findFirst()
-            .orElse(causes.get(causes.size() - 1).getClass().getSimpleName());
+        .flatMap(each -> STATUS.matcher(String.valueOf(each.getMessage())).results())
+        .map(MatchResult::group)
+        .findFirst()
+        .orElse(causes.get(causes.size() - 1).getClass().getSimpleName());
   }
 
   private StoreUnavailableException unavailable(String attempt, Exception failure) {

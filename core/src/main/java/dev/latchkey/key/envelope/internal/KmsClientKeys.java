@@ -1,18 +1,18 @@
 package dev.latchkey.key.envelope.internal;
 
-import java.util.stream.Stream;
-import java.time.Duration;
 import com.google.crypto.tink.KmsClient;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.ErasureStep;
 import dev.latchkey.key.document.KekVersion;
 import dev.latchkey.key.document.OperatorNeededException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Key-encryption keys behind one of Tink's clients. Each URI counts as a key of one version. */
 public final class KmsClientKeys extends EnvelopeKeyEncryptionKeys {

@@ -1,8 +1,5 @@
 package dev.latchkey.key.rotation.internal;
 
-import dev.latchkey.key.document.internal.UnopenedDocumentException;
-import dev.latchkey.key.document.internal.KeysetReading;
-import java.util.Optional;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.WriteConflictException;
@@ -10,11 +7,14 @@ import dev.latchkey.internal.Durations;
 import dev.latchkey.key.document.KekVersion;
 import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.internal.KeysetLoader;
+import dev.latchkey.key.document.internal.KeysetReading;
+import dev.latchkey.key.document.internal.UnopenedDocumentException;
 import dev.latchkey.key.rotation.KeysetStatus.Wrapping;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 

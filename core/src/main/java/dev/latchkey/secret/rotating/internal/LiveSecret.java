@@ -1,10 +1,10 @@
 package dev.latchkey.secret.rotating.internal;
 
-import dev.latchkey.secret.internal.DeniedUsers;
 import dev.latchkey.internal.DurationText;
 import dev.latchkey.secret.RotatingSecret;
 import dev.latchkey.secret.SecretValue;
 import dev.latchkey.secret.StaleSecretException;
+import dev.latchkey.secret.internal.DeniedUsers;
 import dev.latchkey.secret.internal.SecretNeeds;
 import java.time.Clock;
 import java.time.Duration;

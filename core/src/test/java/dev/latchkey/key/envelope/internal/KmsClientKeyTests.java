@@ -1,8 +1,5 @@
 package dev.latchkey.key.envelope.internal;
 
-import java.util.concurrent.locks.LockSupport;
-import java.util.List;
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,7 +8,10 @@ import com.google.crypto.tink.KmsClient;
 import dev.latchkey.StoreUnavailableException;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

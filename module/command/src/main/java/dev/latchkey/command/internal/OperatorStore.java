@@ -1,16 +1,16 @@
 package dev.latchkey.command.internal;
 
-import org.springframework.util.ReflectionUtils;
-import java.util.Optional;
-import java.lang.reflect.Proxy;
-import dev.latchkey.secret.SecretSource;
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.secret.SecretSource;
 import dev.latchkey.store.Backend;
+import java.lang.reflect.Proxy;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * The store of an operator's command. It uses the operator's token if there is one. If Vault
@@ -57,7 +57,8 @@ public final class OperatorStore implements AutoCloseable {
       } catch (LatchkeyException ex) {
         throw new LatchkeyException(
             String.valueOf(refusal.getMessage()),
-            "%s The application's login failed too: %s".formatted(advised(refusal).action(), ex.getMessage()),
+            "%s The application's login failed too: %s"
+                .formatted(advised(refusal).action(), ex.getMessage()),
             refusal);
       }
     }
@@ -70,7 +71,10 @@ public final class OperatorStore implements AutoCloseable {
             SecretSource.class.getClassLoader(),
             new Class<?>[] {SecretSource.class},
             (proxy, method, arguments) ->
-                call(backend -> Optional.ofNullable(ReflectionUtils.invokeMethod(method, backend.secrets(), arguments))).orElse(null));
+                call(backend ->
+                        Optional.ofNullable(
+                            ReflectionUtils.invokeMethod(method, backend.secrets(), arguments)))
+                    .orElse(null));
   }
 
   private static boolean isRefusal(LatchkeyException failure) {
@@ -85,7 +89,8 @@ public final class OperatorStore implements AutoCloseable {
 
   /** Vault's advice is for an application, whose login should rarely write secrets. */
   private LatchkeyException advised(LatchkeyException failure) {
-    boolean isLoginFailure = says(failure, "rejected the login") || says(failure, "rejected the token");
+    boolean isLoginFailure =
+        says(failure, "rejected the login") || says(failure, "rejected the token");
     if (!isRefusal(failure) && !isLoginFailure) {
       return failure;
     }

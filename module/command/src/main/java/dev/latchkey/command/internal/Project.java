@@ -1,9 +1,5 @@
 package dev.latchkey.command.internal;
 
-import java.util.function.Supplier;
-import java.util.function.Consumer;
-import java.util.Optional;
-import java.util.ArrayList;
 import static java.util.Objects.requireNonNull;
 
 import dev.latchkey.LatchkeyException;
@@ -19,9 +15,13 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.cloud.CloudPlatform;

@@ -1,10 +1,9 @@
 package dev.latchkey.command.migrate;
 
-import dev.latchkey.command.internal.OperatorStore;
-import java.util.function.Consumer;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.autoconfigure.internal.BootVersion;
 import dev.latchkey.command.internal.Console;
+import dev.latchkey.command.internal.OperatorStore;
 import dev.latchkey.command.internal.Progress;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.rule.PropertyMetadata;
@@ -21,7 +20,6 @@ import dev.latchkey.command.migrate.internal.boot.BootVersions;
 import dev.latchkey.command.migrate.internal.jasypt.Jasypt;
 import dev.latchkey.internal.TextFiles;
 import dev.latchkey.secret.SecretReference;
-import dev.latchkey.store.Backend;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.ConfigurableEnvironment;

@@ -1,11 +1,11 @@
 package dev.latchkey.pkcs11.internal;
 
-import dev.latchkey.key.document.SigningKeys;
-import java.time.Clock;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.ErasureStep;
 import dev.latchkey.key.document.KekVersion;
+import dev.latchkey.key.document.SigningKeys;
 import dev.latchkey.key.envelope.internal.EnvelopeKeyEncryptionKeys;
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

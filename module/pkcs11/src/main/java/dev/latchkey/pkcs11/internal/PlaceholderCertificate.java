@@ -42,7 +42,14 @@ final class PlaceholderCertificate {
     byte[] name = new X500Principal("CN=" + label).getEncoded();
     byte[] validity = der(SEQUENCE, time(TIME.format(createdAt)), time(NO_EXPIRY));
     byte[] content =
-        der(SEQUENCE, der(INTEGER, new byte[] {1}), algorithm, name, validity, name, key.getEncoded());
+        der(
+            SEQUENCE,
+            der(INTEGER, new byte[] {1}),
+            algorithm,
+            name,
+            validity,
+            name,
+            key.getEncoded());
     byte[] encoded = der(SEQUENCE, content, algorithm, der(BIT_STRING, new byte[2]));
     return CertificateFactory.getInstance("X.509")
         .generateCertificate(new ByteArrayInputStream(encoded));

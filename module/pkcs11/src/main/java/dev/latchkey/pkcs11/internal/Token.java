@@ -1,6 +1,5 @@
 package dev.latchkey.pkcs11.internal;
 
-import java.util.Optional;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.internal.Outage;
@@ -15,6 +14,7 @@ import java.security.KeyStoreException;
 import java.security.Provider;
 import java.security.Security;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -96,7 +96,9 @@ final class Token {
     return perform(
         login -> {
           Key key = key(login, label);
-          return key == null ? Optional.empty() : Optional.of(operation.with(login.provider(), key));
+          return key == null
+              ? Optional.empty()
+              : Optional.of(operation.with(login.provider(), key));
         });
   }
 

@@ -33,7 +33,8 @@ final class TokenCalls {
       return result.get(deadline.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException ex) {
       overdue.incrementAndGet();
-      CompletableFuture<T> unused = result.whenComplete((value, failure) -> overdue.decrementAndGet());
+      CompletableFuture<T> unused =
+          result.whenComplete((value, failure) -> overdue.decrementAndGet());
       throw unavailable("no response within " + DurationText.of(deadline));
     } catch (InterruptedException ex) {
       Thread.currentThread().interrupt();

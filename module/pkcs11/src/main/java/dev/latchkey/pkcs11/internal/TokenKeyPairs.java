@@ -102,7 +102,8 @@ record TokenKeyPairs(Token token, TokenSettings settings) {
       case RSA_PSS -> {
         String hash = "SHA-" + bits;
         Signature pss = Signature.getInstance("RSASSA-PSS", provider);
-        pss.setParameter(new PSSParameterSpec(hash, "MGF1", new MGF1ParameterSpec(hash), bits / 8, 1));
+        pss.setParameter(
+            new PSSParameterSpec(hash, "MGF1", new MGF1ParameterSpec(hash), bits / 8, 1));
         yield pss;
       }
       case ED25519 -> throw new GeneralSecurityException("Java's provider lacks Ed25519");

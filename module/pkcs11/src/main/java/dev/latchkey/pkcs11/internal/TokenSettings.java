@@ -1,11 +1,11 @@
 package dev.latchkey.pkcs11.internal;
 
-import java.util.List;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.latchkey.internal.Shell;
 import java.nio.file.Path;
 import java.util.HexFormat;
+import java.util.List;
 
 /**
  * Where a token is.
@@ -53,7 +53,8 @@ public record TokenSettings(Path library, String slot, Pin pin) {
   /** The commands with which an operator deletes a private key and its certificate. */
   List<String> commandsToDeletePair(String label) {
     return List.of(
-        command("--delete-object --type privkey", label), command("--delete-object --type cert", label));
+        command("--delete-object --type privkey", label),
+        command("--delete-object --type cert", label));
   }
 
   /** The configuration of a provider. */

@@ -104,7 +104,8 @@ final class TokenSigningKeys implements SigningKeys {
     }
     Optional<byte[]> signature;
     try {
-      signature = calls.within(TO_SIGN, () -> pairs.sign(key.reference(), key.algorithm(), message));
+      signature =
+          calls.within(TO_SIGN, () -> pairs.sign(key.reference(), key.algorithm(), message));
     } catch (StoreUnavailableException ex) {
       Duration pause = last == null ? FIRST_PAUSE : Backoff.doubled(last.pause(), 1, LONGEST_PAUSE);
       outage = new Outage(ex, clock.instant(), pause);
@@ -159,7 +160,8 @@ final class TokenSigningKeys implements SigningKeys {
         throw new LatchkeyException(
             "The HSM has no signing key of keyset %s, so it does not prove that %s was deleted"
                 .formatted(keyset, key),
-            "Check that %s is the right token (latchkey.kms.pkcs11.*).".formatted(pairs.settings()));
+            "Check that %s is the right token (latchkey.kms.pkcs11.*)."
+                .formatted(pairs.settings()));
       }
       return new Erased(
           List.of(
@@ -178,7 +180,8 @@ final class TokenSigningKeys implements SigningKeys {
             ? "It was sensitive and not extractable."
             : "It could be exported, so copies may exist.";
     return new Erased(
-        List.of("Key %s was deleted, and the HSM no longer lists it. %s".formatted(key, protection)),
+        List.of(
+            "Key %s was deleted, and the HSM no longer lists it. %s".formatted(key, protection)),
         COPIES);
   }
 

@@ -2,6 +2,7 @@ package dev.latchkey.pkcs11.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
@@ -13,6 +14,7 @@ import dev.latchkey.key.document.SigningKeys;
 import dev.latchkey.test.MutableClock;
 import dev.latchkey.test.SigningKeysContract;
 import dev.latchkey.test.internal.software.SoftHsm;
+import java.security.Signature;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -20,8 +22,6 @@ import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import java.security.Signature;
-import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -92,7 +92,8 @@ class TokenSigningKeysIntegrationTests extends SigningKeysContract {
 
     hsm.fail(DEVICE_REMOVED);
     StoreUnavailableException first =
-        catchThrowableOfType(StoreUnavailableException.class, () -> keys().sign(tokens, key, MESSAGE));
+        catchThrowableOfType(
+            StoreUnavailableException.class, () -> keys().sign(tokens, key, MESSAGE));
     assertThat(first).hasMessageContaining("CKR_DEVICE_REMOVED");
     assertThatExceptionOfType(StoreUnavailableException.class)
         .as("without another login")

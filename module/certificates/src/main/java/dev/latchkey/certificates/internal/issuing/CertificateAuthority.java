@@ -32,7 +32,8 @@ public interface CertificateAuthority {
   /**
    * A signed certificate.
    *
-   * @param chain the certificate, followed by that of the issuer that signed, and those of other CAs
+   * @param chain the certificate, followed by that of the issuer that signed, and those of other
+   *     CAs
    * @param at when it was signed, by the authority's clock, to the second; null if unknown
    * @param warning why it may not last as long as it says, with the fix; or null
    */

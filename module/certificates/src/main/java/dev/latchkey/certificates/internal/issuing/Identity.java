@@ -70,7 +70,8 @@ public final class Identity {
 
   /** Its {@link #cas() CAs}, followed by those that complete a chain which ends below its root. */
   public List<X509Certificate> cas(List<X509Certificate> known) {
-    List<X509Certificate> above = CertificatePath.of(
+    List<X509Certificate> above =
+        CertificatePath.of(
             chain.get(chain.size() - 1),
             known.stream().sorted(Comparator.comparing(X509::end).reversed()).toList());
     return Stream.concat(cas().stream(), above.stream().skip(1)).toList();

@@ -179,7 +179,8 @@ record Name(String text, List<String> words, Noun noun) {
   }
 
   /**
-   * @param isOfUser whether the last word is a holder too; in a property, {@code user} is a username
+   * @param isOfUser whether the last word is a holder too; in a property, {@code user} is a
+   *     username
    */
   private static int withoutHolder(List<String> words, int size, boolean isOfUser) {
     int end = isOfUser ? size - 1 : size;

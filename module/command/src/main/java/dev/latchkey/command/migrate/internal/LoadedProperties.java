@@ -36,7 +36,8 @@ final class LoadedProperties {
     boolean isYaml = file.kind() == FileKind.YAML;
     PropertySourceLoader loader =
         isYaml ? new YamlPropertySourceLoader() : new PropertiesPropertySourceLoader();
-    byte[] bytes = (isYaml ? text.replace('@', AT) : TextFile.withoutMark(text)).getBytes(file.charset());
+    byte[] bytes =
+        (isYaml ? text.replace('@', AT) : TextFile.withoutMark(text)).getBytes(file.charset());
     try {
       LoadedProperties loaded = new LoadedProperties();
       loader.load(file.name(), new ByteArrayResource(bytes), file.charset()).forEach(loaded::add);

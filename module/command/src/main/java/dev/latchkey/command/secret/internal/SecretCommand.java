@@ -1,8 +1,8 @@
 package dev.latchkey.command.secret.internal;
 
-import dev.latchkey.command.internal.OperatorStore;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.internal.Console;
+import dev.latchkey.command.internal.OperatorStore;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretSource;
@@ -52,7 +52,8 @@ public final class SecretCommand {
     Iterator<String> typed = console.prompt(fields).iterator();
     fields.forEach(field -> values.put(field, typed.next()));
     try (OperatorStore target = open(console, project, store, true)) {
-      console.line("%s: %s", reference.path(), write(target.secrets(), reference.path(), values, replace));
+      console.line(
+          "%s: %s", reference.path(), write(target.secrets(), reference.path(), values, replace));
     }
     for (String field : fields) {
       console.line("  ${%s}", reference.at(field));
@@ -103,7 +104,8 @@ public final class SecretCommand {
         OperatorStore target = open(console, project, to, true)) {
       for (String path : paths == null ? paths(source, "") : paths) {
         try {
-          Map<String, @Nullable Object> fields = source.call(backend -> read(backend, path, project)).values();
+          Map<String, @Nullable Object> fields =
+              source.call(backend -> read(backend, path, project)).values();
           console.line("%s: %s", path, write(target.secrets(), path, fields, replace));
         } catch (LatchkeyException ex) {
           failed = 1;
@@ -123,10 +125,12 @@ public final class SecretCommand {
   }
 
   private static List<String> paths(OperatorStore store, String below) {
-    return store.call(backend -> backend.connections().all().stream()
-        .map((Connection each) -> each.list(below))
-        .flatMap(List::stream)
-        .toList());
+    return store.call(
+        backend ->
+            backend.connections().all().stream()
+                .map((Connection each) -> each.list(below))
+                .flatMap(List::stream)
+                .toList());
   }
 
   private static SecretValue read(Backend backend, String path, Project project) {

@@ -1,7 +1,7 @@
 package dev.latchkey.vault.internal.client;
 
-import java.nio.charset.StandardCharsets;
 import dev.latchkey.internal.PercentEncoding;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,8 +14,8 @@ import org.springframework.vault.support.VaultToken;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Keeps denied requests out of Vault's audit log, where they raise alerts. Before a request that was
- * denied earlier, or that the printed policy does not allow, Latchkey asks for the token's
+ * Keeps denied requests out of Vault's audit log, where they raise alerts. Before a request that
+ * was denied earlier, or that the printed policy does not allow, Latchkey asks for the token's
  * capabilities. A changed policy therefore still applies immediately.
  */
 final class DeniedRequests {
@@ -96,7 +96,9 @@ final class DeniedRequests {
           path, method.equals(HttpMethod.GET) ? Set.of("read") : Set.of("create", "update"));
     }
 
-    /** Vault denies these for other reasons, such as a missing mount, and needs no rule for them. */
+    /**
+     * Vault denies these for other reasons, such as a missing mount, and needs no rule for them.
+     */
     boolean followsPolicies() {
       return !path.equals(CAPABILITIES)
           && !path.startsWith("sys/internal/")

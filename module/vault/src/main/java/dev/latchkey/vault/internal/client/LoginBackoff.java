@@ -1,10 +1,10 @@
 package dev.latchkey.vault.internal.client;
 
-import java.util.List;
 import dev.latchkey.internal.Backoff;
 import dev.latchkey.internal.Durations;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.vault.VaultException;
 import org.springframework.vault.support.VaultToken;
@@ -60,7 +60,7 @@ final class LoginBackoff {
     } catch (VaultException ex) {
       if (ex.getCause() instanceof RestClientResponseException response
           && VaultAnswer.of(response).isFinal()) {
-        rejection = 
+        rejection =
             new Rejection(
                 ex, credentials, at, delayAfter(previous, credentials, VaultAnswer.of(response)));
       }

@@ -51,7 +51,8 @@ final class DestroyVersions implements OperatorStep {
   @Override
   public boolean attempt() {
     String api = mount + "/destroy/" + path;
-    VaultAnswer answer = connection.postIfAllowed(api, Map.of("versions", left()), ResponseLimit.STATUS);
+    VaultAnswer answer =
+        connection.postIfAllowed(api, Map.of("versions", left()), ResponseLimit.STATUS);
     if (answer.isDenied()) {
       return false;
     }

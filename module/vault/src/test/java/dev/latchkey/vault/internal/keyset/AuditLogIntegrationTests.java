@@ -1,34 +1,29 @@
 package dev.latchkey.vault.internal.keyset;
 
-import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.autoconfigure.AutoConfigurations;
-import org.springframework.context.ApplicationContext;
-import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
-import dev.latchkey.key.document.KeyEncryptionKeys;
-import dev.latchkey.store.Backend;
-import dev.latchkey.key.rotation.KeyAction;
-import dev.latchkey.key.rotation.internal.RotationService;
-import dev.latchkey.key.rotation.internal.KeysetOwner;
 import static dev.latchkey.vault.internal.keyset.VaultInstance.ORDERS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import dev.latchkey.key.KeysetAccess;
-import dev.latchkey.key.document.KeysetStore;
+import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.OperatorNeededException;
-import dev.latchkey.key.document.StoredDocument;
+import dev.latchkey.key.rotation.KeyAction;
+import dev.latchkey.key.rotation.internal.KeysetOwner;
+import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.key.rotation.internal.data.ReferenceSource;
+import dev.latchkey.store.Backend;
 import dev.latchkey.store.StorePolicies;
 import dev.latchkey.test.BaoServer;
 import dev.latchkey.test.internal.RecordingProxy;
-import dev.latchkey.vault.internal.client.VaultConnection;
-import dev.latchkey.vault.internal.client.VaultTestConnection;
 import dev.latchkey.vault.internal.policy.Policies;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.ApplicationContext;
 
 /** Security teams alert on requests that Vault denies. */
 final class AuditLogIntegrationTests {

@@ -1,12 +1,9 @@
 package dev.latchkey.vault.internal.keyset;
 
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import dev.latchkey.LatchkeyException;
-import java.util.function.Supplier;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.rotation.RotationPolicy;
 import dev.latchkey.test.BaoServer;
 import dev.latchkey.test.TcpProxy;
@@ -28,11 +25,14 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.vault.authentication.ClientAuthentication;
 import org.springframework.web.client.RestOperations;
 
