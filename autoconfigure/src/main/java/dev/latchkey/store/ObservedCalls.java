@@ -5,6 +5,7 @@ import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.WriteConflictException;
 import dev.latchkey.key.document.SigningKeys;
 import dev.latchkey.secret.SecretSource;
+import dev.latchkey.store.internal.PendingCalls;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import java.lang.reflect.InvocationTargetException;

@@ -5,6 +5,7 @@ import dev.latchkey.secret.RotatingSecret;
 import dev.latchkey.secret.SecretValue;
 import dev.latchkey.secret.StaleSecretException;
 import dev.latchkey.secret.internal.DeniedUsers;
+import dev.latchkey.secret.internal.LostPrivileges;
 import dev.latchkey.secret.internal.SecretNeeds;
 import java.time.Clock;
 import java.time.Duration;
@@ -170,7 +171,7 @@ final class LiveSecret implements RotatingSecret, SecretNeeds.Holder, DeniedUser
     SecretValue current = state().current;
     return logins
         .problem(definition, current.kind())
-        .or(() -> privileges.problem(definition, current))
+        .or(() -> privileges.problem(definition.reference(), current))
         .orElse(null);
   }
 

@@ -1,4 +1,4 @@
-package dev.latchkey.store;
+package dev.latchkey.store.internal;
 
 import dev.latchkey.internal.DurationText;
 import java.time.Duration;
@@ -12,32 +12,32 @@ import java.util.function.LongSupplier;
  * The calls to stores, KMSs and sources that have not returned yet. An application's own
  * implementation may have no timeout, and a call that hangs would otherwise never fail.
  */
-final class PendingCalls {
+public final class PendingCalls {
 
   private static final Duration OVERDUE = Duration.ofMinutes(1);
 
   private final Set<Call> calls = ConcurrentHashMap.newKeySet();
   private final LongSupplier nanoTime;
 
-  PendingCalls(LongSupplier nanoTime) {
+  public PendingCalls(LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
   }
 
   /** A call of the current thread. */
-  record Call(String type, String operation, Thread thread, long since) {}
+  public record Call(String type, String operation, Thread thread, long since) {}
 
-  Call begin(String type, String operation) {
+  public Call begin(String type, String operation) {
     Call call = new Call(type, operation, Thread.currentThread(), nanoTime.getAsLong());
     calls.add(call);
     return call;
   }
 
-  void end(Call call) {
+  public void end(Call call) {
     calls.remove(call);
   }
 
   /** The oldest call that is overdue, with the fix. */
-  Optional<String> problem() {
+  public Optional<String> problem() {
     long now = nanoTime.getAsLong();
     return calls.stream()
         .max(Comparator.comparingLong(call -> now - call.since()))

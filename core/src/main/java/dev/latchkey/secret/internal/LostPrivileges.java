@@ -1,6 +1,7 @@
-package dev.latchkey.secret.rotating.internal;
+package dev.latchkey.secret.internal;
 
 import dev.latchkey.internal.Durations;
+import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretValue;
 import java.time.Clock;
 import java.time.Duration;
@@ -9,7 +10,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** What clients have reported about a user that logs in, but whose statements are denied. */
-final class LostPrivileges {
+public final class LostPrivileges {
 
   /** While statements fail, a client repeats its report every minute. */
   private static final Duration MEMORY = Duration.ofSeconds(90);
@@ -21,23 +22,23 @@ final class LostPrivileges {
 
   private record Report(SecretValue value, Instant at) {}
 
-  LostPrivileges(Clock clock) {
+  public LostPrivileges(Clock clock) {
     this.clock = clock;
   }
 
-  void denied(SecretValue value) {
+  public void denied(SecretValue value) {
     denied = value;
   }
 
-  boolean isDenied(SecretValue value) {
+  public boolean isDenied(SecretValue value) {
     return value.equals(denied);
   }
 
-  void areMissing(SecretValue value) {
+  public void areMissing(SecretValue value) {
     missing = new Report(value, clock.instant());
   }
 
-  Optional<String> problem(RotatingSecretDefinition secret, SecretValue inUse) {
+  public Optional<String> problem(SecretReference secret, SecretValue inUse) {
     return Optional.ofNullable(missing)
         .filter(last -> last.value().equals(inUse))
         .filter(last -> Durations.isWithin(MEMORY, last.at(), clock.instant()))
@@ -45,7 +46,7 @@ final class LostPrivileges {
             last ->
                 "the database denies statements: the user from %s has no privilege on any table. %s"
                     .formatted(
-                        secret.reference(),
+                        secret,
                         inUse.lease().isPresent()
                             ? "Grant the privileges in the creation_statements of the role, and"
                                 + " send the action 'rotate' to the secret."
