@@ -133,16 +133,17 @@
                     <glob>dev.latchkey.reencryption.internal.sql.TextHeads</glob>
                     <glob>dev.latchkey.reencryption.internal.sql.Visibility</glob>
                     <glob>dev.latchkey.reencryption.internal.catalog.CatalogEntry</glob>
-                    <glob>dev.latchkey.reencryption.internal.catalog.PlainView</glob>
-                    <glob>dev.latchkey.reencryption.internal.catalog.SqlText</glob>
+                    <glob>dev.latchkey.reencryption.internal.syntax.PlainView</glob>
+                    <glob>dev.latchkey.reencryption.internal.syntax.SessionCondition</glob>
                   </targetClasses>
                   <!-- These re-encrypt, and do not count. -->
-                  <excludedMethods>run,lambda$run$*,start,finish,lambda$finish$*,after,inOrder,replace,startingAfter,onProgress,withBatch,withAssociatedData*,lambda$withAssociatedData$*,storage,triggers,checks,foreignKeys,syntax,unresolved,statement*,*LargeObject*,largeObjects*</excludedMethods>
+                  <excludedMethods>run,lambda$run$*,start,finish,lambda$finish$*,after,inOrder,replace,startingAfter,onProgress,withBatch,withAssociatedData*,lambda$withAssociatedData$*,storage,triggers,updateTriggers,isDone,lambda$isDone$*,decrypt*,writesPlaintext,table,checks,foreignKeys,syntax,unresolved,statement*,*LargeObject*,largeObjects*</excludedMethods>
                   <targetTests>
                     <glob>dev.latchkey.reencryption.JdbcColumnCountTests</glob>
                     <glob>dev.latchkey.reencryption.ReencryptionTests</glob>
                     <glob>dev.latchkey.reencryption.TenantsTests</glob>
                     <glob>dev.latchkey.reencryption.internal.catalog.*Tests</glob>
+                    <glob>dev.latchkey.reencryption.internal.syntax.*Tests</glob>
                   </targetTests>
                 </configuration>
               </execution>

@@ -7,6 +7,7 @@ import dev.latchkey.key.rotation.KeysetStatus.Freshness;
 import dev.latchkey.key.rotation.KeysetStatus.Reencryption;
 import dev.latchkey.key.rotation.KeysetStatus.Signing;
 import dev.latchkey.key.rotation.RotationStatus;
+import dev.latchkey.key.rotation.internal.RotationService;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +59,12 @@ public final class RotationMetrics implements MeterBinder {
 
   @Override
   public void bindTo(MeterRegistry registry) {
-    rotation.keysets().keySet().forEach(name -> bind(registry, name));
+    // the status of a keyset that does not exist yet would create it before its rows are checked
+    Set<String> names =
+        rotation instanceof RotationService service
+            ? service.registry().names()
+            : rotation.keysets().keySet();
+    names.forEach(name -> bind(registry, name));
   }
 
   private void bind(MeterRegistry registry, String name) {

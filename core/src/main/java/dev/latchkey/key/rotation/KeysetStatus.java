@@ -311,10 +311,7 @@ public record KeysetStatus(
    * @param writesPlaintext whether new values are stored without encryption
    */
   public record Data(
-      String name,
-      boolean reencryptable,
-      boolean acceptsPlaintext,
-      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean writesPlaintext) {
+      String name, boolean reencryptable, boolean acceptsPlaintext, boolean writesPlaintext) {
 
     /** Data whose new values are encrypted. */
     public Data(String name, boolean reencryptable, boolean acceptsPlaintext) {

@@ -223,7 +223,8 @@ class EncryptedAggregateTests {
 
     assertThatExceptionOfType(IllegalStateException.class)
         .isThrownBy(() -> customers.findById(customer.id))
-        .withMessageContaining("Cannot decrypt customer." + column);
+        .withMessageContaining("Cannot decrypt customer." + column)
+        .withMessageEndingWith("Its row has the ID " + customer.id);
   }
 
   @Test

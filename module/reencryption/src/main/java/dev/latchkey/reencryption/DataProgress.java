@@ -36,12 +36,6 @@ record DataProgress(
     triggers = List.copyOf(triggers);
   }
 
-  /** Before any of its rows is read. */
-  static DataProgress of(Reencryption<?> data, @Nullable Long total) {
-    return new DataProgress(
-        data.what(), data.table(), data.decrypts(), total, 0, 0, 0, List.of(), List.of());
-  }
-
   DataProgress reached(Progress<?> rows, List<FailedRow> failedRows, List<String> fired) {
     return new DataProgress(
         name,

@@ -139,7 +139,9 @@ final class ReencryptionJob implements DataReencryption, Followed {
                 .formatted(keyset.name(), last.decryptsData() ? "decryption" : "re-encryption"),
             "Send the action again when that run is complete.",
             null);
-      } // else an instance works on it
+      } else if (work != null) {
+        return;
+      } // else another instance works on it
     }
 
     Following engine = following;

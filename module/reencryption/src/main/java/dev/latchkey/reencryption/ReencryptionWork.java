@@ -89,10 +89,15 @@ final class ReencryptionWork implements Runnable {
       OptionalLong rows = total == null ? OptionalLong.empty() : each.rows.totalIfKnown();
       total = total != null && rows.isPresent() ? Long.valueOf(total + rows.getAsLong()) : null;
       if (isNew) {
-        all = all.plus(DataProgress.of(each.data, rows.isPresent() ? rows.getAsLong() : null));
+        all = all.plus(unread(each.data, rows.isPresent() ? rows.getAsLong() : null));
       }
     }
     return all.counted(total);
+  }
+
+  private static DataProgress unread(Reencryption<?> data, @Nullable Long total) {
+    return new DataProgress(
+        data.what(), data.table(), data.decrypts(), total, 0, 0, 0, List.of(), List.of());
   }
 
   /** They are only reported, so a failure does not interrupt the run. */
@@ -212,7 +217,7 @@ final class ReencryptionWork implements Runnable {
       progress = progress.at(FROM_THE_START);
     }
     JobProgress before = progress;
-    DataProgress column = DataProgress.of(part.data, 0L);
+    DataProgress column = unread(part.data, 0L);
     List<String> triggers = triggers(part.rows);
     return part.data
         .finish(

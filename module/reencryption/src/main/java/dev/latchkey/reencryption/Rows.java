@@ -52,7 +52,7 @@ interface Rows<I> {
     try {
       return total();
     } catch (RuntimeException ex) {
-      LoggerFactory.getLogger(Reencryption.class).debug("The number of {} is unknown", what(), ex);
+      LoggerFactory.getLogger(Rows.class).debug("The number of {} is unknown", what(), ex);
       return OptionalLong.empty();
     }
   }

@@ -13,6 +13,7 @@ import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import dev.latchkey.follow.internal.Followers;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.document.KeysetStore;
+import dev.latchkey.key.document.internal.CompanionDocuments;
 import dev.latchkey.key.live.Reencryptor;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus;
@@ -21,13 +22,17 @@ import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.key.rotation.internal.Rotator;
 import dev.latchkey.key.rotation.internal.data.DataReencryption;
 import dev.latchkey.memory.internal.MemoryKeysetStore;
+import dev.latchkey.reencryption.internal.Route;
+import dev.latchkey.reencryption.internal.RoutedReencryptor;
 import dev.latchkey.test.internal.RotatingKeyset;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.security.GeneralSecurityException;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -304,15 +309,106 @@ class ReencryptionJobTests {
   }
 
   private ReencryptionJob job(RotatingKeyset keyset, MemoryKeysetStore store) {
+    return job(keyset, keyset.reencryptor(), store);
+  }
+
+  private ReencryptionJob job(RotatingKeyset keyset, Reencryptor values, MemoryKeysetStore store) {
     DataReencryption.Keyset keys = new OneShelf(keyset);
     return new ReencryptionJob(
         RotatingKeyset.ID,
         keys,
         new JobTriggers(keys, false, false),
-        List.of(Reencryption.of(keyset.reencryptor(), shelf.ciphertexts()).withBatch(1)),
+        List.of(Reencryption.of(values, shelf.ciphertexts()).withBatch(1)),
         store,
         Duration.ofMinutes(1),
         Clock.systemUTC());
+  }
+
+  @Test
+  void resumesADecryptionOnlyOnAnInstanceThatWritesPlaintext() throws Exception {
+    RotatingKeyset keyset = new RotatingKeyset("AES256_GCM");
+    for (int id = 1; id <= 3; id++) {
+      shelf.contents.put(id, keyset.aead().encrypt(new byte[] {(byte) id}, NO_DATA));
+    }
+    MemoryKeysetStore store = new MemoryKeysetStore(Clock.systemUTC());
+    JobProgress first =
+        JobProgress.NONE.plus(
+            new Progress<>(1, false, 1, 1, 0, 0, Map.of()), Position.of("jars on the shelf", 1), 1);
+    JobState left =
+        JobState.requested("alice", Instant.EPOCH).decrypting(List.of("jars on the shelf"), null);
+    shelf.contents.put(1, new byte[] {1});
+    new CompanionDocuments(store, ReencryptionDocument.KIND)
+        .save(RotatingKeyset.ID, left.with(first).write(), 0);
+
+    ReencryptionJob encrypting = job(keyset, store);
+    encrypting.step();
+    assertThat(encrypting.status().instance()).isNull();
+    assertThat(encrypting.attention()).singleElement().asString().contains("Plaintext.WRITE");
+
+    ReencryptionJob writing = job(keyset, new Decrypting(keyset), store);
+    writing.step();
+    assertThatExceptionOfType(RotationRefusedException.class)
+        .isThrownBy(() -> encrypting.start("bob"))
+        .withMessageContaining("a decryption is running");
+    assertThat(await().until(() -> step(writing), KeysetStatus.Reencryption::complete))
+        .extracting("action", "by", "reencrypted")
+        .containsExactly("decrypt", "alice", 3L);
+    assertThat(shelf.read).containsExactly(2, 3);
+    assertThat(shelf.contents.values())
+        .containsExactly(new byte[] {1}, new byte[] {2}, new byte[] {3});
+  }
+
+  private record Decrypting(RotatingKeyset keys) implements RoutedReencryptor {
+
+    @Override
+    public byte[] reencrypt(byte[] stored, byte[] data) throws GeneralSecurityException {
+      return keys.aead().decrypt(stored, data);
+    }
+
+    @Override
+    public boolean needsReencryption(byte[] stored) {
+      return keyId(stored).isPresent();
+    }
+
+    @Override
+    public boolean writesPlaintext() {
+      return true;
+    }
+
+    @Override
+    public RoutedReencryptor decrypting() {
+      return this;
+    }
+
+    @Override
+    public Reencryptor on(Route route) {
+      return this;
+    }
+
+    @Override
+    public String keyset() {
+      return keys.reencryptor().keyset();
+    }
+
+    @Override
+    public long primaryKeyId() {
+      return keys.primaryKeyId();
+    }
+
+    @Override
+    public OptionalLong keyId(byte[] stored) {
+      return keys.reencryptor().keyId(stored);
+    }
+
+    @Override
+    public boolean identifies(long keyId) {
+      return keys.reencryptor().identifies(keyId);
+    }
+
+    @Override
+    public boolean usesPrimaryKey(byte[] stored) {
+      return keys.reencryptor().usesPrimaryKey(stored);
+    }
   }
 
   private record OneShelf(RotatingKeyset keyset) implements DataReencryption.Keyset {

@@ -2,6 +2,7 @@ package dev.latchkey.reencryption.internal.sql;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.reencryption.internal.catalog.Storage;
+import dev.latchkey.reencryption.internal.dialect.RowErrors;
 import dev.latchkey.reencryption.internal.sql.StoredRow.Change;
 import dev.latchkey.reencryption.internal.sql.Update.Outcome;
 import dev.latchkey.reencryption.internal.sql.Update.Write;

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.reencryption.internal.catalog.SqlName;
 import dev.latchkey.reencryption.internal.catalog.Syntax;
+import dev.latchkey.reencryption.internal.syntax.Filter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;

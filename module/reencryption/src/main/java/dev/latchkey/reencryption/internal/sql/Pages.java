@@ -6,6 +6,7 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.reencryption.internal.Route;
 import dev.latchkey.reencryption.internal.catalog.Dialect;
 import dev.latchkey.reencryption.internal.dialect.Dialects;
+import dev.latchkey.reencryption.internal.syntax.Filter;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.latchkey.reencryption.internal.catalog.Syntax;
 import dev.latchkey.reencryption.internal.dialect.Dialects;
 import dev.latchkey.reencryption.internal.sql.CiphertextEncoding.Text;
+import dev.latchkey.reencryption.internal.syntax.Filter;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

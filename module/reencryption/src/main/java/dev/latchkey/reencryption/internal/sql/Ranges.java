@@ -3,6 +3,8 @@ package dev.latchkey.reencryption.internal.sql;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.reencryption.internal.catalog.Dialect;
 import dev.latchkey.reencryption.internal.dialect.Dialects;
+import dev.latchkey.reencryption.internal.dialect.RowErrors;
+import dev.latchkey.reencryption.internal.syntax.Filter;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

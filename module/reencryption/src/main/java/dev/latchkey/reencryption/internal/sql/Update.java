@@ -3,6 +3,7 @@ package dev.latchkey.reencryption.internal.sql;
 import dev.latchkey.reencryption.internal.catalog.Dialect;
 import dev.latchkey.reencryption.internal.catalog.Syntax.ArrayUpdate;
 import dev.latchkey.reencryption.internal.dialect.Dialects;
+import dev.latchkey.reencryption.internal.dialect.RowErrors;
 import dev.latchkey.reencryption.internal.sql.CurrentRows.Current;
 import java.sql.Array;
 import java.sql.Connection;

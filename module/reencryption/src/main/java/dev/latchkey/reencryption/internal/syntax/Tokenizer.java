@@ -209,10 +209,11 @@ final class Tokenizer {
     return token(Kind.LITERAL, start, List.of(content));
   }
 
+  /** Elsewhere than at the start of a line, {@code #} is an operator of PostgreSQL. */
   private void skipSpace() throws Unrecognized {
     boolean startsLine = at == 0;
     while (at < source.length()) {
-      if (isAt("--") || (startsLine && isAt("# "))) {
+      if (isAt("--") || (startsLine && isAt("#") && peek(1) != '>')) {
         while (at < source.length() && !isAt("\n") && !isAt("\r")) {
           at++;
         }

@@ -1,4 +1,4 @@
-package dev.latchkey.reencryption.internal.sql;
+package dev.latchkey.reencryption.internal.dialect;
 
 import dev.latchkey.reencryption.internal.catalog.Syntax;
 import java.sql.SQLException;
@@ -7,14 +7,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Distinguishes errors that one row causes from outages. Messages of drivers contain values. */
-final class RowErrors {
+public final class RowErrors {
 
   private static final int MYSQL_TIMEOUT = 3_024;
 
   private RowErrors() {}
 
   /** The database has refused a row. The message says why, and contains no value. */
-  static final class Refusal extends SQLException {
+  public static final class Refusal extends SQLException {
 
     private static final long serialVersionUID = 1;
 
@@ -24,7 +24,7 @@ final class RowErrors {
   }
 
   /** Another transaction has prevented this one, which may succeed if it is repeated. */
-  static final class Conflict extends SQLException {
+  public static final class Conflict extends SQLException {
 
     private static final long serialVersionUID = 1;
 
@@ -34,7 +34,7 @@ final class RowErrors {
   }
 
   /** Whether the database has canceled a statement because of its duration. */
-  static boolean isTimeout(RuntimeException failure) {
+  public static boolean isTimeout(RuntimeException failure) {
     return failure.getCause() instanceof SQLException error
         && (error instanceof SQLTimeoutException
             || List.of("57014", "70100", "HY008").contains(String.valueOf(error.getSQLState()))
@@ -42,7 +42,7 @@ final class RowErrors {
   }
 
   /** A {@link Refusal} if the error is about a row, a {@link Conflict}, or the error itself. */
-  static SQLException classified(SQLException error, Syntax syntax) {
+  public static SQLException classified(SQLException error, Syntax syntax) {
     for (SQLException each = error; each != null; each = next(each)) {
       String state = String.valueOf(each.getSQLState());
       String standard = syntax.standardState(state, each.getErrorCode());
