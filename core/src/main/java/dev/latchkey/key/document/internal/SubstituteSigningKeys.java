@@ -20,6 +20,7 @@ import java.security.PrivateKey;
 import java.security.Signature;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +45,7 @@ public final class SubstituteSigningKeys implements SigningKeys {
 
   private final KeysetStore documents;
   private final KeyEncryptionKeys keyEncryptionKeys;
-  private final Map<String, PrivateKey> parsed = new ConcurrentHashMap<>();
+  private final Map<SigningKey, PrivateKey> parsed = new ConcurrentHashMap<>();
 
   private SubstituteSigningKeys(KeysetStore store, KeyEncryptionKeys keyEncryptionKeys) {
     this.documents = new CompanionDocuments(store, "signing");
@@ -86,7 +87,7 @@ public final class SubstituteSigningKeys implements SigningKeys {
   public byte[] sign(KeysetId keyset, SigningKey key, byte[] message) {
     try {
       Signature signature = key.algorithm().newSignature();
-      signature.initSign(parsed.computeIfAbsent(key.reference(), it -> privateKey(keyset, key)));
+      signature.initSign(parsed.computeIfAbsent(key, it -> privateKey(keyset, key)));
       signature.update(message);
       return signature.sign();
     } catch (GeneralSecurityException ex) {
@@ -97,7 +98,7 @@ public final class SubstituteSigningKeys implements SigningKeys {
   private PrivateKey privateKey(KeysetId keyset, SigningKey key) {
     try {
       for (Stored each : open(keyset, documents.load(keyset))) {
-        if (each.reference().equals(key.reference())) {
+        if (each.is(key)) {
           return KeyFactory.getInstance(key.algorithm().keyAlgorithm())
               .generatePrivate(new PKCS8EncodedKeySpec(each.privateKey()));
         }
@@ -130,8 +131,8 @@ public final class SubstituteSigningKeys implements SigningKeys {
 
   @Override
   public void discard(KeysetId keyset, SigningKey key) {
-    change(keyset, keys -> keys.removeIf(each -> each.reference().equals(key.reference())));
-    parsed.remove(key.reference());
+    change(keyset, keys -> keys.removeIf(each -> each.is(key)));
+    parsed.remove(key);
   }
 
   private synchronized void change(KeysetId keyset, Consumer<List<Stored>> change) {
@@ -176,5 +177,11 @@ public final class SubstituteSigningKeys implements SigningKeys {
 
   @SuppressWarnings("ArrayRecordComponent") // never compared or printed
   private record Stored(
-      String reference, SigningAlgorithm algorithm, byte[] publicKey, byte[] privateKey) {}
+      String reference, SigningAlgorithm algorithm, byte[] publicKey, byte[] privateKey) {
+
+    boolean is(SigningKey key) {
+      return reference.equals(key.reference())
+          && Arrays.equals(publicKey, key.publicKey().getEncoded());
+    }
+  }
 }
