@@ -1,0 +1,1 @@
+insert into member (id, name, email) values (1, 'Seeded', 'seeded@example.com');
