@@ -1,7 +1,7 @@
 package dev.latchkey.datajdbc;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.fields.table.internal.KnownColumns;
+import dev.latchkey.fields.check.internal.KnownColumns;
 import dev.latchkey.reencryption.Reencryption;
 import java.util.HashMap;
 import java.util.HashSet;

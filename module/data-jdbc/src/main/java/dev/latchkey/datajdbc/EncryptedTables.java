@@ -2,13 +2,13 @@ package dev.latchkey.datajdbc;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.latchkey.fields.table.internal.ColumnChecks;
+import dev.latchkey.fields.check.internal.ColumnChecks;
+import dev.latchkey.fields.check.internal.KnownColumns;
+import dev.latchkey.fields.check.internal.WatchedColumn;
+import dev.latchkey.fields.check.internal.Writer;
 import dev.latchkey.fields.table.internal.DeclaredColumn;
 import dev.latchkey.fields.table.internal.ForeignRows;
-import dev.latchkey.fields.table.internal.KnownColumns;
 import dev.latchkey.fields.table.internal.TableColumn;
-import dev.latchkey.fields.table.internal.WatchedColumn;
-import dev.latchkey.fields.table.internal.Writer;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.latchkey.datajdbc;
 
+import dev.latchkey.fields.check.internal.Writer;
 import dev.latchkey.fields.table.internal.DeclaredColumn;
-import dev.latchkey.fields.table.internal.Writer;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;

@@ -3,7 +3,7 @@ package dev.latchkey.datajdbc;
 import static java.util.Objects.requireNonNull;
 
 import dev.latchkey.datajdbc.internal.RowKeys;
-import dev.latchkey.fields.table.internal.ReadBack;
+import dev.latchkey.fields.check.internal.ReadBack;
 import dev.latchkey.fields.table.internal.TableColumn;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.latchkey.jpa.internal;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.fields.table.internal.ColumnChecks;
+import dev.latchkey.fields.check.internal.ColumnChecks;
+import dev.latchkey.fields.check.internal.WatchedColumn;
 import dev.latchkey.fields.table.internal.ForeignRows;
 import dev.latchkey.fields.table.internal.TableColumn;
-import dev.latchkey.fields.table.internal.WatchedColumn;
 import dev.latchkey.jpa.index.internal.IndexChecks;
 import java.util.List;
 import org.hibernate.engine.spi.SessionFactoryImplementor;

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.hibernate.FlushMode;
 import org.hibernate.Hibernate;
+import org.hibernate.LockMode;
 import org.hibernate.engine.spi.EntityEntry;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.event.spi.PreInsertEvent;
@@ -141,7 +142,7 @@ final class RowBinding implements PreInsertEventListener, PreUpdateEventListener
             .anyMatch(bound -> bound.usesId() && state[bound.index] != null);
     Object id =
         usesId
-            ? Sessions.storedId(event.getId(), event.getPersister(), event.getSession())
+            ? Sessions.storedId(event.getId(), event.getPersister(), true, event.getSession())
             : event.getId();
     wrap(event.getPersister(), id, state);
     return false;
@@ -175,6 +176,8 @@ final class RowBinding implements PreInsertEventListener, PreUpdateEventListener
             Object.class)
         .setParameter("id", event.getId())
         .setHint(HibernateHints.HINT_FLUSH_MODE, FlushMode.MANUAL)
+        .setHibernateLockMode(
+            Sessions.locksToRead(event.getSession()) ? LockMode.PESSIMISTIC_WRITE : LockMode.NONE)
         .getResultList();
   }
 
@@ -265,7 +268,7 @@ final class RowBinding implements PreInsertEventListener, PreUpdateEventListener
     try {
       return bound.open(read.stored(), id, state);
     } catch (IllegalStateException ex) {
-      Object spelled = Sessions.storedId(id, persister, read.session());
+      Object spelled = Sessions.storedId(id, persister, false, read.session());
       if (Objects.equals(spelled, id)) {
         throw ex;
       }

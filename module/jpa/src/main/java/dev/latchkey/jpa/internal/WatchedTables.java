@@ -2,9 +2,9 @@ package dev.latchkey.jpa.internal;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.latchkey.fields.check.internal.WatchedColumn;
+import dev.latchkey.fields.check.internal.WriteChecks;
 import dev.latchkey.fields.table.internal.TableColumn;
-import dev.latchkey.fields.table.internal.WatchedColumn;
-import dev.latchkey.fields.table.internal.WriteChecks;
 import java.util.IdentityHashMap;
 import java.util.List;
 import javax.sql.DataSource;

@@ -1,8 +1,8 @@
 package dev.latchkey.jpa.internal;
 
+import dev.latchkey.fields.check.internal.WatchedColumn;
+import dev.latchkey.fields.check.internal.Writer;
 import dev.latchkey.fields.table.internal.DeclaredColumn;
-import dev.latchkey.fields.table.internal.WatchedColumn;
-import dev.latchkey.fields.table.internal.Writer;
 import dev.latchkey.jpa.column.internal.Leaves;
 import java.sql.SQLException;
 import java.util.ArrayList;

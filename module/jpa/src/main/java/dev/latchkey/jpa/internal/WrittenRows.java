@@ -1,9 +1,9 @@
 package dev.latchkey.jpa.internal;
 
-import dev.latchkey.fields.table.internal.ReadBack;
+import dev.latchkey.fields.check.internal.ReadBack;
+import dev.latchkey.fields.check.internal.WatchedColumn;
+import dev.latchkey.fields.check.internal.Writer;
 import dev.latchkey.fields.table.internal.TableColumn;
-import dev.latchkey.fields.table.internal.WatchedColumn;
-import dev.latchkey.fields.table.internal.Writer;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -17,7 +17,7 @@ enum Addition {
       "select (\\w+) from \\S+ where \\1 = \\?( for update)?"),
   CAST("`select <cast>`", "select \\(?cast\\(\\?.*"),
   BINDING(
-      "`select <bindTo> from <table> where <id> = ?`", "select \\w+\\.\\w+ from .* where .*\\?.*");
+      "`select <bindTo> from <table> where <id> = ?`", "select t\\.serial from .* where .*\\?.*");
 
   final String inTheReference;
   private final String pattern;

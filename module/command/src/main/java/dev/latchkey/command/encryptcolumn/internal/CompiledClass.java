@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.asm.AnnotationVisitor;
@@ -18,6 +19,7 @@ import org.springframework.asm.ClassReader;
 import org.springframework.asm.ClassVisitor;
 import org.springframework.asm.FieldVisitor;
 import org.springframework.asm.MethodVisitor;
+import org.springframework.asm.Opcodes;
 import org.springframework.asm.SpringAsmInfo;
 import org.springframework.asm.Type;
 
@@ -26,13 +28,44 @@ import org.springframework.asm.Type;
  *
  * @param name with slashes, as is {@code parent}
  * @param fields with the getters that are annotated with {@code @Encrypted}
+ * @param methods those that are abstract, as the queries of a repository are
+ * @param typeArguments the classes that its supertypes mention, in order
  * @param constants every name and text in the class
  */
 record CompiledClass(
-    String name, String parent, Annotations annotations, List<Field> fields, String constants) {
+    String name,
+    String parent,
+    Annotations annotations,
+    List<Field> fields,
+    List<Method> methods,
+    List<String> interfaces,
+    List<String> typeArguments,
+    String constants) {
 
-  /** A field, or a getter, whose type is not read. */
-  record Field(String name, String type, Annotations annotations) {}
+  private static final Pattern CLASS_IN_SIGNATURE = Pattern.compile("L([^;<:]+)[;<]");
+
+  /**
+   * A field, or a getter, whose type is not read.
+   *
+   * @param refersTo its class and its type arguments, with slashes
+   */
+  record Field(String name, String type, List<String> refersTo, Annotations annotations) {
+
+    /** The type of a getter. */
+    static final String UNKNOWN = "unknown";
+  }
+
+  record Method(String name, Annotations annotations) {}
+
+  String simpleName() {
+    return name.replaceFirst(".*[/$]", "");
+  }
+
+  private static List<String> classesIn(@Nullable String signature) {
+    return signature == null
+        ? List.of()
+        : CLASS_IN_SIGNATURE.matcher(signature).results().map(each -> each.group(1)).toList();
+  }
 
   /** The values of annotations, by the simple name of the annotation. */
   record Annotations(Map<String, Map<String, Object>> values) {
@@ -61,26 +94,31 @@ record CompiledClass(
     private AnnotationVisitor add(String descriptor) {
       Map<String, Object> found = new HashMap<>();
       values.put(Type.getType(descriptor).getClassName().replaceFirst(".*[.$]", ""), found);
+      return visitor(found, "");
+    }
+
+    /** The values of a nested annotation have names such as {@code index.keyset}. */
+    private static AnnotationVisitor visitor(Map<String, Object> found, String prefix) {
       return new AnnotationVisitor(SpringAsmInfo.ASM_VERSION) {
         @Override
         public void visit(String name, Object value) {
-          found.put(name, value);
+          found.put(prefix + name, value);
         }
 
         @Override
         public void visitEnum(String name, String descriptor, String value) {
-          found.put(name, value);
+          found.put(prefix + name, value);
         }
 
         @Override
-        public @Nullable AnnotationVisitor visitAnnotation(String name, String nested) {
-          found.put(name, nested);
-          return null;
+        public AnnotationVisitor visitAnnotation(String name, String nested) {
+          found.put(prefix + name, nested);
+          return visitor(found, prefix + name + ".");
         }
 
         @Override
         public @Nullable AnnotationVisitor visitArray(String name) {
-          found.put(name, List.of());
+          found.put(prefix + name, List.of());
           return null;
         }
       };
@@ -106,6 +144,9 @@ record CompiledClass(
           String.valueOf(reader.getSuperName()),
           members.annotations,
           members.fields,
+          members.methods,
+          List.of(reader.getInterfaces()),
+          members.typeArguments,
           new String(bytes, 0, reader.header, ISO_8859_1));
     } catch (RuntimeException | StackOverflowError ex) { // ASM does not validate its input
       throw new LatchkeyException(
@@ -117,9 +158,22 @@ record CompiledClass(
 
     private final Annotations annotations = new Annotations(new HashMap<>());
     private final List<Field> fields = new ArrayList<>();
+    private final List<Method> methods = new ArrayList<>();
+    private List<String> typeArguments = List.of();
 
     private Members() {
       super(SpringAsmInfo.ASM_VERSION);
+    }
+
+    @Override
+    public void visit(
+        int version,
+        int access,
+        String name,
+        @Nullable String signature,
+        @Nullable String parent,
+        String @Nullable [] interfaces) {
+      typeArguments = classesIn(signature);
     }
 
     @Override
@@ -135,7 +189,12 @@ record CompiledClass(
         @Nullable String signature,
         @Nullable Object value) {
       Annotations found = new Annotations(new HashMap<>());
-      fields.add(new Field(name, Type.getType(descriptor).getClassName(), found));
+      fields.add(
+          new Field(
+              name,
+              Type.getType(descriptor).getClassName(),
+              classesIn(signature == null ? descriptor : signature),
+              found));
       return new FieldVisitor(SpringAsmInfo.ASM_VERSION) {
         @Override
         public AnnotationVisitor visitAnnotation(String descriptor, boolean visible) {
@@ -151,17 +210,19 @@ record CompiledClass(
         String descriptor,
         @Nullable String signature,
         String @Nullable [] exceptions) {
-      if (!name.matches("(get|is)\\p{Lu}.*")) {
-        return null; // the accessor of a record repeats the annotations of its field
+      Annotations ofMethod = new Annotations(new HashMap<>());
+      if ((access & Opcodes.ACC_ABSTRACT) != 0) {
+        methods.add(new Method(name, ofMethod));
       }
       return new MethodVisitor(SpringAsmInfo.ASM_VERSION) {
         @Override
-        public @Nullable AnnotationVisitor visitAnnotation(String type, boolean visible) {
-          if (!type.endsWith("/Encrypted;")) {
-            return null;
+        public AnnotationVisitor visitAnnotation(String type, boolean visible) {
+          // the accessor of a record repeats the annotations of its field
+          if (!type.endsWith("/Encrypted;") || !name.matches("(get|is)\\p{Lu}.*")) {
+            return ofMethod.add(type);
           }
           Annotations found = new Annotations(new HashMap<>());
-          fields.add(new Field(name.replaceFirst("get|is", ""), "unknown", found));
+          fields.add(new Field(name.replaceFirst("get|is", ""), Field.UNKNOWN, List.of(), found));
           return found.add(type);
         }
       };

@@ -2,45 +2,41 @@ package dev.latchkey.command.encryptcolumn.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.autoconfigure.internal.ConfiguredPolicies;
+import dev.latchkey.command.encryptcolumn.internal.ColumnReport.Weight;
 import dev.latchkey.command.encryptcolumn.internal.EncryptedAttributes.Attribute;
-import dev.latchkey.command.encryptcolumn.internal.EncryptedAttributes.Row;
+import dev.latchkey.command.encryptcolumn.internal.StoredColumn.Counts;
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.env.internal.ConfiguredReferences;
 import dev.latchkey.env.internal.PropertyLookups;
-import dev.latchkey.fields.annotation.Encrypted;
 import dev.latchkey.fields.annotation.Plaintext;
-import dev.latchkey.fields.table.internal.ColumnChecks;
-import dev.latchkey.fields.table.internal.DeclaredColumn;
-import dev.latchkey.fields.table.internal.Finding;
-import dev.latchkey.fields.table.internal.TableColumn;
 import dev.latchkey.fields.value.internal.ColumnCiphers;
-import dev.latchkey.fields.value.internal.Conventions;
+import dev.latchkey.fields.value.internal.PlaintextPolicy;
 import dev.latchkey.fields.value.internal.StoredForm;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.document.internal.KeysetReading;
 import dev.latchkey.key.document.internal.KeysetRepository;
 import dev.latchkey.key.live.internal.KeysetRegistry;
-import dev.latchkey.reencryption.Progress;
-import dev.latchkey.reencryption.Reencryption;
-import dev.latchkey.reencryption.Reencryption.KeyCounts;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.store.Backend;
 import dev.latchkey.store.StorePolicies.Keyset;
 import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.sql.SQLException;
-import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
-import org.springframework.core.annotation.MergedAnnotation;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.ConfigurableEnvironment;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -49,8 +45,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "encrypt-column",
     description =
-        "Counts the rows that attributes annotated with @Encrypted store in plaintext, and encrypts"
-            + " them.")
+        "Reports what the columns of attributes annotated with @Encrypted need, and encrypts or"
+            + " decrypts their rows.")
 public final class EncryptColumnCommand implements Callable<Integer> {
 
   private static final List<String> OF_GRADLE =
@@ -60,7 +56,7 @@ public final class EncryptColumnCommand implements Callable<Integer> {
 
   @Mixin private final Project project = new Project();
 
-  @Option(names = "--apply", description = "Encrypts the rows. By default, nothing is changed.")
+  @Option(names = "--apply", description = "Rewrites the rows. By default, nothing is changed.")
   private boolean apply;
 
   @Option(
@@ -74,7 +70,17 @@ public final class EncryptColumnCommand implements Callable<Integer> {
       description = "Database user, whose password is prompted for. Default: the application's.")
   private @Nullable String username;
 
-  private boolean hasPlaintext;
+  @Option(names = "--decrypt", description = "Decrypts the columns that are in Plaintext.WRITE.")
+  private boolean decrypt;
+
+  @Option(
+      names = "--migration",
+      paramLabel = "FILE",
+      description = "Saves the statements that can run now to a new file, for example for Flyway.")
+  private @Nullable Path migration;
+
+  private final Steps steps = new Steps();
+  private boolean hasWork;
 
   @Override
   public Integer call() throws IOException {
@@ -92,31 +98,89 @@ public final class EncryptColumnCommand implements Callable<Integer> {
           .answerIn(environment);
       DataSource database = new ApplicationDatabase(project, console).open(environment, username);
       Map<String, Optional<ColumnCiphers>> keysets = new HashMap<>();
+      PlaintextPolicy modes = modes(environment);
       for (Attribute each : attributes) {
-        if (each.doubt() != null) {
-          console.line("%s: only the application knows %s.", each, each.doubt());
-          console.line(
-              "  Let it encrypt the rows: POST /actuator/rotation/%s {\"action\": \"reencrypt\"}",
-              each.keyset());
+        StoredColumn stored = new StoredColumn(each, database);
+        Plaintext mode =
+            modes.mode(each.table() + "." + each.column(), each.declaration().plaintext());
+        if (decrypt && mode != Plaintext.WRITE) {
+          console.line("%s: is in Plaintext.%s, so it is not decrypted.", each, mode);
+        } else if (each.doubt() != null) {
           isDone = false;
+          reportInDoubt(stored);
         } else {
-          Optional<ColumnCiphers> ciphers =
-              keysets.computeIfAbsent(each.keyset(), name -> load(name, environment, backend));
-          isDone &= encrypt(each, ciphers.orElse(null), database, environment);
+          ColumnRun run =
+              keysets
+                  .computeIfAbsent(each.keyset(), name -> load(name, environment, backend))
+                  .map(
+                      ciphers ->
+                          ColumnRun.of(
+                              stored,
+                              decrypt ? Plaintext.WRITE : Plaintext.ACCEPT,
+                              ciphers,
+                              environment))
+                  .orElse(null);
+          isDone &= decrypt ? decrypt(stored, run) : encrypt(stored, run, mode);
         }
+      }
+      if (decrypt && keysets.isEmpty() && isDone) {
+        throw new LatchkeyException(
+            "No column is in Plaintext.WRITE",
+            "Deploy the attribute with plaintext = Plaintext.WRITE, so that no instance encrypts"
+                + " it. Then run the command again.");
       }
     } catch (SQLException ex) {
       throw new LatchkeyException(
           "The database failed: " + ex.getMessage(),
-          "Correct the cause and run the command again. Rows that are encrypted remain so.",
+          "Correct the cause and run the command again. Rows that are rewritten remain so.",
           ex);
     }
-    if (isDone && !apply && hasPlaintext) {
-      console.line(
-          "%nNothing was changed. Once the application accepts plaintext, run:%n%n    %s",
-          project.advice().with("--apply").again());
-    }
+    conclude(isDone);
     return isDone ? 0 : 1;
+  }
+
+  private void conclude(boolean isDone) throws IOException {
+    if (!steps.isEmpty()) {
+      console.line("%nThe steps, with their statements:%n");
+      steps.lines().forEach(each -> console.line("  %s", each));
+    }
+    if (migration != null) {
+      save(migration);
+    }
+    if (isDone && !apply && hasWork) {
+      console.line(
+          "%nNothing was changed. Once every instance %s plaintext, run:%n%n    %s",
+          decrypt ? "writes" : "accepts", project.advice().with("--apply").again());
+    }
+  }
+
+  private void save(Path file) throws IOException {
+    List<String> lines = steps.due();
+    if (lines.isEmpty()) {
+      console.line("%nNo statement can run now, so %s was not created.", file);
+      return;
+    }
+    Path target = project.directory().resolve(file).toAbsolutePath();
+    try {
+      Files.createDirectories(Objects.requireNonNull(target.getParent()));
+      Files.write(target, lines, StandardOpenOption.CREATE_NEW);
+    } catch (FileAlreadyExistsException ex) {
+      throw new LatchkeyException(
+          "%s already exists".formatted(ex.getFile()),
+          "Name a new file. A migration that has run must not change.",
+          ex);
+    }
+    console.line("%nSaved the statements that can run now to %s.", file);
+  }
+
+  /** A property can set the mode of a column. */
+  private static PlaintextPolicy modes(ConfigurableEnvironment environment) {
+    return new PlaintextPolicy(
+        false,
+        false,
+        Binder.get(environment)
+            .bind(PlaintextPolicy.MODES, Bindable.mapOf(String.class, Plaintext.class))
+            .orElseGet(Map::of));
   }
 
   private List<Attribute> attributes(ConfigurableEnvironment environment) throws IOException {
@@ -208,124 +272,78 @@ public final class EncryptColumnCommand implements Callable<Integer> {
     return ColumnCiphers.of(registry);
   }
 
+  /** Reports what is certain about an attribute whose rows the command does not rewrite. */
+  private void reportInDoubt(StoredColumn stored) throws SQLException {
+    Attribute attribute = stored.attribute();
+    console.line(
+        "%s: only the application knows %s.", attribute, String.valueOf(attribute.doubt()));
+    if (!decrypt) {
+      print(
+          attribute.declaration().isLocated()
+              ? ColumnReport.of(stored, StoredForm.MOST_OVERHEAD, steps)
+              : ColumnReport.ofMethods(attribute));
+    }
+    console.line(
+        "  Let it %s the rows: POST /actuator/rotation/%s {\"action\": %s}",
+        decrypt ? "decrypt" : "encrypt",
+        attribute.keyset(),
+        decrypt ? "\"decrypt\", \"force\": true" : "\"reencrypt\"");
+  }
+
   /**
-   * False if rows remain that cannot be encrypted.
+   * False if something needs attention, or rows remain that cannot be encrypted.
    *
-   * @param ciphers null to only count and check
+   * @param run null to only count and check
    */
-  private boolean encrypt(
-      Attribute attribute,
-      @Nullable ColumnCiphers ciphers,
-      DataSource database,
-      ConfigurableEnvironment environment)
+  private boolean encrypt(StoredColumn stored, @Nullable ColumnRun run, Plaintext mode)
       throws SQLException {
-    TableColumn column =
-        ciphers == null ? null : column(attribute, ciphers, conventions(environment));
-    StoredColumn stored = new StoredColumn(attribute, database);
-    List<Finding> obstacles = stored.obstacles();
-    if (!obstacles.isEmpty()) {
-      for (Finding each : obstacles) {
-        console.line("%s. Drop that first:", each.text());
-        each.statements().forEach(drop -> console.line("  %s;", drop));
-      }
+    ColumnReport report =
+        ColumnReport.of(stored, run == null ? StoredForm.MOST_OVERHEAD : run.overhead(), steps);
+    if (!report.isCountable()) {
+      console.line("%s: contains large objects.", stored.attribute());
+      print(report);
       return false;
     }
-    List<String> preparations =
-        stored.preparations(
-            column == null ? StoredForm.MOST_OVERHEAD : column.declared().cipher().overhead());
-    if (attribute.isLarge() && !preparations.isEmpty()) { // its rows cannot be counted yet
-      console.line("%s: may contain large objects. Alter it first:", attribute);
-      preparations.forEach(each -> console.line("  %s;", each));
+    Counts counts = count(stored, run);
+    print(report);
+    hasWork |= counts.plain() > 0;
+    if (run == null || !apply) {
+      return report.weight() == Weight.NOTE && counts.foreign() == 0;
+    }
+    if (report.weight() == Weight.BLOCKS || counts.plain() == 0) {
+      return report.weight() != Weight.BLOCKS && counts.foreign() == 0;
+    }
+    if (mode == Plaintext.WRITE) {
+      console.line(
+          "  Nothing is encrypted in Plaintext.WRITE. Deploy with Plaintext.ACCEPT first.");
       return false;
     }
-    if (column == null) {
-      StoredColumn.Counts counts = stored.count();
-      return report(attribute, counts.plain(), counts.encrypted(), preparations);
-    }
-    ColumnChecks.checkRows(List.of(column), database); // else its names are not the application's
-    Reencryption<?> rows = column.reencryptions(database, List.of()).findFirst().orElseThrow();
-    StoredColumn.Counts byLook = stored.count();
-    KeyCounts counts = rows.countByKey();
-    long encrypted = counts.counts().values().stream().mapToLong(Long::longValue).sum();
-    // a write between the two counts changes only one of these differences
-    long foreign =
-        Math.max(0, Math.min(byLook.encrypted() - encrypted, counts.unknown() - byLook.plain()));
-    long plain = counts.unknown() - foreign;
-    boolean isReady = report(attribute, plain, encrypted, preparations);
-    if (foreign > 0) {
+    return run.encrypt(counts, console);
+  }
+
+  /** False if rows remain that cannot be decrypted. */
+  private boolean decrypt(StoredColumn stored, @Nullable ColumnRun run) throws SQLException {
+    Counts counts = count(stored, run);
+    hasWork |= counts.encrypted() > 0;
+    boolean isDecrypted =
+        run == null || !apply || counts.encrypted() == 0 || run.decrypt(counts, console);
+    return isDecrypted && counts.foreign() == 0;
+  }
+
+  private Counts count(StoredColumn stored, @Nullable ColumnRun run) throws SQLException {
+    Attribute attribute = stored.attribute();
+    Counts counts = run == null ? stored.count() : run.count();
+    console.line("%s: %s plain, %s encrypted", attribute, counts.plain(), counts.encrypted());
+    if (counts.foreign() > 0) {
       console.line(
           "  %s more look encrypted, but with no key of keyset %s. Check that this store is the"
               + " application's.",
-          foreign, attribute.keyset());
+          counts.foreign(), attribute.keyset());
     }
-    if (!isReady || !apply || plain == 0) {
-      return isReady && foreign == 0;
-    }
-    Progress<?> done =
-        rows.onProgress(
-                progress ->
-                    console.line("  %s of %s", progress.read(), counts.unknown() + encrypted))
-            .run(failure -> console.line("  %s", failure));
-    console.line("  Encrypted %s, failed %s", done.reencrypted(), done.failed());
-    if (attribute.isIndexed()) {
-      console.line("  Fill its index: request reencrypt for the keyset of the index.");
-    }
-    return done.failed() == 0;
+    return counts;
   }
 
-  /** False if the column has to be altered. */
-  private boolean report(Attribute attribute, long plain, long encrypted, List<String> statements) {
-    console.line("%s: %s plain, %s encrypted", attribute, plain, encrypted);
-    hasPlaintext |= plain > 0;
-    if (plain == 0 && encrypted > 0) {
-      return true;
-    }
-    if (!statements.isEmpty()) {
-      console.line("  The column has no room for ciphertexts. Alter it first:");
-      statements.forEach(each -> console.line("  %s;", each));
-    }
-    return statements.isEmpty();
-  }
-
-  /** The time zone of this process says nothing about that of the application. */
-  private static Conventions conventions(ConfigurableEnvironment environment) {
-    String zone = environment.getProperty("spring.jpa.properties.hibernate.jdbc.time_zone");
-    return new Conventions(
-        false, zone == null ? null : ZoneId.of(zone), null, null, false, true, false, true);
-  }
-
-  private static TableColumn column(
-      Attribute attribute, ColumnCiphers ciphers, Conventions conventions) {
-    Row row = attribute.row();
-    Map<String, Object> values =
-        Map.of(
-            "value",
-            attribute.keyset(),
-            "context",
-            attribute.context(),
-            "bindTo",
-            row == null ? "" : row.attribute(),
-            "plaintext",
-            Plaintext.ACCEPT);
-    DeclaredColumn.Attribute declared =
-        new DeclaredColumn.Attribute(
-            attribute.toString(),
-            MergedAnnotation.of(Encrypted.class, values).synthesize(),
-            attribute.type(),
-            attribute.form(),
-            conventions);
-    return new TableColumn(
-        DeclaredColumn.of(declared, attribute.table(), attribute.column(), ciphers),
-        attribute.qualifiedTable(),
-        attribute.column(),
-        List.of(attribute.id()),
-        row == null
-            ? Map.of()
-            : Map.of(
-                row.attribute(),
-                new TableColumn.Row(
-                    row.column(), (result, position) -> result.getObject(position, row.type()))),
-        null,
-        new TableColumn.Mapping(true, 0, attribute.isLarge()));
+  private void print(ColumnReport report) {
+    report.lines().forEach(each -> console.line("  %s", each));
   }
 }

@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.latchkey.command.encryptcolumn.internal.CompiledClass.Annotations;
 import dev.latchkey.command.encryptcolumn.internal.CompiledClass.Field;
+import dev.latchkey.fields.annotation.Normalization;
+import dev.latchkey.fields.annotation.Plaintext;
 import dev.latchkey.fields.value.internal.StoredForm;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -75,7 +77,6 @@ record EncryptedAttributes(Map<String, CompiledClass> classes, Naming naming) {
    * @param id column of the primary key
    * @param doubt what only the application knows, such as "its type"; null if there is nothing
    * @param row what ciphertexts are bound to, or null
-   * @param isIndexed whether a blind index belongs to it
    * @param context the names to which ciphertexts are bound; empty for those of the column
    * @param isLarge whether Hibernate stored its plaintext as a large object
    */
@@ -88,14 +89,14 @@ record EncryptedAttributes(Map<String, CompiledClass> classes, Naming naming) {
       Class<?> type,
       String keyset,
       @Nullable Row row,
-      boolean isIndexed,
       String context,
       StoredForm form,
-      boolean isLarge) {
+      boolean isLarge,
+      Declaration declaration) {
 
     private Attribute inDoubt(String what) {
       return new Attribute(
-          schema, table, "", what, column, type, keyset, row, isIndexed, context, form, isLarge);
+          schema, table, id, what, column, type, keyset, row, context, form, isLarge, declaration);
     }
 
     /** The table as SQL names it. */
@@ -185,9 +186,19 @@ record EncryptedAttributes(Map<String, CompiledClass> classes, Naming naming) {
     Object code = annotations.value("JdbcTypeCode", "value");
     boolean isBytes = code == null ? type == byte[].class : BYTES.contains(code);
     String schema = entity.annotations().text("Table", "schema");
+    schema = schema == null ? naming.schema() : schema;
+    boolean hasKnownRows =
+        ids.size() == 1
+            && isKnown(ids.get(0), entity)
+            && fields.stream().noneMatch(each -> each.annotations().has("MapsId"));
+    boolean isLocated =
+        naming.doubt() == null
+            && hasKnownTable(entity, schema)
+            && hasKnownRows
+            && hasKnownColumn(field, entity);
     Attribute attribute =
         new Attribute(
-            schema == null ? naming.schema() : schema,
+            schema,
             Naming.underscored(table(entity)),
             ids.size() == 1 ? column(ids.get(0)) : "",
             naming.doubt(),
@@ -195,16 +206,14 @@ record EncryptedAttributes(Map<String, CompiledClass> classes, Naming naming) {
             type == null ? Object.class : type,
             String.valueOf(annotations.text("Encrypted", "value")),
             row == null || rowType == null ? null : new Row(row.name(), column(row), rowType),
-            annotations.value("Encrypted", "index") != null,
             requireNonNullElse(annotations.text("Encrypted", "context"), ""),
             isBytes ? StoredForm.BYTES : StoredForm.TEXT,
-            annotations.has("Lob"));
+            annotations.has("Lob"),
+            declaration(entity, field, isLocated));
     if (!hasKnownTable(entity, attribute.schema())) {
       return attribute.inDoubt("its table");
     }
-    if (ids.size() != 1
-        || !isKnown(ids.get(0), entity)
-        || fields.stream().anyMatch(each -> each.annotations().has("MapsId"))) {
+    if (!hasKnownRows) {
       return attribute.inDoubt("its rows");
     }
     if (type == null || AMBIGUOUS_TYPES.stream().anyMatch(each -> each.isAssignableFrom(type))) {
@@ -219,6 +228,45 @@ record EncryptedAttributes(Map<String, CompiledClass> classes, Naming naming) {
     boolean isRowKnown =
         row != null && rowType != null && ROW_TYPES.contains(rowType) && isKnown(row, entity);
     return bindTo == null || isRowKnown ? attribute : attribute.inDoubt("what it is bound to");
+  }
+
+  private Declaration declaration(CompiledClass entity, Field field, boolean isLocated) {
+    Annotations annotations = field.annotations();
+    Declaration.Index index = index(entity, field);
+    Repositories.Target target =
+        new Repositories.Target(
+            entity,
+            field.name(),
+            Naming.underscored(table(entity)),
+            column(field),
+            entity.annotations().has("Entity") ? index : null);
+    return new Declaration(
+        entity.simpleName() + "." + field.name(),
+        isLocated,
+        Declaration.plaintextBytes(field),
+        Objects.equals(annotations.value("Column", "unique"), true),
+        Declaration.constant(annotations.text("Encrypted", "plaintext"), Plaintext.REFUSE),
+        index,
+        new Repositories(classes).refused(target));
+  }
+
+  private Declaration.@Nullable Index index(CompiledClass entity, Field field) {
+    Annotations annotations = field.annotations();
+    if (annotations.text("Encrypted", "index.keyset") == null) {
+      return null;
+    }
+    String attribute = annotations.text("Encrypted", "index.attribute");
+    String named = annotations.text("Encrypted", "index.column");
+    String column =
+        fields(entity).stream()
+            .filter(each -> each.name().equals(attribute))
+            .map(EncryptedAttributes::column)
+            .findFirst()
+            .orElse(named == null ? column(field) + "_index" : Naming.underscored(named));
+    return new Declaration.Index(
+        column,
+        Declaration.constant(
+            annotations.text("Encrypted", "index.normalization"), Normalization.UNICODE));
   }
 
   private boolean hasKnownTable(CompiledClass entity, @Nullable String schema) {
@@ -238,10 +286,14 @@ record EncryptedAttributes(Map<String, CompiledClass> classes, Naming naming) {
 
   /** Whether a field is stored as it is, in a column of the entity's table with a certain name. */
   private boolean isKnown(Field field, CompiledClass entity) {
+    return ofJdk(field.type()) != null && hasKnownColumn(field, entity);
+  }
+
+  private boolean hasKnownColumn(Field field, CompiledClass entity) {
     String named = field.annotations().text("Column", "name", "value");
     boolean isJpa = entity.annotations().has("Entity");
     return naming.isCertain(named == null ? field.name() : named, named != null, isJpa)
-        && ofJdk(field.type()) != null
+        && !field.type().equals(Field.UNKNOWN)
         && field.annotations().text("Column", "table") == null
         && !field.annotations().hasAny(MAPPED_OTHERWISE);
   }

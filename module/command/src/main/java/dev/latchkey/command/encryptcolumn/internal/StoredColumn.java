@@ -2,67 +2,23 @@ package dev.latchkey.command.encryptcolumn.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.encryptcolumn.internal.EncryptedAttributes.Attribute;
-import dev.latchkey.fields.annotation.Plaintext;
-import dev.latchkey.fields.table.internal.ColumnFindings;
-import dev.latchkey.fields.table.internal.ColumnNeeds;
-import dev.latchkey.fields.table.internal.Finding;
 import dev.latchkey.fields.table.internal.LiveColumn;
-import dev.latchkey.fields.table.internal.TableColumn;
 import dev.latchkey.fields.value.internal.StoredForm;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.List;
 import javax.sql.DataSource;
 
 /** The column of an attribute in the database, as far as it can be examined without keys. */
 record StoredColumn(Attribute attribute, DataSource database) {
 
-  /** The rows that are not null. */
-  record Counts(long plain, long encrypted) {}
-
   /**
-   * The statements that must run before its rows are encrypted; none if it is ready.
+   * The rows that are not null.
    *
-   * @param overhead the bytes by which a ciphertext is longer than its plaintext
+   * @param foreign those that look encrypted, but not with a key of the keyset
    */
-  List<String> preparations(long overhead) throws SQLException {
-    try (Connection connection = database.getConnection()) {
-      LiveColumn live = find(connection);
-      List<String> largeObjects = attribute.isLarge() ? live.largeObjectsAsText() : List.of();
-      if (!largeObjects.isEmpty()) {
-        return largeObjects;
-      }
-      StoredForm form = attribute.form();
-      // bytes that only look like a ciphertext need room too
-      String plaintext = form == StoredForm.TEXT ? "not " + isCiphertext() : "1 = 1";
-      long longest = live.stores(form) ? select("max(octet_length(%s))", plaintext, connection) : 0;
-      return live.statementsToStore(form, form.size(longest + overhead));
-    }
-  }
-
-  /** What computes with its values, and must go before they are encrypted. */
-  List<Finding> obstacles() throws SQLException {
-    try (Connection connection = database.getConnection()) {
-      LiveColumn unused = find(connection);
-      ColumnNeeds needs =
-          new ColumnNeeds(
-              attribute.toString(),
-              attribute.qualifiedTable(),
-              attribute.column(),
-              attribute.form(),
-              StoredForm.MOST_OVERHEAD,
-              Plaintext.ACCEPT,
-              TableColumn.Mapping.PLAIN,
-              List.of(attribute.id()),
-              List.of(),
-              null);
-      return ColumnFindings.of(needs, connection).stream()
-          .filter(each -> each.subject() == Finding.Subject.OBSTACLE)
-          .toList();
-    }
-  }
+  record Counts(long plain, long encrypted, long foreign) {}
 
   /** Counts as encrypted what begins as a ciphertext does. */
   Counts count() throws SQLException {
@@ -72,11 +28,11 @@ record StoredColumn(Attribute attribute, DataSource database) {
           find(connection).stores(attribute.form())
               ? select("count(%s)", isCiphertext(), connection)
               : 0;
-      return new Counts(all - encrypted, encrypted);
+      return new Counts(all - encrypted, encrypted, 0);
     }
   }
 
-  private LiveColumn find(Connection connection) throws SQLException {
+  LiveColumn find(Connection connection) throws SQLException {
     return LiveColumn.find(connection, attribute.qualifiedTable(), attribute.column())
         .orElseThrow(
             () ->

@@ -3,13 +3,13 @@ package dev.latchkey.command.encryptcolumn.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
-import dev.latchkey.command.DocumentedOutput;
 import dev.latchkey.command.FirstStartup;
 import dev.latchkey.command.Run;
 import dev.latchkey.command.Terminal;
 import dev.latchkey.command.encryptcolumn.internal.EncryptedAttributes.Attribute;
 import dev.latchkey.fields.FieldCipherAutoConfiguration;
 import dev.latchkey.fields.FieldCiphers;
+import dev.latchkey.fields.annotation.Plaintext;
 import dev.latchkey.fields.value.internal.StoredForm;
 import dev.latchkey.test.internal.database.MariaDbServer;
 import dev.latchkey.test.internal.database.PostgresServer;
@@ -114,14 +114,6 @@ class EncryptColumnCommandIntegrationTests {
         .contains("shop_customer.first_name: 0 plain, 700 encrypted");
     readInApplication(shop);
     assertThat(withoutStore().out()).contains("shop_customer.first_name: 0 plain, 700 encrypted");
-    if (shop.get("spring.datasource.url").toString().contains("postgres")) {
-      String store = "embedded store in " + project.resolve("store");
-      String vault = "Vault at https://vault.example.org:8200";
-      DocumentedOutput.assertIn(
-          "encrypt-existing-rows.md",
-          counted.out().replace(store, vault),
-          applied.out().replace(store, vault));
-    }
     return applied.out();
   }
 
@@ -202,10 +194,10 @@ class EncryptColumnCommandIntegrationTests {
             byte[].class,
             "customers",
             null,
-            false,
             "",
             StoredForm.BYTES,
-            false);
+            false,
+            new Declaration("Customer.scan", true, 0, false, Plaintext.ACCEPT, null, List.of()));
     for (List<String> database :
         List.of(
             List.of(PostgresServer.shared().url(), "postgres", "bytea"),
@@ -217,7 +209,8 @@ class EncryptColumnCommandIntegrationTests {
           .params(Arrays.copyOf(new byte[] {1, -1}, 40), new byte[40], new byte[] {1})
           .update();
 
-      assertThat(new StoredColumn(scan, source).count()).isEqualTo(new StoredColumn.Counts(2, 1));
+      assertThat(new StoredColumn(scan, source).count())
+          .isEqualTo(new StoredColumn.Counts(2, 1, 0));
       dropRows();
     }
   }

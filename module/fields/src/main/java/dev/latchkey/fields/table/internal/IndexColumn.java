@@ -1,5 +1,7 @@
 package dev.latchkey.fields.table.internal;
 
+import static java.util.stream.Collectors.joining;
+
 import dev.latchkey.fields.value.internal.StoredForm;
 import dev.latchkey.reencryption.internal.catalog.SqlName;
 import java.sql.Connection;
@@ -8,6 +10,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a database says about the column of a blind index, and the statements that add it. Nothing
@@ -59,9 +62,27 @@ public record IndexColumn(String table, String value, String name) {
   /** Makes the column unique, once the index of every row is current. */
   public String statementToMakeUnique(Connection connection) throws SQLException {
     // SQL Server allows only one null in a unique index
-    String filter =
-        product(connection).contains("sql server") ? " where %s is not null".formatted(name) : "";
-    return "create unique index %s on %s (%s)%s".formatted(nameWith("uk_"), table, name, filter);
+    boolean needsFilter = product(connection).contains("sql server");
+    return statementToMakeUnique(List.of(name), needsFilter ? name + " is not null" : null);
+  }
+
+  /**
+   * The same together with other columns.
+   *
+   * @param filter which rows the constraint covers; null for all
+   */
+  public String statementToMakeUnique(List<String> columns, @Nullable String filter) {
+    String others =
+        columns.stream()
+            .filter(each -> !each.equals(name))
+            .map(each -> each + "_")
+            .collect(joining());
+    return "create unique index %s on %s (%s)%s"
+        .formatted(
+            nameWith("uk_" + others),
+            table,
+            String.join(", ", columns),
+            filter == null ? "" : " where " + filter);
   }
 
   private String nameWith(String prefix) {

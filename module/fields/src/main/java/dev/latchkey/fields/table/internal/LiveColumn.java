@@ -52,11 +52,11 @@ public final class LiveColumn {
         Math.max(SMALLEST, form.size(plaintextBytes + StoredForm.MOST_OVERHEAD)));
   }
 
-  ColumnShape shape() {
+  public ColumnShape shape() {
     return shape;
   }
 
-  CatalogEntry entry() {
+  public CatalogEntry entry() {
     return entry;
   }
 
@@ -75,7 +75,7 @@ public final class LiveColumn {
     return stores(shape, entry.syntax(), form);
   }
 
-  static boolean stores(ColumnShape shape, Syntax syntax, StoredForm form) {
+  public static boolean stores(ColumnShape shape, Syntax syntax, StoredForm form) {
     return form == StoredForm.BYTES
         ? shape.isBinary()
         : shape.isText() || (shape.kind() == ColumnShape.Kind.BYTES && syntax.takesTextAsBytes());
@@ -150,6 +150,11 @@ public final class LiveColumn {
           entry.statementsToAlter(shape, form == StoredForm.TEXT && !keepsBytes, size));
     }
     return statements;
+  }
+
+  /** What the statements that alter it do to a running application, in sentences. */
+  public List<String> effectsOfAltering() {
+    return entry.effectsOfAltering(shape);
   }
 
   /** Statements as a message shows them. */

@@ -19,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Opens a few rows of a column, to notice at startup what has changed since they were saved. */
-final class RowSample {
+public final class RowSample {
 
   private static final Logger logger = LoggerFactory.getLogger(RowSample.class);
 
@@ -50,7 +50,7 @@ final class RowSample {
    *
    * @throws LatchkeyException if there are rows whose key is enabled, and none of them opens
    */
-  static void check(TableColumn column, Connection connection) throws SQLException {
+  public static void check(TableColumn column, Connection connection) throws SQLException {
     RowSample first = of(column, "is not null", FEW, connection);
     RowSample sample = first;
     if (first.opened == 0 && first.read == FEW) {

@@ -86,12 +86,7 @@ public record TableColumn(
         }
       }
     }
-    return reencryptions(
-        rows.isEmpty()
-            ? stored
-            : stored.withAssociatedDataFrom(this::contexts, rowColumns().toArray(String[]::new)),
-        indexed,
-        database);
+    return reencryptions(bound(stored), indexed, database);
   }
 
   private Stream<Reencryption<?>> reencryptions(
@@ -109,6 +104,19 @@ public record TableColumn(
     return Stream.concat(
         declared.cipher().acceptsPlaintext() ? values.map(each -> each.after(indexes)) : values,
         Stream.of(indexes));
+  }
+
+  /** What replaces its ciphertexts with their plaintext, if it is written as plaintext. */
+  public Reencryption<?> decryption(DataSource database) {
+    return StoredValues.of(declared.cipher(), declared.keysets().get(0), form(), plaintext -> {})
+        .decrypting()
+        .in(bound(stored(name, database)));
+  }
+
+  private JdbcColumn<?> bound(JdbcColumn<?> stored) {
+    return rows.isEmpty()
+        ? stored
+        : stored.withAssociatedDataFrom(this::contexts, rowColumns().toArray(String[]::new));
   }
 
   private boolean sharesIndexWith(TableColumn other) {
@@ -143,7 +151,7 @@ public record TableColumn(
   }
 
   /** The columns that {@link #stored(ResultSet)} and {@link #cipher} read. */
-  Stream<String> columns() {
+  public Stream<String> columns() {
     return Stream.concat(Stream.of(name), rowColumns());
   }
 
@@ -151,7 +159,7 @@ public record TableColumn(
     return rows.values().stream().map(Row::name).distinct();
   }
 
-  byte @Nullable [] stored(ResultSet row) throws SQLException {
+  public byte @Nullable [] stored(ResultSet row) throws SQLException {
     int position = row.findColumn(SqlName.of(name).name());
     if (form() == StoredForm.BYTES) {
       return row.getBytes(position);
@@ -161,7 +169,7 @@ public record TableColumn(
   }
 
   /** The cipher of the current row, whose reading does not count as a use of a key. */
-  ValueCipher<Object> cipher(ResultSet row) throws SQLException {
+  public ValueCipher<Object> cipher(ResultSet row) throws SQLException {
     Map<String, @Nullable Object> values = new HashMap<>();
     for (String attribute : rows.keySet()) {
       Row column = requireNonNull(rows.get(attribute));

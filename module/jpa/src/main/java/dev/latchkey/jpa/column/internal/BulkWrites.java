@@ -1,6 +1,6 @@
 package dev.latchkey.jpa.column.internal;
 
-import dev.latchkey.fields.table.internal.WatchedColumn;
+import dev.latchkey.fields.check.internal.WatchedColumn;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

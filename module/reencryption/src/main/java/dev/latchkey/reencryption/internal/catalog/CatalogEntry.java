@@ -260,6 +260,11 @@ public final class CatalogEntry {
     return dialect.alter(name, column, shape, isText, size);
   }
 
+  /** What those statements do to a running application, in sentences. */
+  public List<String> effectsOfAltering(ColumnShape shape) {
+    return dialect.effectsOfAltering(shape);
+  }
+
   public String statementToDropDefault() throws SQLException {
     return dialect.dropDefault(name, column);
   }

@@ -185,6 +185,11 @@ public class Dialect implements Syntax {
         "alter table %s alter column %s set data type %s".formatted(table, column, type));
   }
 
+  /** What {@link #alter} does to a running application, in sentences. */
+  protected List<String> effectsOfAltering(ColumnShape shape) {
+    return List.of("Altering a column locks the table until the statement has finished.");
+  }
+
   protected String dropDefault(SqlName table, SqlName column) throws SQLException {
     return "alter table %s alter column %s drop default".formatted(table, column);
   }

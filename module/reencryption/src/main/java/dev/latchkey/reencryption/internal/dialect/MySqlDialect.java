@@ -382,13 +382,33 @@ final class MySqlDialect extends Dialect {
   /** {@code modify} resets whatever it does not repeat. */
   @Override
   protected List<String> alter(
-      SqlName table, SqlName column, ColumnShape shape, boolean isText, long size) {
+      SqlName table, SqlName column, ColumnShape shape, boolean isText, long size)
+      throws SQLException {
     String type =
         size <= WIDEST_VARCHAR
             ? "%s(%s)".formatted(isText ? "varchar" : "varbinary", size)
             : (size <= TEXT_BYTES ? "" : "long") + (isText ? "text" : "blob");
     String rest = isText ? shape.rest() : shape.rest().replaceFirst("^ collate \\w+", "");
-    return List.of("alter table %s modify %s %s%s".formatted(table, column, type, rest));
+    String indexes = MySqlIndexes.shortened(queries, table, column, shape, size);
+    String alter = "alter table %s modify %s %s%s%s".formatted(table, column, type, rest, indexes);
+    if (!shape.type().startsWith("timestamp")) {
+      return List.of(alter);
+    }
+    // the text of a timestamp is in the zone of the session, which must be the application's
+    return List.of(
+        "set @latchkey_zone = @@session.time_zone, time_zone = "
+            + literal(String.valueOf(queries.text("select @@session.time_zone"))),
+        alter,
+        "set time_zone = @latchkey_zone");
+  }
+
+  @Override
+  protected List<String> effectsOfAltering(ColumnShape shape) {
+    String copies =
+        "Altering a column may copy the table. Reads continue, and writes wait until it has finished.";
+    return shape.type().startsWith("timestamp")
+        ? List.of(copies, "Check that time_zone below is the zone of the application's sessions.")
+        : List.of(copies);
   }
 
   @Override

@@ -324,7 +324,8 @@ final class PostgresDialect extends Dialect {
   protected List<String> alter(
       SqlName table, SqlName column, ColumnShape shape, boolean isText, long size) {
     String type = !isText ? "bytea" : size > WIDEST_VARCHAR ? "text" : "varchar(" + size + ")";
-    String text = shape.kind() == Kind.ARRAY ? "to_json(%s)::text" : "%s::text";
+    String scalar = shape.type().equals("money") ? "%s::numeric::text" : "%s::text";
+    String text = shape.kind() == Kind.ARRAY ? "to_json(%s)::text" : scalar;
     String value =
         switch (shape.kind()) {
           case LARGE_OBJECT -> largeObject(column.text(), isText);
@@ -343,6 +344,17 @@ final class PostgresDialect extends Dialect {
                 column,
                 type,
                 value.equals(column + "::text") ? "" : " using " + value));
+  }
+
+  @Override
+  protected List<String> effectsOfAltering(ColumnShape shape) {
+    return List.of(
+        shape.isText()
+            ? "Widening a varchar is quick, but waits for open transactions and blocks the table"
+                + " meanwhile."
+            : "Changing a type rewrites the table, and blocks reads and writes until it has finished.",
+        "A prepared query can fail once on each open connection: cached plan must not change"
+            + " result type.");
   }
 
   /** Reads a large object and then deletes it, since it would keep the plaintext. */

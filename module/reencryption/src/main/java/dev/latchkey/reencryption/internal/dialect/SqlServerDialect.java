@@ -6,10 +6,13 @@ import dev.latchkey.reencryption.internal.catalog.Dialect;
 import dev.latchkey.reencryption.internal.catalog.Location;
 import dev.latchkey.reencryption.internal.catalog.Relation;
 import dev.latchkey.reencryption.internal.catalog.SqlName;
+import dev.latchkey.reencryption.internal.catalog.SqlText;
 import dev.latchkey.reencryption.internal.catalog.Trigger;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** SQL Server 2016 and later, as its documentation describes it. No test runs it. */
@@ -176,15 +179,38 @@ final class SqlServerDialect extends Dialect {
   protected List<String> alter(
       SqlName table, SqlName column, ColumnShape shape, boolean isText, long size)
       throws SQLException {
-    String alter =
-        "alter table %s alter column %s %s(%s)%s"
-            .formatted(
-                table,
-                column,
-                isText ? "nvarchar" : "varbinary",
-                size > LONGEST_VARCHAR ? "max" : size,
-                shape.rest());
-    return shape.hasDefault() ? List.of(dropDefault(table, column), alter) : List.of(alter);
+    String type =
+        "%s(%s)"
+            .formatted(isText ? "nvarchar" : "varbinary", size > LONGEST_VARCHAR ? "max" : size);
+    String alter = "alter table %s alter column %s ".formatted(table, column);
+    List<String> statements = new ArrayList<>();
+    if (shape.hasDefault()) {
+      statements.add(dropDefault(table, column));
+    }
+    // the implicit conversion to text drops digits and seconds of these types
+    switch (shape.type().toLowerCase(Locale.ROOT)) {
+      case "money", "smallmoney" -> statements.add(alter + "decimal(19, 4)" + shape.rest());
+      case "datetime", "smalldatetime" -> statements.add(alter + "datetime2(3)" + shape.rest());
+      case "float", "real" -> statements.add(copyAsText(table, column));
+      default -> {}
+    }
+    statements.add(alter + type + shape.rest());
+    return statements;
+  }
+
+  /** Style 3 has all 17 digits. The update is compiled only once its column exists. */
+  private static String copyAsText(SqlName table, SqlName column) {
+    String update =
+        "update %s set latchkey_new = convert(nvarchar(255), %s, 3)".formatted(table, column);
+    return ("begin try begin transaction; alter table %1$s add latchkey_new nvarchar(255);"
+            + " exec(%3$s); alter table %1$s drop column %2$s; exec sp_rename %4$s, %5$s, 'COLUMN';"
+            + " commit; end try begin catch if @@trancount > 0 rollback; throw; end catch")
+        .formatted(
+            table,
+            column,
+            SqlText.quoted(update, '\''),
+            SqlText.quoted(table + ".latchkey_new", '\''),
+            SqlText.quoted(column.name(), '\''));
   }
 
   @Override

@@ -1,4 +1,4 @@
-package dev.latchkey.fields.table.internal;
+package dev.latchkey.fields.check.internal;
 
 import dev.latchkey.reencryption.internal.dialect.Dialects;
 import java.sql.Connection;

@@ -1,5 +1,6 @@
-package dev.latchkey.fields.table.internal;
+package dev.latchkey.fields.check.internal;
 
+import dev.latchkey.fields.table.internal.LiveColumn;
 import dev.latchkey.reencryption.internal.catalog.CatalogEntry;
 import dev.latchkey.reencryption.internal.catalog.ColumnShape;
 import dev.latchkey.reencryption.internal.catalog.Dialect;

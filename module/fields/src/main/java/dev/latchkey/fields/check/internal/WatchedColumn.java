@@ -1,6 +1,8 @@
-package dev.latchkey.fields.table.internal;
+package dev.latchkey.fields.check.internal;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.fields.table.internal.LiveColumn;
+import dev.latchkey.fields.table.internal.TableColumn;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;

@@ -1,5 +1,6 @@
-package dev.latchkey.fields.table.internal;
+package dev.latchkey.fields.check.internal;
 
+import dev.latchkey.fields.table.internal.LiveColumn;
 import java.sql.SQLException;
 import java.util.List;
 

@@ -1,6 +1,7 @@
-package dev.latchkey.fields.table.internal;
+package dev.latchkey.fields.check.internal;
 
 import dev.latchkey.fields.annotation.Plaintext;
+import dev.latchkey.fields.table.internal.TableColumn;
 import dev.latchkey.fields.value.internal.StoredForm;
 import dev.latchkey.fields.value.internal.ValueCipher;
 import java.util.List;

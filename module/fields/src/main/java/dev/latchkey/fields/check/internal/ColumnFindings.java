@@ -1,7 +1,8 @@
-package dev.latchkey.fields.table.internal;
+package dev.latchkey.fields.check.internal;
 
 import dev.latchkey.fields.annotation.Plaintext;
-import dev.latchkey.fields.table.internal.Finding.Subject;
+import dev.latchkey.fields.check.internal.Finding.Subject;
+import dev.latchkey.fields.table.internal.LiveColumn;
 import dev.latchkey.fields.value.internal.StoredForm;
 import dev.latchkey.reencryption.internal.catalog.BlindSpot;
 import dev.latchkey.reencryption.internal.catalog.ColumnShape;
@@ -109,7 +110,7 @@ public final class ColumnFindings {
               .formatted(column, unresolved.cause()));
     } else if (live.entry().isUnique() && !isUniqueByIndex()) {
       warn(
-          Subject.MEANING,
+          Subject.UNIQUE,
           ("Column %s has a unique constraint, which does not notice equal values once they are"
                   + " encrypted. Move it to the column of a blind index for %s")
               .formatted(column, column.attribute()));

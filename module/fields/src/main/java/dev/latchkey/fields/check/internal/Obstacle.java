@@ -1,4 +1,4 @@
-package dev.latchkey.fields.table.internal;
+package dev.latchkey.fields.check.internal;
 
 /**
  * Something of the database that destroys or rejects the ciphertexts of a column, whatever its

@@ -1,8 +1,11 @@
-package dev.latchkey.fields.table.internal;
+package dev.latchkey.fields.check.internal;
 
 import static java.util.stream.Collectors.joining;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.fields.table.internal.LiveColumn;
+import dev.latchkey.fields.table.internal.RowSample;
+import dev.latchkey.fields.table.internal.TableColumn;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
-package dev.latchkey.fields.table.internal;
+package dev.latchkey.fields.check.internal;
 
+import dev.latchkey.fields.table.internal.LiveColumn;
 import java.util.List;
 
 /**
@@ -20,6 +21,8 @@ public record Finding(Subject subject, boolean isFatal, String text, List<String
     OBSTACLE,
     DEFAULT,
     INDEX,
+    /** A constraint that no longer notices equal values. */
+    UNIQUE,
     /** Something that sees ciphertexts instead of values. */
     MEANING,
     /** Something that could not be examined. */

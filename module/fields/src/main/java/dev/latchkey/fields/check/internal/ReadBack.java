@@ -1,10 +1,11 @@
-package dev.latchkey.fields.table.internal;
+package dev.latchkey.fields.check.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Collections.nCopies;
 import static java.util.stream.Collectors.joining;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.fields.table.internal.TableColumn;
 import dev.latchkey.fields.value.internal.StoredForm;
 import dev.latchkey.fields.value.internal.ValueCipher;
 import java.sql.Connection;

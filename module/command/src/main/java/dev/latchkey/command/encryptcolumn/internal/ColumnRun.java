@@ -1,0 +1,118 @@
+package dev.latchkey.command.encryptcolumn.internal;
+
+import dev.latchkey.command.encryptcolumn.internal.EncryptedAttributes.Attribute;
+import dev.latchkey.command.encryptcolumn.internal.EncryptedAttributes.Row;
+import dev.latchkey.command.internal.Console;
+import dev.latchkey.fields.annotation.Encrypted;
+import dev.latchkey.fields.annotation.Plaintext;
+import dev.latchkey.fields.check.internal.ColumnChecks;
+import dev.latchkey.fields.table.internal.DeclaredColumn;
+import dev.latchkey.fields.table.internal.TableColumn;
+import dev.latchkey.fields.value.internal.ColumnCiphers;
+import dev.latchkey.fields.value.internal.Conventions;
+import dev.latchkey.reencryption.Progress;
+import dev.latchkey.reencryption.Reencryption;
+import dev.latchkey.reencryption.Reencryption.KeyCounts;
+import java.sql.SQLException;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import org.springframework.core.annotation.MergedAnnotation;
+import org.springframework.core.env.Environment;
+
+/**
+ * Counts, encrypts and decrypts the rows of a column with its keys, as the application's job does.
+ */
+record ColumnRun(StoredColumn stored, TableColumn column) {
+
+  /**
+   * Prepares a run.
+   *
+   * @param mode {@code ACCEPT} to encrypt, and {@code WRITE} to decrypt
+   */
+  static ColumnRun of(
+      StoredColumn stored, Plaintext mode, ColumnCiphers ciphers, Environment environment) {
+    Attribute attribute = stored.attribute();
+    Row row = attribute.row();
+    Map<String, Object> values =
+        Map.of(
+            "value",
+            attribute.keyset(),
+            "context",
+            attribute.context(),
+            "bindTo",
+            row == null ? "" : row.attribute(),
+            "plaintext",
+            mode);
+    DeclaredColumn.Attribute declared =
+        new DeclaredColumn.Attribute(
+            attribute.toString(),
+            MergedAnnotation.of(Encrypted.class, values).synthesize(),
+            attribute.type(),
+            attribute.form(),
+            conventions(environment));
+    return new ColumnRun(
+        stored,
+        new TableColumn(
+            DeclaredColumn.of(declared, attribute.table(), attribute.column(), ciphers),
+            attribute.qualifiedTable(),
+            attribute.column(),
+            List.of(attribute.id()),
+            row == null
+                ? Map.of()
+                : Map.of(
+                    row.attribute(),
+                    new TableColumn.Row(
+                        row.column(),
+                        (result, position) -> result.getObject(position, row.type()))),
+            null,
+            new TableColumn.Mapping(true, 0, attribute.isLarge())));
+  }
+
+  /** The time zone of this process says nothing about that of the application. */
+  private static Conventions conventions(Environment environment) {
+    String zone = environment.getProperty("spring.jpa.properties.hibernate.jdbc.time_zone");
+    return new Conventions(
+        false, zone == null ? null : ZoneId.of(zone), null, null, false, true, false, true);
+  }
+
+  int overhead() {
+    return column.declared().cipher().overhead();
+  }
+
+  /** Counts the rows, and separately those with ciphertexts of other keys. */
+  StoredColumn.Counts count() throws SQLException {
+    ColumnChecks.checkRows(List.of(column), stored.database()); // else its names are wrong
+    StoredColumn.Counts byLook = stored.count();
+    KeyCounts counts = encryption().countByKey();
+    long encrypted = counts.counts().values().stream().mapToLong(Long::longValue).sum();
+    // a write between the two counts changes only one of these differences
+    long foreign =
+        Math.max(0, Math.min(byLook.encrypted() - encrypted, counts.unknown() - byLook.plain()));
+    return new StoredColumn.Counts(counts.unknown() - foreign, encrypted, foreign);
+  }
+
+  /** False if a row has failed. */
+  boolean encrypt(StoredColumn.Counts counts, Console console) {
+    return run(encryption(), "Encrypted", counts, console);
+  }
+
+  /** False if a row has failed. */
+  boolean decrypt(StoredColumn.Counts counts, Console console) {
+    return run(column.decryption(stored.database()), "Decrypted", counts, console);
+  }
+
+  private Reencryption<?> encryption() {
+    return column.reencryptions(stored.database(), List.of()).findFirst().orElseThrow();
+  }
+
+  private static boolean run(
+      Reencryption<?> rows, String verb, StoredColumn.Counts counts, Console console) {
+    long total = counts.plain() + counts.encrypted() + counts.foreign();
+    Progress<?> done =
+        rows.onProgress(progress -> console.line("  %s of %s", progress.read(), total))
+            .run(failure -> console.line("  %s", failure));
+    console.line("  %s %s, failed %s", verb, done.reencrypted(), done.failed());
+    return done.failed() == 0;
+  }
+}

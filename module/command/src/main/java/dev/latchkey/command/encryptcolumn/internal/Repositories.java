@@ -1,0 +1,144 @@
+package dev.latchkey.command.encryptcolumn.internal;
+
+import dev.latchkey.command.encryptcolumn.internal.CompiledClass.Annotations;
+import dev.latchkey.command.encryptcolumn.internal.CompiledClass.Method;
+import dev.latchkey.command.encryptcolumn.query.internal.MethodName;
+import dev.latchkey.command.encryptcolumn.query.internal.QueryText;
+import dev.latchkey.command.encryptcolumn.query.internal.QueryUse;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.StringUtils;
+
+/**
+ * Finds the methods of Spring Data repositories that stop working once an attribute is encrypted.
+ */
+record Repositories(Map<String, CompiledClass> classes) {
+
+  /**
+   * An attribute that will be encrypted.
+   *
+   * @param index null if queries cannot use one
+   */
+  record Target(
+      CompiledClass entity,
+      String field,
+      String table,
+      String column,
+      Declaration.@Nullable Index index) {
+
+    boolean supports(QueryUse use) {
+      return index != null && use.worksWithIndex(index.foldsCase());
+    }
+  }
+
+  /** A sentence for each method. */
+  List<String> refused(Target target) {
+    List<String> sentences = new ArrayList<>();
+    for (CompiledClass repository :
+        classes.values().stream().sorted(Comparator.comparing(CompiledClass::name)).toList()) {
+      CompiledClass root = rootOf(repository);
+      if (root != null) {
+        methods(repository)
+            .forEach(
+                method ->
+                    uses(method, root, target).stream()
+                        .filter(use -> !target.supports(use))
+                        .map(
+                            use ->
+                                "%s.%s will stop working: it %s"
+                                    .formatted(
+                                        repository.simpleName(),
+                                        method.name(),
+                                        use.of(target.field)))
+                        .forEach(sentences::add));
+      }
+    }
+    return sentences.stream().distinct().toList();
+  }
+
+  /** The entity of a repository: the first class of the application among its type arguments. */
+  private @Nullable CompiledClass rootOf(CompiledClass repository) {
+    if (!repository.constants().contains("Repository") || !repository.fields().isEmpty()) {
+      return null;
+    }
+    return repository.typeArguments().stream()
+        .flatMap(this::named)
+        .filter(each -> !each.fields().isEmpty())
+        .findFirst()
+        .orElse(null);
+  }
+
+  private Stream<CompiledClass> named(String name) {
+    return Stream.ofNullable(classes.get(name));
+  }
+
+  private Stream<Method> methods(CompiledClass repository) {
+    return Stream.concat(
+        repository.methods().stream(),
+        repository.interfaces().stream()
+            .flatMap(this::named)
+            .flatMap(each -> each.methods().stream()));
+  }
+
+  private Set<QueryUse> uses(Method method, CompiledClass root, Target target) {
+    Annotations annotations = method.annotations();
+    String query = annotations.text("Query", "value");
+    boolean isJpql =
+        root.annotations().has("Entity")
+            && !Objects.equals(annotations.value("Query", "nativeQuery"), true);
+    if (query != null && isJpql) {
+      return new QueryText(entityName(target.entity), associations(target.entity), target.field)
+          .uses(query.replace("#{#entityName}", entityName(root)));
+    }
+    String sql = query == null ? annotations.text("NativeQuery", "value") : query;
+    if (sql != null) {
+      QueryText column = new QueryText(target.table, Set.of(), target.column);
+      return column.uses(sql).isEmpty() ? Set.of() : Set.of(QueryUse.SQL);
+    }
+    Set<QueryUse> uses = EnumSet.noneOf(QueryUse.class);
+    paths(root, target, 3).forEach(path -> uses.addAll(MethodName.uses(method.name(), path)));
+    return uses;
+  }
+
+  private static String entityName(CompiledClass entity) {
+    return Objects.requireNonNullElse(
+        entity.annotations().text("Entity", "name"), entity.simpleName());
+  }
+
+  private Set<String> associations(CompiledClass entity) {
+    return classes.values().stream()
+        .flatMap(each -> each.fields().stream())
+        .filter(field -> field.refersTo().contains(entity.name()))
+        .map(CompiledClass.Field::name)
+        .collect(Collectors.toSet());
+  }
+
+  /** How the names of methods reach the attribute from a class, such as {@code CustomerEmail}. */
+  private List<String> paths(CompiledClass from, Target target, int depth) {
+    List<String> paths = new ArrayList<>();
+    Set<String> seen = new HashSet<>();
+    for (CompiledClass each = from;
+        each != null && seen.add(each.name());
+        each = classes.get(each.parent())) {
+      if (each.name().equals(target.entity.name())) {
+        paths.add(StringUtils.capitalize(target.field));
+      }
+      for (CompiledClass.Field field : depth > 1 ? each.fields() : List.<CompiledClass.Field>of()) {
+        field.refersTo().stream()
+            .flatMap(this::named)
+            .flatMap(type -> paths(type, target, depth - 1).stream())
+            .forEach(path -> paths.add(StringUtils.capitalize(field.name()) + path));
+      }
+    }
+    return paths;
+  }
+}

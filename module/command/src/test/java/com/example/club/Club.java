@@ -1,0 +1,82 @@
+package com.example.club;
+
+import dev.latchkey.fields.annotation.BlindIndex;
+import dev.latchkey.fields.annotation.Encrypted;
+import dev.latchkey.fields.annotation.Normalization;
+import dev.latchkey.fields.annotation.Plaintext;
+import jakarta.persistence.Column;
+import jakarta.persistence.Entity;
+import jakarta.persistence.Id;
+import jakarta.persistence.ManyToOne;
+import java.time.Instant;
+import java.util.List;
+import org.springframework.data.jpa.repository.JpaRepository;
+import org.springframework.data.jpa.repository.NativeQuery;
+import org.springframework.data.jpa.repository.Query;
+
+/** The classes of an application that has just annotated its attributes. */
+public final class Club {
+
+  private Club() {}
+
+  /** Stands for the constraint of Bean Validation, which the command knows by its name. */
+  @interface Size {
+    int max();
+  }
+
+  @Entity(name = "ClubMember")
+  public static class Member {
+    @Id Long id;
+
+    @Size(max = 254)
+    @Column(unique = true)
+    @Encrypted(
+        value = "customers",
+        plaintext = Plaintext.WRITE,
+        index = @BlindIndex(keyset = "index", normalization = Normalization.CASE_FOLD))
+    String email;
+
+    String emailDomain;
+  }
+
+  @Entity(name = "ClubVisit")
+  public static class Visit {
+    @Id Long id;
+    @ManyToOne Member member;
+
+    @Encrypted(value = "customers", plaintext = Plaintext.ACCEPT)
+    Instant began;
+  }
+
+  public interface Members extends JpaRepository<Member, Long> {
+    List<Member> findByEmail(String email);
+
+    List<Member> findByEmailIgnoreCaseOrEmailIsNull(String email);
+
+    List<Member> findByEmailDomainLikeOrderByEmailDomain(String domain);
+
+    List<Member> findAllByOrderByIdAscEmailDesc();
+
+    boolean existsByIdAndEmailEndingWith(Long id, String domain);
+
+    @Query("select m.email from ClubMember m where lower(m.email) = lower(:email) order by m.id")
+    List<String> spelling(String email);
+
+    @Query("select m from #{#entityName} m where m.email like %:part% and m.id > 0")
+    List<Member> search(String part);
+
+    @NativeQuery("select * from club_member where email = ?1")
+    List<Member> login(String email);
+  }
+
+  public interface Visits extends JpaRepository<Visit, Long> {
+    List<Visit> findByMemberEmail(String email);
+
+    List<Visit> findByMember_EmailContaining(String part);
+
+    List<Visit> findByBegan(Instant began);
+
+    @Query("select v from ClubVisit v join v.member m where v.began is null order by m.email")
+    List<Visit> planned();
+  }
+}

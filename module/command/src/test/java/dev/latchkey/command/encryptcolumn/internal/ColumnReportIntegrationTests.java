@@ -1,0 +1,256 @@
+package dev.latchkey.command.encryptcolumn.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import com.example.club.Club;
+import dev.latchkey.command.DocumentedOutput;
+import dev.latchkey.command.FirstStartup;
+import dev.latchkey.command.Run;
+import dev.latchkey.test.internal.database.MariaDbServer;
+import dev.latchkey.test.internal.database.MySqlServer;
+import dev.latchkey.test.internal.database.PostgresServer;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.flywaydb.core.Flyway;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.dao.DuplicateKeyException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
+/** The report before the first deployment, tested by following it. */
+class ColumnReportIntegrationTests {
+
+  private static final String MEMBERS =
+      "create table club_member (id bigint primary key, email varchar(191) unique)";
+
+  private final String schema = "s" + UUID.randomUUID().toString().replace("-", "");
+
+  @TempDir private Path home;
+  private Path project;
+  private Path migrations;
+  private JdbcTemplate jdbc;
+
+  @BeforeEach
+  void createProject() throws IOException {
+    project = Files.createDirectory(home.resolve("club"));
+    migrations = project.resolve("db/migration");
+  }
+
+  @Test
+  void leadsAUniqueColumnOfPostgresThroughItsSteps() throws IOException {
+    usePostgres();
+    jdbc.execute(MEMBERS);
+    jdbc.execute(
+        "create function audit() returns trigger language plpgsql as $$ begin return null; end $$");
+    jdbc.execute(
+        "create trigger history after update on club_member for each row execute function audit()");
+
+    String report = followTheSteps();
+
+    assertThat(report).contains("The trigger history fires for each row that a run");
+    DocumentedOutput.assertIn(
+        "../reference/encrypted-fields.md#The command `encrypt-column`",
+        report
+            .replaceFirst("Store: .*\\R", "")
+            .replaceAll("(?m)^  Members\\.(?!findAll).*\\R", "")
+            .replace(File.separatorChar, '/'));
+  }
+
+  @Test
+  void leadsAUniqueColumnOfMariaDbThroughItsSteps() throws IOException {
+    use(MariaDbServer.shared().url(), "");
+    jdbc.execute(MEMBERS + " collate utf8mb4_bin");
+
+    assertThat(followTheSteps()).contains("add unique index `email` (`email`(191))");
+  }
+
+  @Tag("mysql")
+  @Test
+  void leadsAUniqueColumnOfMySqlThroughItsSteps() throws IOException {
+    use(MySqlServer.shared().url().replace("jdbc:mysql:", "jdbc:mariadb:"), "");
+    jdbc.execute(MEMBERS + " collate utf8mb4_bin");
+
+    assertThat(followTheSteps()).contains("writes wait until it has finished");
+  }
+
+  /** Returns the first report. */
+  private String followTheSteps() throws IOException {
+    compile(Club.Member.class, Club.Members.class);
+    jdbc.update(
+        "insert into club_member values (1, 'ann@example.com'), (2, ?), (3, 'Ann@example.com'),"
+            + " (4, null)",
+        "ü".repeat(60) + "@example.com");
+
+    Run first = save("V1__prepare.sql");
+
+    assertThat(first.code()).isOne();
+    assertThat(first.out())
+        .containsSubsequence(
+            "club_member.email: 3 plain, 0 encrypted",
+            "with room for 108 bytes of the plaintext of Member.email",
+            "1 row will not fit into the column as it is: id 2.",
+            "Column club_member.email_index for the blind index is missing",
+            "2 rows become duplicates with the normalization CASE_FOLD",
+            "id 1 = 3",
+            "Members.findAllByOrderByIdAscEmailDesc will stop working",
+            "-- 1.",
+            "(1431)",
+            "add email_index",
+            "-- 3.",
+            "create unique index")
+        .doesNotContain("example.com");
+    assertThat(save("V1__prepare.sql").err()).contains("V1__prepare.sql already exists");
+    migrate();
+    assertThatExceptionOfType(DuplicateKeyException.class)
+        .isThrownBy(
+            () -> jdbc.execute("insert into club_member values (5, 'ann@example.com', null)"));
+    assertThat(save("V2__unique.sql").out()).contains("No statement can run now");
+
+    Files.delete(project.resolve("target/classes/Members.class"));
+    jdbc.execute("delete from club_member where id = 3");
+    jdbc.update("update club_member set email_index = ? where id = 1", new byte[] {1});
+    jdbc.update("update club_member set email_index = ? where id = 2", new byte[] {2});
+    assertThat(save("V2__unique.sql").code()).isOne();
+    migrate();
+
+    Run ready = Run.in(project, "encrypt-column");
+    assertThat(ready.code()).as(ready.out()).isZero();
+    assertThat(ready.out()).doesNotContain("-- 1.");
+    encryptAndDecrypt();
+    return first.out();
+  }
+
+  private void encryptAndDecrypt() throws IOException {
+    List<String> before = emails();
+    Run early = Run.in(project, "encrypt-column", "--apply");
+    assertThat(early.out()).contains("Nothing is encrypted in Plaintext.WRITE");
+    assertThat(early.code()).isOne();
+
+    setMode("accept");
+    assertThat(Run.in(project, "encrypt-column", "--apply").code()).isZero();
+    assertThat(Run.in(project, "encrypt-column", "--decrypt", "--apply").err())
+        .contains("No column is in Plaintext.WRITE");
+    setMode("write");
+    assertThat(Run.in(project, "encrypt-column", "--decrypt").out())
+        .contains("Nothing was changed", "--decrypt", "--apply");
+    assertThat(emails()).hasSize(2).allMatch(each -> each.startsWith("lk:"));
+
+    Run back = Run.in(project, "encrypt-column", "--decrypt", "--apply");
+    assertThat(back.out()).contains("Decrypted 2, failed 0");
+    assertThat(back.code()).isZero();
+    assertThat(emails()).isEqualTo(before);
+  }
+
+  @Test
+  void keepsTheOtherColumnsAndTheConditionOfAUniqueIndex() throws IOException {
+    usePostgres();
+    compile(Club.Member.class);
+    jdbc.execute("create table club_member (id int, club int, gone boolean, email text)");
+    jdbc.execute("create unique index on club_member (club, email) where not gone");
+    jdbc.execute(
+        "insert into club_member values (1, 1, false, 'a'), (2, 2, false, 'A'), (3, 1, true, 'A'),"
+            + " (4, null, false, 'a'), (5, null, false, 'A'), (6, 2, false, 'a')");
+
+    assertThat(Run.in(project, "encrypt-column").out())
+        .contains("step 3: id 2 = 6.", "on club_member (club, email_index) where (NOT gone);");
+  }
+
+  @Test
+  void keepsATimestampWhateverTheZoneOfTheSessionThatAltersIt() throws IOException {
+    use(MariaDbServer.shared().url(), "?sessionVariables=time_zone='+03:00'");
+    compile(Club.Visit.class);
+    jdbc.execute("create table club_visit (id bigint primary key, began timestamp(3) null)");
+    jdbc.execute("insert into club_visit values (1, '2026-05-04 10:00:00.123')");
+
+    assertThat(save("V1__prepare.sql").out())
+        .contains("Pause it, or use a second column", "time_zone = '+03:00'");
+    migrate();
+
+    assertThat(jdbc.queryForObject("select began from club_visit", String.class))
+        .isEqualTo("2026-05-04 10:00:00.123");
+  }
+
+  private Run save(String name) {
+    return Run.in(project, "encrypt-column", "--migration", "db/migration/" + name);
+  }
+
+  /** In another time zone than the application's, if that has one. */
+  private void migrate() {
+    DriverManagerDataSource application = (DriverManagerDataSource) jdbc.getDataSource();
+    Flyway.configure()
+        .dataSource(application.getUrl().replace("+03:00", "-08:00"), application.getUsername(), "")
+        .locations("filesystem:" + migrations)
+        .baselineOnMigrate(true)
+        .baselineVersion("0")
+        .load()
+        .migrate();
+  }
+
+  private List<String> emails() {
+    return jdbc.queryForList(
+        "select email from club_member where email is not null order by id", String.class);
+  }
+
+  private void setMode(String mode) throws IOException {
+    Files.write(
+        project.resolve("application.properties"),
+        List.of("latchkey.fields.plaintext.club_member.email=" + mode),
+        StandardOpenOption.APPEND);
+  }
+
+  private void usePostgres() throws IOException {
+    PostgresServer.shared().execute("create schema " + schema);
+    configure(PostgresServer.shared().url() + "?currentSchema=" + schema, "postgres");
+  }
+
+  private void use(String server, String options) throws IOException {
+    new JdbcTemplate(new DriverManagerDataSource(server, "root", ""))
+        .execute("create database " + schema);
+    configure(server.replace("/shop", "/" + schema) + options, "root");
+  }
+
+  private void configure(String url, String user) throws IOException {
+    Map<String, Object> properties =
+        Map.of(
+            "spring.application.name",
+            "shop",
+            "spring.datasource.url",
+            url,
+            "spring.datasource.username",
+            user,
+            "latchkey.store.type",
+            "file",
+            "latchkey.store.file.directory",
+            project.resolve("store").toString(),
+            "latchkey.store.file.key",
+            home.resolve("store.key").toString(),
+            "latchkey.keysets.customers.template",
+            "AES256_GCM");
+    Files.write(
+        project.resolve("application.properties"),
+        properties.entrySet().stream().map(each -> each.getKey() + "=" + each.getValue()).toList());
+    FirstStartup.createKeysets(properties, "customers");
+    jdbc = new JdbcTemplate(new DriverManagerDataSource(url, user, ""));
+  }
+
+  private void compile(Class<?>... types) throws IOException {
+    Path classes = Files.createDirectories(project.resolve("target/classes"));
+    for (Class<?> type : types) {
+      String name = type.getSimpleName() + ".class";
+      try (InputStream compiled = type.getResourceAsStream("Club$" + name)) {
+        Files.copy(compiled, classes.resolve(name));
+      }
+    }
+  }
+}

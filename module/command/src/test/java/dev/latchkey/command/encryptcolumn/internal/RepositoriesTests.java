@@ -1,0 +1,29 @@
+package dev.latchkey.command.encryptcolumn.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.example.club.Club;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.springframework.core.env.StandardEnvironment;
+
+class RepositoriesTests {
+
+  @Test
+  void namesOnlyTheMethodsThatCiphertextsBreak() throws Exception {
+    Path classes = Path.of(Club.class.getResource("Club.class").toURI()).getParent();
+
+    assertThat(EncryptedAttributes.in(List.of(classes), new StandardEnvironment()))
+        .flatMap(each -> each.declaration().refusedMethods())
+        .map(each -> each.replace(" will stop working: it", ""))
+        .containsExactlyInAnyOrder(
+            "Members.findAllByOrderByIdAscEmailDesc sorts or groups by email",
+            "Members.existsByIdAndEmailEndingWith compares email with a pattern or a range",
+            "Members.search compares email with a pattern or a range",
+            "Members.login uses the column of email in SQL, which sees ciphertexts",
+            "Visits.findByMember_EmailContaining compares email with a pattern or a range",
+            "Visits.planned sorts or groups by email",
+            "Visits.findByBegan searches by began, which has no blind index that this query can use");
+  }
+}
