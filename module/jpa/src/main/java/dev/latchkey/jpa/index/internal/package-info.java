@@ -1,4 +1,4 @@
-/** Maps the column of a blind index that no attribute declares, and checks that it is filled. */
+/** Maps the column of a blind index, and checks that a search of it misses no row. */
 @NullMarked
 package dev.latchkey.jpa.index.internal;
 

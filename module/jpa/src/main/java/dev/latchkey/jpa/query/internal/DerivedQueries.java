@@ -2,7 +2,7 @@ package dev.latchkey.jpa.query.internal;
 
 import dev.latchkey.fields.annotation.Encrypted;
 import dev.latchkey.fields.table.internal.DeclaredColumn;
-import dev.latchkey.jpa.search.internal.Searchable;
+import dev.latchkey.jpa.index.internal.Searchable;
 import java.lang.reflect.AnnotatedElement;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toSet;
 
 import dev.latchkey.fields.BlindIndex;
 import dev.latchkey.fields.value.internal.StoredForm;
+import dev.latchkey.jpa.index.internal.Searchable;
 import dev.latchkey.jpa.internal.EncryptedAttribute;
 import dev.latchkey.jpa.internal.EncryptedAttributes;
 import dev.latchkey.key.internal.KeyIds;

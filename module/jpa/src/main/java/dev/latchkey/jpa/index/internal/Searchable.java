@@ -1,4 +1,4 @@
-package dev.latchkey.jpa.search.internal;
+package dev.latchkey.jpa.index.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.annotation.BlindIndex;
@@ -82,7 +82,8 @@ public final class Searchable {
     return Optional.of(refused(attribute, reason, fix));
   }
 
-  static LatchkeyException refused(String attribute, String reason, String fix) {
+  /** The error of a search that would miss rows. */
+  public static LatchkeyException refused(String attribute, String reason, String fix) {
     return new LatchkeyException("%s cannot be searched: %s".formatted(attribute, reason), fix);
   }
 }
