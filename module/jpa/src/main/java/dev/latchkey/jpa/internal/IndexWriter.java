@@ -2,6 +2,8 @@ package dev.latchkey.jpa.internal;
 
 import static org.hibernate.bytecode.enhance.spi.LazyPropertyInitializer.UNFETCHED_PROPERTY;
 
+import org.hibernate.bytecode.enhance.spi.interceptor.LazyAttributeLoadingInterceptor;
+import org.hibernate.engine.spi.PersistentAttributeInterceptable;
 import dev.latchkey.LatchkeyException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -69,6 +71,15 @@ final class IndexWriter implements PreInsertEventListener, PreUpdateEventListene
       SharedSessionContractImplementor session) {
     Indexes indexes = of(persister);
     indexes.compute(state, session);
+    // Hibernate writes no lazy attribute of an entity while one of them counts as not loaded
+    if (entity instanceof PersistentAttributeInterceptable enhanced
+        && enhanced.$$_hibernate_getInterceptor() instanceof LazyAttributeLoadingInterceptor lazy) {
+      for (Indexes.Hidden each : indexes.hidden()) {
+        if (state[each.outermost()] != UNFETCHED_PROPERTY) {
+          lazy.attributeInitialized(persister.getPropertyNames()[each.index()]);
+        }
+      }
+    }
     for (Indexes.Pair pair : indexes.pairs()) {
       if (state[pair.value()] != UNFETCHED_PROPERTY) {
         persister.setValue(entity, pair.index(), state[pair.index()]);
