@@ -115,7 +115,7 @@
                     <glob>dev.latchkey.fields.value.internal.Context</glob>
                     <glob>dev.latchkey.fields.value.internal.PlaintextReader</glob>
                     <glob>dev.latchkey.fields.value.internal.PlaintextTimes</glob>
-                    <glob>dev.latchkey.fields.value.internal.RowIds</glob>
+                    <glob>dev.latchkey.fields.internal.RowIds</glob>
                     <glob>dev.latchkey.fields.value.internal.StoredForm</glob>
                     <glob>dev.latchkey.fields.value.internal.StoredValues</glob>
                     <glob>dev.latchkey.fields.value.internal.ValueCipher</glob>
