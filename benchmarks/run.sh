@@ -41,7 +41,7 @@ case $what in
       -p through=tink,delegate,injected,rotating "$@" ;;
   searches)
     module=benchmarks/entities
-    main=dev.latchkey.benchmarks.entities.Searching ;;
+    main=dev.latchkey.benchmarks.searches.Searching ;;
   signatures) main=dev.latchkey.benchmarks.Signatures ;;
   start-up) main=dev.latchkey.benchmarks.StartUp ;;
   *) sed -n '2,14s/^# \{0,1\}//p' "$0" >&2; exit 2 ;;

@@ -14,6 +14,8 @@ import dev.latchkey.jpa.Database.Schema;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
+import jakarta.persistence.Table;
+import jakarta.persistence.UniqueConstraint;
 import java.nio.file.Path;
 import java.util.List;
 import org.hibernate.exception.ConstraintViolationException;
@@ -98,6 +100,42 @@ class AddingAnIndexIntegrationTests {
         application ->
             assertThat(refusal(() -> search("a@x", application)))
                 .hasMessageContaining("or one of an unknown key"));
+  }
+
+  @Entity(name = "account")
+  @Table(uniqueConstraints = @UniqueConstraint(columnNames = {"shop", "email"}))
+  static class UniqueInItsShop {
+    @Id Long id;
+    String shop;
+
+    @Encrypted(value = "customers", index = @BlindIndex(keyset = "index"))
+    String email = "a@x";
+
+    UniqueInItsShop at(long id, String shop) {
+      this.id = id;
+      this.shop = shop;
+      return this;
+    }
+  }
+
+  @Test
+  void advisesAllStatementsAtOnceAndOnlyTheConstraintOfTheMapping() {
+    Schema schema =
+        Database.H2
+            .create()
+            .execute(
+                "create table account (id bigint primary key, shop varchar, email varchar(20))");
+
+    follow(refusal(version(schema, keys, UniqueInItsShop.class)), schema);
+
+    run(
+        version(schema, keys, UniqueInItsShop.class),
+        application -> {
+          application.save(new UniqueInItsShop().at(1, "north"));
+          application.save(new UniqueInItsShop().at(2, "south"));
+          assertThatThrownBy(() -> application.save(new UniqueInItsShop().at(3, "south")))
+              .hasCauseInstanceOf(ConstraintViolationException.class);
+        });
   }
 
   @Test

@@ -109,7 +109,10 @@ final class MappedTables {
           indexed.add(
               new Indexed(
                   mapped,
-                  IndexConstraints.isUnique(table, table.getColumn(attribute.indexColumn())),
+                  IndexConstraints.uniqueKeys(table, table.getColumn(attribute.indexColumn()))
+                      .stream()
+                      .map(key -> key.stream().map(this::name).toList())
+                      .toList(),
                   String.class.equals(attribute.returnedClass())
                       && mapped.form() == StoredForm.TEXT
                       && CASE_SENSITIVE.contains(attribute.annotation().index().normalization())));

@@ -59,15 +59,16 @@ public record IndexColumn(String table, String value, String name) {
         "create index %s on %s (%s)".formatted(nameWith("ix_"), table, name));
   }
 
-  /** Makes the column unique, once the index of every row is current. */
-  public String statementToMakeUnique(Connection connection) throws SQLException {
+  /** Makes columns unique, one of which is the index, once the index of every row is current. */
+  public String statementToMakeUnique(List<String> columns, Connection connection)
+      throws SQLException {
     // SQL Server allows only one null in a unique index
     boolean needsFilter = product(connection).contains("sql server");
-    return statementToMakeUnique(List.of(name), needsFilter ? name + " is not null" : null);
+    return statementToMakeUnique(columns, needsFilter ? name + " is not null" : null);
   }
 
   /**
-   * The same together with other columns.
+   * The same for some rows.
    *
    * @param filter which rows the constraint covers; null for all
    */

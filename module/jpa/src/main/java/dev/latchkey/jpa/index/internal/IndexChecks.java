@@ -23,13 +23,26 @@ public final class IndexChecks {
   /**
    * An indexed column and what its mapping declares.
    *
-   * @param isUnique whether the mapping has a unique constraint for the index
+   * @param uniqueKeys the columns of each unique constraint that the mapping has for the index
    * @param distinguishesCase whether the index is that of a text, and treats its cases as different
    */
-  public record Indexed(TableColumn column, boolean isUnique, boolean distinguishesCase) {
+  public record Indexed(
+      TableColumn column, List<List<String>> uniqueKeys, boolean distinguishesCase) {
 
     IndexColumn index() {
       return new IndexColumn(column.table(), column.name(), requireNonNull(column.index()).name());
+    }
+
+    boolean isFirstInAKey() {
+      return uniqueKeys.stream().anyMatch(key -> key.indexOf(index().name()) == 0);
+    }
+
+    List<String> statementsToMakeUnique(Connection connection) throws SQLException {
+      List<String> statements = new ArrayList<>();
+      for (List<String> key : uniqueKeys) {
+        statements.add(index().statementToMakeUnique(key, connection));
+      }
+      return statements;
     }
 
     String attribute() {
@@ -53,6 +66,7 @@ public final class IndexChecks {
   public @Nullable LatchkeyException missingColumns(DataSource database) {
     List<String> problems = new ArrayList<>();
     List<String> statements = new ArrayList<>();
+    List<String> constraints = new ArrayList<>();
     each(
         database,
         (indexed, connection) -> {
@@ -62,11 +76,14 @@ public final class IndexChecks {
                     .formatted(indexed.index(), indexed.attribute()));
             statements.addAll(indexed.index().statementsToAdd(connection));
             if (needsUnique(indexed)) {
-              statements.set(
-                  statements.size() - 1, indexed.index().statementToMakeUnique(connection));
+              if (indexed.isFirstInAKey()) {
+                statements.remove(statements.size() - 1); // the constraint serves searches too
+              }
+              constraints.addAll(indexed.statementsToMakeUnique(connection));
             }
           }
         });
+    statements.addAll(constraints); // last, since one can have the columns of several indexes
     return problems.isEmpty()
         ? null
         : new LatchkeyException(
@@ -107,13 +124,13 @@ public final class IndexChecks {
           indexed.attribute(),
           indexed.index(),
           System.lineSeparator(),
-          LiveColumn.indented(List.of(indexed.index().statementToMakeUnique(connection))));
+          LiveColumn.indented(indexed.statementsToMakeUnique(connection)));
     }
   }
 
   /** While plaintext is written, the constraint of the value holds, and indexes may be stale. */
   private static boolean needsUnique(Indexed indexed) {
-    return indexed.isUnique
+    return !indexed.uniqueKeys.isEmpty()
         && indexed.column.mapping().isWritten()
         && !indexed.column.declared().cipher().writesPlaintext();
   }

@@ -51,9 +51,13 @@ public final class IndexConstraints {
     }
   }
 
-  /** Whether the mapping declares the index unique, alone or with other columns. */
-  public static boolean isUnique(Table table, Column index) {
+  /** The columns of each unique constraint that contains the index. */
+  public static List<List<Column>> uniqueKeys(Table table, Column index) {
     return index.isUnique()
-        || table.getUniqueKeys().values().stream().anyMatch(key -> key.containsColumn(index));
+        ? List.of(List.of(index))
+        : table.getUniqueKeys().values().stream()
+            .filter(key -> key.containsColumn(index))
+            .map(UniqueKey::getColumns)
+            .toList();
   }
 }

@@ -104,13 +104,17 @@ final class QueryGuard extends BaseSemanticQueryWalker {
             .flatMap(selection -> flatten(selection.getSelectableNode()))
             .toList();
     boolean before = returnsSelection;
-    RowIdentity distinct = clause.isDistinct() ? new RowIdentity(selections) : null;
     for (SqmSelectableNode<?> each : selections) {
-      returnsSelection = before && (distinct == null || distinct.decides(each));
+      returnsSelection = before && (!clause.isDistinct() || isDecided(each, selections));
       select(each);
     }
     returnsSelection = before;
     return clause;
+  }
+
+  /** Whether a node is encrypted, and is compared together with the identity of its row. */
+  private static boolean isDecided(SqmSelectableNode<?> node, List<SqmSelectableNode<?>> compared) {
+    return encrypted(node).isPresent() && new RowIdentity(compared).decides(node);
   }
 
   /** The arguments of constructors and the items of tuples, each of which has a position. */
@@ -331,10 +335,7 @@ final class QueryGuard extends BaseSemanticQueryWalker {
   public Object visitGroupByClause(List<SqmExpression<?>> expressions) {
     if (expressions != null) {
       List<SqmSelectableNode<?>> grouped = expressions.stream().flatMap(this::resolve).toList();
-      RowIdentity rows = new RowIdentity(grouped);
-      grouped.stream()
-          .filter(each -> encrypted(each).isEmpty() || !rows.decides(each))
-          .forEach(each -> each.accept(this));
+      grouped.stream().filter(each -> !isDecided(each, grouped)).forEach(each -> each.accept(this));
     }
     return expressions;
   }

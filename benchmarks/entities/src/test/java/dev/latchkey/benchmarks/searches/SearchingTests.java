@@ -1,4 +1,4 @@
-package dev.latchkey.benchmarks.entities;
+package dev.latchkey.benchmarks.searches;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.latchkey.benchmarks.entities;
+package dev.latchkey.benchmarks.searches;
 
 import dev.latchkey.fields.BlindIndexes;
 import dev.latchkey.fields.annotation.BlindIndex;
@@ -29,13 +29,11 @@ import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.data.jpa.repository.support.JpaRepositoryFactory;
 import org.springframework.data.repository.Repository;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.orm.jpa.SharedEntityManagerCreator;
-import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
 
 /**
  * Finds one row among many in PostgreSQL by an encrypted attribute whose index has three keys. It
@@ -211,11 +209,5 @@ public final class Searching {
 
   @Configuration(proxyBeanMethods = false)
   @EnableAutoConfiguration
-  static class Application {
-
-    @Bean
-    PersistenceManagedTypes entities() {
-      return PersistenceManagedTypes.of(Customer.class.getName(), PlainCustomer.class.getName());
-    }
-  }
+  static class Application {}
 }
