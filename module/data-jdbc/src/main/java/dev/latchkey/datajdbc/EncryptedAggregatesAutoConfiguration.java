@@ -3,7 +3,7 @@ package dev.latchkey.datajdbc;
 import dev.latchkey.autoconfigure.key.internal.ChecksAbsentKeysets;
 import dev.latchkey.fields.FieldCipherAutoConfiguration;
 import dev.latchkey.fields.check.internal.KnownColumns;
-import dev.latchkey.fields.check.internal.WriteChecks;
+import dev.latchkey.fields.internal.WriteChecks;
 import dev.latchkey.fields.value.internal.ColumnCiphers;
 import dev.latchkey.reencryption.ReencryptionRegistry;
 import dev.latchkey.reencryption.ReencryptionSource;

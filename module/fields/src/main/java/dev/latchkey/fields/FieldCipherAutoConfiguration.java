@@ -1,7 +1,7 @@
 package dev.latchkey.fields;
 
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
-import dev.latchkey.fields.check.internal.WriteChecks;
+import dev.latchkey.fields.internal.WriteChecks;
 import dev.latchkey.fields.value.internal.ColumnCiphers;
 import dev.latchkey.fields.value.internal.PlaintextPolicy;
 import dev.latchkey.key.live.internal.KeysetRegistry;

@@ -1,7 +1,7 @@
 package dev.latchkey.jpa.internal;
 
 import dev.latchkey.fields.check.internal.KnownColumns;
-import dev.latchkey.fields.check.internal.WriteChecks;
+import dev.latchkey.fields.internal.WriteChecks;
 import dev.latchkey.reencryption.Reencryption;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

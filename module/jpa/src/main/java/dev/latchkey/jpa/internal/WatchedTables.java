@@ -3,7 +3,7 @@ package dev.latchkey.jpa.internal;
 import static java.util.Objects.requireNonNull;
 
 import dev.latchkey.fields.check.internal.WatchedColumn;
-import dev.latchkey.fields.check.internal.WriteChecks;
+import dev.latchkey.fields.internal.WriteChecks;
 import dev.latchkey.fields.table.internal.TableColumn;
 import java.util.IdentityHashMap;
 import java.util.List;

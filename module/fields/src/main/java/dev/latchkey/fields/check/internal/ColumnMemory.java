@@ -1,5 +1,6 @@
 package dev.latchkey.fields.check.internal;
 
+import dev.latchkey.fields.internal.WriteChecks;
 import dev.latchkey.fields.table.internal.TableColumn;
 import dev.latchkey.reencryption.internal.Route;
 import java.sql.Connection;

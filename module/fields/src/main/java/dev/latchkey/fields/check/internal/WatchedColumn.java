@@ -1,6 +1,7 @@
 package dev.latchkey.fields.check.internal;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.fields.internal.WriteChecks;
 import dev.latchkey.fields.table.internal.LiveColumn;
 import dev.latchkey.fields.table.internal.TableColumn;
 import java.sql.Connection;

@@ -1,4 +1,4 @@
-package dev.latchkey.fields.check.internal;
+package dev.latchkey.fields.internal;
 
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
