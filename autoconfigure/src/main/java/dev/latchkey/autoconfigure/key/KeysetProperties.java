@@ -2,9 +2,9 @@ package dev.latchkey.autoconfigure.key;
 
 import dev.latchkey.autoconfigure.key.internal.ServedJwkSet;
 import dev.latchkey.autoconfigure.key.internal.ServedJwkSets;
-import dev.latchkey.imports.internal.jwt.SecretEncoding;
 import dev.latchkey.internal.Durations;
 import dev.latchkey.key.KeysetAccess;
+import dev.latchkey.key.internal.SecretEncoding;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;

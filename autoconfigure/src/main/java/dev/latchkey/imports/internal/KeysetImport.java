@@ -16,6 +16,7 @@ import dev.latchkey.key.internal.KeysetEditor;
 import dev.latchkey.key.internal.KeysetSnapshot;
 import dev.latchkey.key.internal.tink.ExistingKeys;
 import dev.latchkey.key.internal.tink.TinkKeyset;
+import dev.latchkey.store.internal.ImportProblems;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Set;
@@ -166,7 +167,12 @@ final class KeysetImport {
           from,
           from.kind() == ImportFrom.Kind.CLASSPATH
               ? "Remove it from the application's archive"
-              : "Delete it: shred -u '%s'".formatted(from.path()));
+              : "%s: shred -u '%s'"
+                  .formatted(
+                      held.active().template().startsWith("JWT_")
+                          ? "Delete it once you can no longer return to the previous version"
+                          : "Delete it",
+                      from.path()));
     }
   }
 

@@ -12,6 +12,7 @@ import dev.latchkey.key.rotation.internal.KeysetDefinition;
 import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.store.StoreContext;
+import dev.latchkey.store.internal.ImportProblems;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;

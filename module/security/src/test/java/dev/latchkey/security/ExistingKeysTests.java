@@ -335,6 +335,7 @@ class ExistingKeysTests {
             PROPERTY),
         mistake("not valid JSON", "again", "HS256", "{\"kty\":\"oct\",\"k\":" + SECRET, PROPERTY),
         mistake("not a Tink keyset", "PEM", "ES256", SECRET + "!", PROPERTY),
+        mistake("not a Tink keyset", "PEM", "ES256", "\n", PROPERTY),
         mistake("import-kid is set, but", "import-from", "ES256", "", "import-kid=mine"));
   }
 

@@ -2,6 +2,7 @@ package dev.latchkey.imports.internal.jwt;
 
 import com.google.crypto.tink.subtle.EllipticCurves;
 import dev.latchkey.key.internal.AccessesKeyMaterial;
+import dev.latchkey.key.internal.SecretEncoding;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.Key;

@@ -3,6 +3,7 @@ package dev.latchkey.imports.internal.jwt;
 import dev.latchkey.internal.TextFiles;
 import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.internal.AccessesKeyMaterial;
+import dev.latchkey.key.internal.SecretEncoding;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -66,7 +67,7 @@ final class KeyFormats {
     if (family == PrimitiveFamily.JWT_MAC && source.options().password() == null) {
       return one(secret(text));
     }
-    return SecretEncoding.BASE64.decode(text).flatMap(this::read);
+    return SecretEncoding.BASE64.decode(text).filter(it -> it.length > 0).flatMap(this::read);
   }
 
   private static Optional<List<ExistingKey>> one(Key key) {

@@ -1,5 +1,6 @@
 package dev.latchkey.imports.internal.jwt;
 
+import dev.latchkey.key.internal.SecretEncoding;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

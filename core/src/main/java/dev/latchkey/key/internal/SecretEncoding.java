@@ -1,8 +1,7 @@
-package dev.latchkey.imports.internal.jwt;
+package dev.latchkey.key.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.latchkey.key.internal.AccessesKeyMaterial;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -26,7 +25,7 @@ public enum SecretEncoding {
   HEX;
 
   /** The bytes; empty if the text is not in this encoding. */
-  Optional<byte[]> decode(String text) {
+  public Optional<byte[]> decode(String text) {
     try {
       return Optional.of(
           switch (this) {
@@ -50,7 +49,7 @@ public enum SecretEncoding {
    * Whether only {@link #TEXT} is plausible. Lenient decoders take any text of Base64's characters,
    * whatever its length and padding.
    */
-  static boolean isOnlyText(String text) {
+  public static boolean isOnlyText(String text) {
     return !text.strip().matches("[A-Za-z0-9+/=_\\r\\n-]+") && BASE64.decode(text).isEmpty();
   }
 }

@@ -1,4 +1,4 @@
-package dev.latchkey.imports.internal;
+package dev.latchkey.store.internal;
 
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
