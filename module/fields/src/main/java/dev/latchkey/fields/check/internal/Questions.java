@@ -30,7 +30,7 @@ final class Questions {
   /**
    * Returns nothing if the question fails.
    *
-   * @param subject for messages, such as {@code its type}
+   * @param subject what the question is about, for messages
    * @throws SQLException if the connection cannot be used afterwards
    */
   <T> Optional<T> ask(String subject, Question<T> question) throws SQLException {
