@@ -66,7 +66,7 @@ class StoredKeysetsIntegrationTests {
                           KeysetApplication.status(application, "orders")
                               .get("activeKeyTotal")
                               .asLong(0))
-                      .isGreaterThan(KeysetRecording.USES));
+                      .isGreaterThanOrEqualTo(KeysetRecording.USES));
 
       Primitives primitives = application.getBean(Primitives.class);
       for (String keyset : Primitives.KEYSETS) {

@@ -8,7 +8,6 @@ import dev.latchkey.actuate.RotationEndpoint;
 import dev.latchkey.releases.keysets.KeysetApplication;
 import dev.latchkey.releases.stores.Store;
 import dev.latchkey.releases.tenants.TenantApplication;
-import dev.latchkey.releases.tenants.TenantRecording;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -23,7 +23,9 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Opens the names of counted data, and the jobs with tenants, of each release. */
 class StoredTenantsTests {
@@ -32,8 +34,8 @@ class StoredTenantsTests {
 
   @TempDir Path work;
 
-  static List<Recording> unfinishedTables() throws IOException {
-    return Recording.of("unfinished-tables");
+  static List<Recording> jobs() throws IOException {
+    return Recording.of("tenants|unfinished-tables");
   }
 
   static List<Recording> recordings() throws IOException {
@@ -58,32 +60,25 @@ class StoredTenantsTests {
   }
 
   @ParameterizedTest
-  @MethodSource("recordings")
+  @MethodSource("jobs")
   void resumesAJobInTheTenantWhereItStopped(Recording recording) throws Exception {
-    assertThat(rowsThatTheJobReencrypts(recording))
-        .hasSize(ALL - TenantRecording.STOPPED_AT + 1)
-        .allMatch(id -> id >= TenantRecording.STOPPED_AT);
-  }
-
-  @ParameterizedTest
-  @MethodSource("unfinishedTables")
-  void resumesAJobInTheTableThatFailed(Recording recording) throws Exception {
-    assertThat(rowsThatTheJobReencrypts(recording))
-        .hasSize(TenantApplication.LETTERS)
-        .allMatch(id -> id <= TenantApplication.LETTERS);
-  }
-
-  private Set<Long> rowsThatTheJobReencrypts(Recording recording) throws Exception {
     Set<Long> visited = ConcurrentHashMap.newKeySet();
     SpringApplication definition = TenantApplication.create("tenants");
     definition.addInitializers(
         context ->
             context.getBeanFactory().registerSingleton("observer", (LongConsumer) visited::add));
-    try (Store store = recording.load(work);
+    Store store = recording.load(work);
+    long done = rowsBeforeThePosition(store);
+    try (store;
         ConfigurableApplicationContext application = definition.run(store.arguments())) {
       await()
           .atMost(Duration.ofMinutes(1))
           .until(() -> job(application).path("complete").asBoolean(false));
+
+      assertThat(visited)
+          .isNotEmpty()
+          .containsExactlyInAnyOrderElementsOf(
+              LongStream.rangeClosed(done + 1, ALL).boxed().toList());
 
       Aead letters = application.getBean(TenantApplication.Keys.class).letters();
       List<byte[]> bodies =
@@ -95,8 +90,18 @@ class StoredTenantsTests {
       for (int id = 1; id <= ALL; id++) {
         assertThat(letters.decrypt(bodies.get(id - 1), new byte[0])).containsExactly(id);
       }
-      return visited;
     }
+  }
+
+  /** A release that reads ahead has stopped a batch earlier. */
+  private static long rowsBeforeThePosition(Store store) {
+    byte[] job =
+        new JdbcTemplate(
+                new DriverManagerDataSource(store.properties().get("spring.datasource.url")))
+            .queryForObject(
+                "select document from latchkey_keysets where name = 'shop/letters.reencryption'",
+                byte[].class);
+    return JsonMapper.shared().readTree(job).at("/progress/read").longValue();
   }
 
   private static JsonNode job(ApplicationContext application) {

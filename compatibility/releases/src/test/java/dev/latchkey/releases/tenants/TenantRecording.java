@@ -20,7 +20,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 public final class TenantRecording {
 
   /** The first letter of the second batch of the second tenant. */
-  public static final int STOPPED_AT = TenantApplication.LETTERS + 3;
+  private static final int STOPPED_AT = TenantApplication.LETTERS + 3;
 
   private TenantRecording() {}
 
