@@ -121,6 +121,9 @@ class ObservedCallsTests {
             "problem",
             "requireUsableAfterRestart",
             "signingKeys",
+            "stepsToEnd",
+            "stepsToErase",
+            "stepsToFence",
             "stored",
             "supports",
             "versionOf");

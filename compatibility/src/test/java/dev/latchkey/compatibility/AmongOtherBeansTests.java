@@ -49,7 +49,18 @@ final class AmongOtherBeansTests {
     this.bank = new MountedVolume(directory.resolve("bank"));
     this.partners = new MountedVolume(directory.resolve("partners"));
     bank.write(Map.of("key", "key-1", "port", "1"));
-    partners.write(Map.of("keys.alice", "a-1", "keys.bob", "b-1", "hosts[0]", "h", "note", "n"));
+    partners.write(
+        Map.of(
+            "keys.alice",
+            "a-1",
+            "keys.bob",
+            "b-1",
+            "tokens.bob",
+            "t",
+            "hosts[0]",
+            "h",
+            "note",
+            "n"));
   }
 
   @Test
@@ -136,11 +147,13 @@ final class AmongOtherBeansTests {
     try (ConfigurableApplicationContext context = run(Scoped.class)) {
       Partners properties = context.getBean(Partners.class);
       List<String> changed = context.getBean(Beans.class).changedKeys;
+      assertThat(properties.getTokens()).containsKey("bob");
 
       partners.write(Map.of("keys.alice", "a-1"));
       awaitThat(() -> changed.contains("partners.keys.bob"));
 
       assertThat(properties.getKeys()).isEqualTo(Map.of("alice", "a-1", "own", "by code"));
+      assertThat(properties.getTokens()).isEmpty();
       assertThat(properties.getHosts()).isEmpty();
       assertThat(properties.getNote()).isEqualTo("default");
       assertThat(attention(context)).isEmpty();
@@ -310,6 +323,15 @@ final class AmongOtherBeansTests {
     private final Map<String, String> keys = new ConcurrentHashMap<>();
     private final List<String> hosts = new ArrayList<>();
     private String note = "default";
+    private Map<String, String> tokens = Map.of();
+
+    public Map<String, String> getTokens() {
+      return tokens;
+    }
+
+    public void setTokens(Map<String, String> tokens) {
+      this.tokens = Map.copyOf(tokens);
+    }
 
     public Map<String, String> getKeys() {
       return keys;

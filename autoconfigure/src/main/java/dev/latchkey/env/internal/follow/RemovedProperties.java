@@ -2,6 +2,7 @@ package dev.latchkey.env.internal.follow;
 
 import java.beans.PropertyDescriptor;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -67,6 +68,10 @@ final class RemovedProperties {
       return;
     }
     Object value = read(owner.getWrappedInstance(), property);
+    if (value instanceof Map<?, ?> map && property.getWriteMethod() != null) {
+      replaceMap(owner, property, map, name);
+      return;
+    }
     if (value instanceof Map<?, ?> || isSet(name)) {
       removeFrom(value, name);
       return;
@@ -79,6 +84,24 @@ final class RemovedProperties {
       elements.clear();
     } else {
       removeFrom(value, name);
+    }
+  }
+
+  /** The getter may return a copy, or a map that cannot be modified. */
+  private void replaceMap(
+      BeanWrapper owner,
+      PropertyDescriptor property,
+      Map<?, ?> map,
+      ConfigurationPropertyName name) {
+    Map<?, ?> remaining = map;
+    try {
+      removeFrom(map, name);
+    } catch (UnsupportedOperationException ex) {
+      remaining = new LinkedHashMap<>(map);
+      removeFrom(remaining, name);
+    }
+    if (!remaining.equals(read(owner.getWrappedInstance(), property))) {
+      owner.setPropertyValue(property.getName(), remaining);
     }
   }
 
