@@ -27,9 +27,11 @@ import dev.latchkey.key.rotation.RotationPolicy;
 import dev.latchkey.key.rotation.internal.KeysetDefinition;
 import dev.latchkey.key.rotation.internal.KeysetReader;
 import dev.latchkey.key.rotation.internal.PropagationRule;
+import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
 import dev.latchkey.test.MutableClock;
 import java.security.GeneralSecurityException;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -70,16 +72,19 @@ class RemoteKeysTests {
         .filter(template -> template.signingAlgorithm().isPresent());
   }
 
-  static Stream<KeysetTemplate> templatesWithSmallKeys() {
-    return templates()
-        .filter(
-            it ->
-                it.signingAlgorithm().orElseThrow().keySize() <= 521
-                    || it.name().endsWith("2048_F4"));
+  static Stream<KeysetTemplate> templatesOfEachEncoding() {
+    return Stream.of(
+            "ECDSA_P256",
+            "ECDSA_P256_RAW",
+            "ED25519",
+            "JWT_ES256",
+            "JWT_ES512_RAW",
+            "JWT_PS256_2048_F4")
+        .map(KeysetTemplate::of);
   }
 
   @ParameterizedTest
-  @MethodSource("templatesWithSmallKeys")
+  @MethodSource("templatesOfEachEncoding")
   void signsSoThatTinkVerifies(KeysetTemplate template) throws Exception {
     KeysetDefinition definition = Issuer.local(template.name(), POLICY).creatingKeysInKms();
     KeyEncryptionKeys substitute = new MemoryKeyEncryptionKeys();
@@ -388,6 +393,19 @@ class RemoteKeysTests {
     kms.run("trim 2");
     restarted.owner.refresh();
     assertThat(restarted.attention()).isEmpty();
+  }
+
+  @Test
+  void doesNotReportAFailureToSignAsAWrongClock() throws Exception {
+    Issuer issuer =
+        new Issuer(REMOTE, store, kms, Clock.offset(clock, Duration.ofHours(2))).opened();
+    RotationService status = new RotationService(issuer.registry, List.of(issuer.owner), () -> "");
+    assertThat(status.withOnlyAClockProblem()).containsExactly("tokens");
+    kms.down = true;
+
+    assertThat(oracle.check(List.of(issuer))).isZero();
+
+    assertThat(status.withOnlyAClockProblem()).isEmpty();
   }
 
   @Test

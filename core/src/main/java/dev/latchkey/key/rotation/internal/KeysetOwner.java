@@ -498,7 +498,10 @@ public final class KeysetOwner implements Rotator {
 
   /** Whether the problem in the status is a wrong clock, which other keysets have too. */
   boolean hasOnlyAClockProblem() {
-    return trust.doubt() != null && keyset.frozen() == null && failures(newerFormats()).isEmpty();
+    return trust.doubt() != null
+        && keyset.frozen() == null
+        && failures(newerFormats()).isEmpty()
+        && remoteKeys.problems(null).isEmpty();
   }
 
   private String failures(List<String> newerFormats) {
