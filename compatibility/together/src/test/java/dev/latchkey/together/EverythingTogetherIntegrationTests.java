@@ -81,12 +81,12 @@ final class EverythingTogetherIntegrationTests {
     System.clearProperty("aws.secretAccessKey");
   }
 
-  static Stream<Arguments> eachOnce() {
-    return pairs((login, kms) -> login % KMS.size() == kms);
+  static Stream<Arguments> firstPairs() {
+    return pairs((login, kms) -> login < 3 && login.equals(kms));
   }
 
   static Stream<Arguments> otherPairs() {
-    return pairs((login, kms) -> login % KMS.size() != kms);
+    return pairs((login, kms) -> login >= 3 || !login.equals(kms));
   }
 
   /** A Latin square: with each login method and each KMS, the stores take turns. */
@@ -114,7 +114,7 @@ final class EverythingTogetherIntegrationTests {
   }
 
   @ParameterizedTest
-  @MethodSource("eachOnce")
+  @MethodSource("firstPairs")
   void doesItsJob(
       String store, String kms, Method login, @TempDir Path directory, CapturedOutput output)
       throws Exception {
