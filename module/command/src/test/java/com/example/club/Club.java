@@ -39,6 +39,20 @@ public final class Club {
     String emailDomain;
   }
 
+  @Entity(name = "ClubGuest")
+  public static class Guest {
+    @Id Long id;
+
+    @Encrypted(value = "customers", index = @BlindIndex(keyset = "index"))
+    String login;
+
+    @Encrypted("customers")
+    String address;
+
+    @Encrypted("customers")
+    String phone;
+  }
+
   @Entity(name = "ClubVisit")
   public static class Visit {
     @Id Long id;

@@ -6,6 +6,7 @@ import dev.latchkey.fields.check.internal.ColumnFindings;
 import dev.latchkey.fields.check.internal.ColumnNeeds;
 import dev.latchkey.fields.check.internal.Finding;
 import dev.latchkey.fields.check.internal.Finding.Subject;
+import dev.latchkey.fields.table.internal.IndexColumn;
 import dev.latchkey.fields.table.internal.LiveColumn;
 import dev.latchkey.fields.table.internal.TableColumn;
 import dev.latchkey.reencryption.internal.catalog.ColumnShape;
@@ -52,7 +53,7 @@ final class ColumnReport {
       connection.setAutoCommit(false);
       RowScan rows = new RowScan(column, connection);
       if (report.isCountable && live.stores(column.form())) {
-        report.checkRoom(rows, live, findings, steps);
+        report.checkRoom(stored, rows, live, findings, steps);
       }
       if (report.isCountable) {
         IndexReport.add(attribute.declaration(), rows, live, report, steps);
@@ -114,7 +115,8 @@ final class ColumnReport {
     }
   }
 
-  private void checkRoom(RowScan rows, LiveColumn live, List<Finding> findings, Steps steps)
+  private void checkRoom(
+      StoredColumn stored, RowScan rows, LiveColumn live, List<Finding> findings, Steps steps)
       throws SQLException {
     ColumnNeeds column = rows.column();
     if (live.shape().room() == ColumnShape.UNLIMITED) {
@@ -131,10 +133,43 @@ final class ColumnReport {
         alter(live.statementsToStore(column.form(), tooLong.size()), live, steps);
       }
     } else if (!isAltered && column.mapping().plaintextBytes() == 0) {
+      keepCapacity(stored, rows, live, steps);
+    }
+  }
+
+  /** Without a declared length, the plain column alone shows how long a text may be. */
+  private void keepCapacity(StoredColumn stored, RowScan rows, LiveColumn live, Steps steps)
+      throws SQLException {
+    ColumnNeeds column = rows.column();
+    long room = live.shape().room();
+    String capacity =
+        "The column has room for %s bytes of plaintext"
+            .formatted(column.form().longest(room) - column.overhead());
+    add(
+        Weight.NOTE,
+        capacity + ". To size it for your values, annotate the attribute with @Size(max = ...)");
+    if (stored.attribute().type() != String.class
+        || !live.shape().isText()
+        || stored.count().encrypted() > 0) {
+      return;
+    }
+    List<String> widening =
+        live.statementsToStore(
+            column.form(), LiveColumn.sizeFor(live.shape().plaintextBytes(), column.form()));
+    String index = column.index();
+    // the first migration adds the index, and leaves a size that a ciphertext fills exactly
+    boolean isOriginal =
+        index == null
+            ? column.form().size(column.form().longest(room)) != room
+            : new IndexColumn(column.table(), column.name(), index).isMissing(rows.connection());
+    if (isOriginal) {
+      add(Weight.PROBLEM, "Step 1 keeps its capacity of %s characters".formatted(room));
+      alter(widening, live, steps);
+    } else if (index == null && room == LiveColumn.sizeFor(0, column.form())) {
       add(
           Weight.NOTE,
-          "The column has room for %s bytes of plaintext. If values can be longer, declare their length"
-              .formatted(column.form().longest(live.shape().room()) - column.overhead()));
+          "Unless you have just widened it, keep its capacity of %s characters with: %s"
+              .formatted(room, String.join("; ", widening)));
     }
   }
 

@@ -153,6 +153,27 @@ class ColumnReportIntegrationTests {
   }
 
   @Test
+  void keepsTheCapacityOfAColumnWithoutADeclaredLength() throws IOException {
+    usePostgres();
+    compile(Club.Guest.class);
+    jdbc.execute(
+        "create table club_guest (id int, login varchar(255), address varchar(300), phone varchar(255))");
+
+    assertThat(save("V1__prepare.sql").out())
+        .contains(
+            "@Size(max = ...)",
+            "login set data type varchar(1435);",
+            "address set data type varchar(1675);",
+            "with: alter table club_guest alter column phone set data type varchar(1435)");
+    migrate();
+    jdbc.execute("alter table club_guest alter column phone set data type varchar(1435)");
+
+    Run again = Run.in(project, "encrypt-column");
+    assertThat(again.out()).doesNotContain("alter table");
+    assertThat(again.code()).isZero();
+  }
+
+  @Test
   void keepsTheOtherColumnsAndTheConditionOfAUniqueIndex() throws IOException {
     usePostgres();
     compile(Club.Member.class);
