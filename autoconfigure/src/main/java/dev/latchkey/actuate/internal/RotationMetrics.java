@@ -109,9 +109,15 @@ public final class RotationMetrics implements MeterBinder {
     meters.count(
         "latchkey.operations", it -> sum(it, KeyUsage::processedCount), "operation", "process");
     meters.count("latchkey.rewraps", it -> it.counts().rewraps());
-    if (rotation.keyset(name).map(KeysetStatus::signing).isPresent()) {
+    if (signsInKms(name)) {
       bindSigning(meters);
     }
+  }
+
+  private boolean signsInKms(String name) {
+    return rotation instanceof RotationService service && service.registry().absent().contains(name)
+        ? service.find(name).orElseThrow().definition().createsKeysInKms()
+        : rotation.keyset(name).map(KeysetStatus::signing).isPresent();
   }
 
   private static void bindSigning(StatusMeters<KeysetStatus> meters) {

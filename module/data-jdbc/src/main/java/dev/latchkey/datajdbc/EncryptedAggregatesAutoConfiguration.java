@@ -7,6 +7,8 @@ import dev.latchkey.fields.internal.WriteChecks;
 import dev.latchkey.fields.value.internal.ColumnCiphers;
 import dev.latchkey.reencryption.ReencryptionRegistry;
 import dev.latchkey.reencryption.ReencryptionSource;
+import dev.latchkey.reencryption.internal.TenantRoutes;
+import java.util.List;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -71,7 +73,8 @@ public final class EncryptedAggregatesAutoConfiguration {
 
   /** When the tables exist. */
   @Bean
-  SmartInitializingSingleton latchkeyEncryptedAggregateColumns(EncryptingConverter converter) {
-    return converter.databases()::check;
+  SmartInitializingSingleton latchkeyEncryptedAggregateColumns(
+      EncryptingConverter converter, ObjectProvider<TenantRoutes> tenants) {
+    return () -> converter.databases().check(tenants.getIfAvailable(() -> database -> List.of()));
   }
 }

@@ -3,6 +3,7 @@ package dev.latchkey.datajdbc;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.check.internal.KnownColumns;
 import dev.latchkey.reencryption.Reencryption;
+import dev.latchkey.reencryption.internal.TenantRoutes;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -64,8 +65,9 @@ final class EncryptedDatabases {
   }
 
   /** Compares those columns with their databases, once the tables exist. */
-  void check() {
+  void check(TenantRoutes tenants) {
     addAll();
+    databases.values().forEach(each -> each.checkAbsentKeysets(tenants));
     databases.values().forEach(EncryptedTables::check);
   }
 

@@ -9,6 +9,7 @@ import dev.latchkey.fields.check.internal.Writer;
 import dev.latchkey.fields.table.internal.DeclaredColumn;
 import dev.latchkey.fields.table.internal.ForeignRows;
 import dev.latchkey.fields.table.internal.TableColumn;
+import dev.latchkey.reencryption.internal.TenantRoutes;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -135,6 +136,10 @@ final class EncryptedTables {
 
   private String sql(SqlIdentifier name) {
     return name.toSql(dialect.getIdentifierProcessing());
+  }
+
+  synchronized void checkAbsentKeysets(TenantRoutes tenants) {
+    ForeignRows.refuse(List.copyOf(columns.values()), database, tenants);
   }
 
   /** Compares the known columns with the database. */

@@ -7,17 +7,24 @@ import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import dev.latchkey.fields.FieldCipherAutoConfiguration;
 import dev.latchkey.fields.annotation.Encrypted;
 import dev.latchkey.fields.annotation.Formerly;
+import dev.latchkey.key.KeysetId;
+import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.key.rotation.internal.Rotator;
+import dev.latchkey.memory.internal.MemoryKeysetStore;
 import dev.latchkey.reencryption.ReencryptionAutoConfiguration;
+import dev.latchkey.reencryption.Tenants;
 import java.sql.Connection;
+import java.time.Clock;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.data.jdbc.autoconfigure.DataJdbcRepositoriesAutoConfiguration;
@@ -30,6 +37,7 @@ import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.data.annotation.Id;
 import org.springframework.data.jdbc.core.JdbcAggregateTemplate;
 import org.springframework.data.jdbc.core.mapping.JdbcMappingContext;
+import org.springframework.data.relational.RelationalManagedTypes;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -104,6 +112,38 @@ class EncryptedTablesTests {
           keyset.perform(KeyAction.SCHEDULE_DESTROY, old, false, "unknown");
           assertThat(aggregates(context).findById(1L, Memo.class).body()).isEqualTo("text");
         });
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"public", "tenant"})
+  void createsNoKeysetWhoseRowsNeedKeysOfAnotherStore(String schema) {
+    jdbc.execute("create table memo (id bigint primary key, body varchar(255))");
+    application.run(context -> aggregates(context).insert(new Memo(1L, "text")));
+    jdbc.execute("create schema tenant; create table tenant.memo as select * from memo");
+    jdbc.execute("delete from %s.memo".formatted(schema.equals("public") ? "tenant" : "public"));
+    KeysetStore store = new MemoryKeysetStore(Clock.systemUTC());
+    ApplicationContextRunner moved =
+        application
+            .withPropertyValues(
+                "latchkey.owner=shop", "latchkey.store.type=bean", "latchkey.kms.type=memory")
+            .withBean(KeysetStore.class, () -> store)
+            .withBean(RelationalManagedTypes.class, () -> RelationalManagedTypes.from(Memo.class))
+            .withBean(
+                Tenants.class,
+                () ->
+                    Tenants.perTransaction(
+                        () -> List.of("TENANT"), (name, connection) -> connection.setSchema(name)));
+
+    moved.run(
+        context ->
+            assertThat(context)
+                .getFailure()
+                .hasMessageContainingAll("Keyset customers does not exist", "with other keys"));
+
+    assertThat(store.load(new KeysetId("shop", "customers"))).isEmpty();
+    jdbc.execute("delete from %s.memo".formatted(schema));
+    moved.run(context -> assertThat(context).hasNotFailed());
+    assertThat(store.load(new KeysetId("shop", "customers"))).isPresent();
   }
 
   @Test

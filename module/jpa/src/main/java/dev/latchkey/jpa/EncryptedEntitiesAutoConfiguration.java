@@ -15,8 +15,10 @@ import dev.latchkey.jpa.query.internal.GuardedTranslatorFactory;
 import dev.latchkey.key.rotation.RotationEvent;
 import dev.latchkey.reencryption.ReencryptionRegistry;
 import dev.latchkey.reencryption.ReencryptionSource;
+import dev.latchkey.reencryption.internal.TenantRoutes;
 import dev.latchkey.reencryption.internal.UnfinishedRows;
 import jakarta.persistence.EntityManagerFactory;
+import java.util.List;
 import org.hibernate.cfg.QuerySettings;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -74,8 +76,8 @@ public final class EncryptedEntitiesAutoConfiguration {
 
   /** When the tables exist. */
   @Bean
-  SmartInitializingSingleton latchkeyEncryptedColumns() {
-    return factories::check;
+  SmartInitializingSingleton latchkeyEncryptedColumns(ObjectProvider<TenantRoutes> tenants) {
+    return () -> factories.check(tenants.getIfAvailable(() -> database -> List.of()));
   }
 
   @Bean

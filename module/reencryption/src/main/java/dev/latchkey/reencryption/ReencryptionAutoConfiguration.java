@@ -5,9 +5,11 @@ import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import dev.latchkey.autoconfigure.key.internal.EveryBean;
 import dev.latchkey.follow.internal.Followers;
 import dev.latchkey.key.rotation.internal.RotationService;
+import dev.latchkey.reencryption.internal.TenantRoutes;
 import dev.latchkey.reencryption.internal.UnfinishedRows;
 import dev.latchkey.store.Backend;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -55,6 +57,14 @@ public final class ReencryptionAutoConfiguration {
   ReencryptionRegistry latchkeyReencryptionRegistry(
       ReencryptionJobs jobs, ObjectProvider<Tenants> tenants) {
     return data -> jobs.add(data.withDefaultTenants(tenants::getIfAvailable));
+  }
+
+  @Bean
+  TenantRoutes latchkeyTenantRoutes(ObjectProvider<Tenants> tenants) {
+    return database -> {
+      Tenants declared = tenants.getIfAvailable();
+      return declared == null ? List.of() : declared.ofEachTenant(database);
+    };
   }
 
   @Bean

@@ -90,12 +90,18 @@ public final class Tenants {
     if (names == null) {
       return List.of(Route.toPrimary(dataSource));
     }
-    Collection<String> all = new TreeSet<>(names.get());
+    List<Route> all = ofEachTenant(dataSource);
     if (all.isEmpty()) {
       throw new LatchkeyException(
           "The declared Tenants have no names, so no row can be counted",
           "Return every tenant that has rows, including inactive ones.");
     }
+    return all;
+  }
+
+  /** The same, but empty if there is no tenant. */
+  List<Route> ofEachTenant(DataSource dataSource) {
+    Collection<String> all = names == null ? List.of() : new TreeSet<>(names.get());
     return all.stream().map(name -> route(dataSource, name)).toList();
   }
 

@@ -3,6 +3,7 @@ package dev.latchkey.reencryption;
 import static dev.latchkey.reencryption.Database.MARIADB;
 import static dev.latchkey.reencryption.Database.POSTGRESQL;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.latchkey.test.internal.RotatingKeyset;
@@ -10,9 +11,11 @@ import java.sql.Statement;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Counts and runs finish although the database cancels statements, and others write. */
 final class BusyDatabaseIntegrationTests {
@@ -53,6 +56,39 @@ final class BusyDatabaseIntegrationTests {
     POSTGRESQL.execute("update person set name = 'lk:' || name where id > 0", "vacuum person");
     assertThat(Reencryption.of(texts, column.asMarkedText("lk:")).count(RotatingKeyset.ID, old))
         .isEqualTo(1998);
+  }
+
+  /** Each row of the view takes a millisecond or more, so no statement can read them all. */
+  @Test
+  @Tag("thorough")
+  void countsAndRunsWithinTheStatementTimeoutOfPostgresql() throws Exception {
+    POSTGRESQL.create("(id bigint primary key, name text)");
+    POSTGRESQL.execute(
+        "create or replace function slowly() returns boolean language plpgsql"
+            + " as 'begin perform pg_sleep(0.001); return true; end'",
+        "create view slow as select id, name from person where slowly()");
+    POSTGRESQL
+        .jdbc()
+        .update(
+            "insert into person select n, ? from generate_series(1, 600) n", texts.encrypt("a"));
+    POSTGRESQL.execute("analyze person");
+    texts.keys.rotate();
+    try (HikariDataSource pool = POSTGRESQL.pool()) {
+      pool.setConnectionInitSql("set statement_timeout = '500ms'");
+      Reencryption<Long> names =
+          Reencryption.of(
+                  texts,
+                  JdbcColumn.of(pool, "slow", "id", Long.class, "name")
+                      .asMarkedText("lk:")
+                      .withTenants(Tenants.of(() -> List.of("a"), (tenant, task) -> task.run())))
+              .withBatch(20);
+
+      assertThatThrownBy(() -> new JdbcTemplate(pool).execute("select count(*) from slow"))
+          .hasMessageContaining("statement timeout");
+      assertThat(names.count(RotatingKeyset.ID, old)).isEqualTo(600);
+      assertThat(names.run().reencrypted()).isEqualTo(600);
+      assertThat(names.count(RotatingKeyset.ID, old)).isZero();
+    }
   }
 
   /** The setup reads the table, which fixes the snapshot of the transaction that then writes. */

@@ -1,8 +1,11 @@
 package dev.latchkey.key.live.internal;
 
+import com.google.crypto.tink.Parameters;
+import dev.latchkey.LatchkeyException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The keysets that never existed in the store, and that startup has not created yet. Until then,
@@ -12,16 +15,37 @@ public final class AbsentKeysets {
 
   private final Map<String, Waiting> waiting = new ConcurrentHashMap<>();
 
-  private record Waiting(BooleanSupplier open, Runnable create) {}
+  private volatile @Nullable LatchkeyException refusal;
+
+  private record Waiting(Parameters parameters, BooleanSupplier open, Runnable create) {}
 
   /**
    * Lets the creation of a keyset wait.
    *
+   * @param parameters those of the keys that it will have
    * @param open opens the keyset, or returns false if it still does not exist
    * @param create creates the keyset, or opens it if it exists by then
    */
-  public void add(String name, BooleanSupplier open, Runnable create) {
-    waiting.put(name, new Waiting(open, create));
+  public void add(String name, Parameters parameters, BooleanSupplier open, Runnable create) {
+    waiting.put(name, new Waiting(parameters, open, create));
+  }
+
+  /** The kind of keys that a keyset will have; null if it exists. */
+  public @Nullable Parameters parameters(String name) {
+    Waiting keyset = waiting.get(name);
+    return keyset == null ? null : keyset.parameters;
+  }
+
+  /**
+   * Lets each creation fail. A process that ends before it needs a key, such as the training run of
+   * a build, is not affected.
+   */
+  public void forbid(LatchkeyException reason) {
+    refusal = reason;
+  }
+
+  public boolean isForbidden() {
+    return refusal != null;
   }
 
   public boolean contains(String name) {
@@ -41,6 +65,10 @@ public final class AbsentKeysets {
   public boolean create(String name) {
     Waiting keyset = waiting.get(name);
     if (keyset != null) {
+      LatchkeyException reason = refusal;
+      if (reason != null && !keyset.open.getAsBoolean()) {
+        throw reason;
+      }
       keyset.create.run();
       waiting.remove(name);
     }

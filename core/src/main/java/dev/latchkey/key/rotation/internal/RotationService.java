@@ -1,8 +1,10 @@
 package dev.latchkey.key.rotation.internal;
 
+import com.google.crypto.tink.Parameters;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.internal.Parallel;
+import dev.latchkey.key.internal.TinkKeys;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.KeyReferences;
 import dev.latchkey.key.rotation.KeysetStatus;
@@ -98,7 +100,8 @@ public final class RotationService implements RotationStatus {
     List<KeysetOwner> now = new ArrayList<>(owners());
     for (KeysetOwner each : owners()) {
       if (absent.contains(each) && waits.test(each.name())) {
-        registry.absent().add(each.name(), each::openExisting, each::open);
+        Parameters keys = TinkKeys.parameters(each.definition().template());
+        registry.absent().add(each.name(), keys, each::openExisting, each::open);
         now.remove(each);
       }
     }
@@ -121,7 +124,9 @@ public final class RotationService implements RotationStatus {
                   || failure instanceof StoreUnavailableException) {
                 throw each;
               }
-              failures.add(failure);
+              if (!failures.contains(failure)) {
+                failures.add(failure);
+              }
             });
     if (!failures.isEmpty()) {
       throw together(failures);

@@ -3,6 +3,7 @@ package dev.latchkey.jpa.internal;
 import dev.latchkey.fields.check.internal.KnownColumns;
 import dev.latchkey.fields.internal.WriteChecks;
 import dev.latchkey.reencryption.Reencryption;
+import dev.latchkey.reencryption.internal.TenantRoutes;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.ToLongBiFunction;
@@ -51,8 +52,9 @@ public final class EncryptedFactories {
   }
 
   /** Compares all factories with their databases, once their tables exist. */
-  public void check() {
+  public void check(TenantRoutes tenants) {
     awaitBeans.run();
+    factories.forEach(each -> each.checkAbsentKeysets(tenants));
     factories.forEach(EncryptedFactory::checkDefinitions);
     factories.forEach(EncryptedFactory::checkRows);
   }

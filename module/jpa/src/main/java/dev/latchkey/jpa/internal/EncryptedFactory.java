@@ -6,6 +6,7 @@ import dev.latchkey.fields.check.internal.WatchedColumn;
 import dev.latchkey.fields.table.internal.ForeignRows;
 import dev.latchkey.fields.table.internal.TableColumn;
 import dev.latchkey.jpa.index.internal.IndexChecks;
+import dev.latchkey.reencryption.internal.TenantRoutes;
 import java.util.List;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.tool.schema.Action;
@@ -48,6 +49,10 @@ record EncryptedFactory(
     if (action != Action.CREATE && action != Action.CREATE_DROP) {
       ForeignRows.refuse(readable, FactoryDataSource.of(factory));
     }
+  }
+
+  void checkAbsentKeysets(TenantRoutes tenants) {
+    ForeignRows.refuse(readable, FactoryDataSource.of(factory), tenants);
   }
 
   void checkRows() {

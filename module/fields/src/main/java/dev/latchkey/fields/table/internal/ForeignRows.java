@@ -1,18 +1,18 @@
 package dev.latchkey.fields.table.internal;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.fields.value.internal.ColumnKeys;
-import dev.latchkey.fields.value.internal.StoredForm;
-import dev.latchkey.key.internal.KeyIds;
+import dev.latchkey.key.live.internal.AbsentKeysets;
 import dev.latchkey.key.live.internal.KeysetRegistry;
-import java.sql.Connection;
-import java.sql.ResultSet;
+import dev.latchkey.reencryption.internal.DataSources;
+import dev.latchkey.reencryption.internal.Route;
+import dev.latchkey.reencryption.internal.TenantRoutes;
+import java.sql.SQLDataException;
 import java.sql.SQLException;
-import java.util.HashSet;
+import java.sql.SQLSyntaxErrorException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,94 +25,142 @@ public final class ForeignRows {
 
   private static final Logger logger = LoggerFactory.getLogger(ForeignRows.class);
 
-  private static final int SAMPLED = 200;
+  /**
+   * How SQL states begin if a table, column, schema or privilege is missing, if the column has
+   * another type, or if a row-level policy needs a tenant. SQL Server has states of its own.
+   */
+  private static final List<String> NO_ROWS_TO_SHOW =
+      List.of("42", "3D", "3F", "55000", "22", "P0", "S000");
+
+  /** The code of SQLite for the same, which has no SQL states. */
+  private static final int SQLITE_ERROR = 1;
 
   private ForeignRows() {}
 
   /**
-   * Samples the columns whose keysets do not exist yet.
+   * Samples the columns whose keysets do not exist yet. If the database fails, no keyset can be
+   * created afterwards.
    *
-   * @throws LatchkeyException if a row names a key that no existing keyset of its column has
+   * @throws LatchkeyException if a row names a key that no existing keyset has
    */
   public static void refuse(List<TableColumn> columns, DataSource database) {
-    for (TableColumn column : columns) {
-      List<ColumnKeys> keys = column.declared().keysets();
-      KeysetRegistry registry = keys.get(0).registry();
-      List<String> names = keys.stream().map(ColumnKeys::keyset).toList();
-      refuse(new Stored(column, column.name(), names), registry, database);
-      TableColumn.Index index = column.index();
-      if (index != null) {
-        refuse(
-            new Stored(column, index.name(), List.of(index.index().keyset())), registry, database);
-      }
-    }
+    waiting(columns).forEach(column -> refuse(column, Route.to(database)));
   }
 
-  /** The column of the values or of the index, with the keysets that may have its keys. */
-  private record Stored(TableColumn column, String name, List<String> keysets) {
-
-    boolean isIndex() {
-      return !name.equals(column.name());
-    }
-
-    boolean isText() {
-      return !isIndex() && column.form() == StoredForm.TEXT;
-    }
-
-    long keyOf(ResultSet row) throws SQLException {
-      byte[] stored = isText() ? row.getString(1).getBytes(UTF_8) : row.getBytes(1);
-      return isIndex() ? KeyIds.ofPrefix(stored) : column.form().keyId(stored);
-    }
-  }
-
-  private static void refuse(Stored stored, KeysetRegistry registry, DataSource database) {
-    if (stored.keysets.stream().noneMatch(registry.absent()::contains)) {
+  /** The same for the rows of each declared tenant. */
+  public static void refuse(List<TableColumn> columns, DataSource database, TenantRoutes tenants) {
+    List<KeyedColumn> waiting = waiting(columns);
+    if (waiting.isEmpty()) {
       return;
     }
-    Set<Long> unknown = sampledKeys(stored, database);
+    List<Route> routes;
+    try {
+      routes = tenants.in(database);
+    } catch (RuntimeException ex) {
+      failed(waiting.get(0), "the declared Tenants", ex);
+      return;
+    }
+    routes.forEach(route -> waiting.forEach(column -> refuse(column, route)));
+  }
+
+  private static List<KeyedColumn> waiting(List<TableColumn> columns) {
+    return columns.stream().flatMap(KeyedColumn::of).filter(ForeignRows::waits).toList();
+  }
+
+  private static boolean waits(KeyedColumn column) {
+    AbsentKeysets absent = column.registry().absent();
+    return !absent.isForbidden() && column.keysets().stream().anyMatch(absent::contains);
+  }
+
+  private static void refuse(KeyedColumn column, Route route) {
+    if (!waits(column)) {
+      return;
+    }
+    String rows =
+        "rows of " + column + (route.tenant() == null ? "" : " of tenant " + route.tenant());
+    Set<Long> unknown;
+    try {
+      unknown = column.sampledKeys(route);
+    } catch (SQLException | RuntimeException ex) {
+      if (!needsTenant(route, ex)) {
+        failed(column, "the " + rows, ex);
+      }
+      return;
+    }
     if (unknown.isEmpty()) {
       return;
     }
     // an instance that started at the same time may have written these rows
-    List<String> absent = stored.keysets.stream().filter(registry.absent()::isStillAbsent).toList();
-    for (String keyset : stored.keysets) {
-      if (!absent.contains(keyset)) {
+    KeysetRegistry registry = column.registry();
+    List<String> absent =
+        column.keysets().stream().filter(registry.absent()::isStillAbsent).toList();
+    for (String keyset : registry.names()) { // if any keyset has the key, the store is right
+      if (!registry.absent().contains(keyset)) {
         unknown.removeIf(key -> registry.snapshot(keyset).metadata().find(key).isPresent());
       }
     }
     if (!absent.isEmpty() && !unknown.isEmpty()) {
-      throw refusal(absent.get(0), stored);
+      throw refusal(absent.get(0), rows, column.isIndex());
     }
   }
 
-  /** A table that does not exist yet has no rows. Other failures are reported by the next check. */
-  private static Set<Long> sampledKeys(Stored stored, DataSource database) {
-    String query =
-        "select %1$s from %2$s where %1$s %3$s"
-            .formatted(
-                stored.name,
-                stored.column.table(),
-                stored.isText() ? "like '" + StoredForm.MARKER + "%'" : "is not null");
-    Set<Long> keys = new HashSet<>();
-    try (Connection connection = database.getConnection()) {
-      try {
-        RowSample.read(query, SAMPLED, connection, row -> keys.add(stored.keyOf(row)));
-      } finally {
-        if (!connection.getAutoCommit()) {
-          connection.rollback();
-        }
-      }
-    } catch (SQLException | RuntimeException ex) { // a routing data source may lack a default
-      logger.debug("The rows of {} are not sampled: {}", stored.column, ex.getClass().getName());
-    }
-    keys.remove(KeyIds.NONE);
-    return keys;
+  /** Without a tenant, a data source may refuse connections before it asks a database. */
+  private static boolean needsTenant(Route route, Exception failure) {
+    return route.tenant() == null
+        && (errors(failure).findAny().isEmpty()
+            || (errors(failure).allMatch(each -> each.getSQLState() == null)
+                && DataSources.router(route.dataSource()) != null));
   }
 
-  private static LatchkeyException refusal(String keyset, Stored stored) {
+  /** After an outage or a timeout, the rows are unknown, which is not the same as absent. */
+  private static void failed(KeyedColumn column, String what, Exception failure) {
+    String cause =
+        errors(failure)
+            .filter(each -> each.getSQLState() != null)
+            .map(each -> "SQL state " + each.getSQLState())
+            .findFirst()
+            .orElse(failure.getClass().getName());
+    if (errors(failure).anyMatch(ForeignRows::hasNoRowsToShow)) {
+      logger.debug("Startup does not sample {}: {}", what, cause); // the next check warns
+      return;
+    }
+    AbsentKeysets absent = column.registry().absent();
+    column.keysets().stream()
+        .filter(absent::contains)
+        .findFirst()
+        .ifPresent(keyset -> absent.forbid(unchecked(keyset, what, cause)));
+  }
+
+  private static Stream<SQLException> errors(Throwable failure) {
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+        .filter(SQLException.class::isInstance)
+        .map(SQLException.class::cast);
+  }
+
+  private static boolean hasNoRowsToShow(SQLException error) {
+    String state = error.getSQLState();
+    return error instanceof SQLSyntaxErrorException
+        || error instanceof SQLDataException
+        || (state == null
+            ? error.getErrorCode() == SQLITE_ERROR
+            : NO_ROWS_TO_SHOW.stream().anyMatch(state::startsWith));
+  }
+
+  private static LatchkeyException unchecked(String keyset, String what, String cause) {
     return new LatchkeyException(
-        "Keyset %s does not exist in this store, but rows of %s.%s were written with other keys"
-            .formatted(keyset, stored.column.table(), stored.name),
+        "Keyset %s does not exist in this store, and %s cannot be read (%s)"
+            .formatted(keyset, what, cause),
+        """
+        The keyset was not created, because rows may need keys of another store. Remove the cause, \
+        such as an outage or a lock, and restart. If no row is encrypted yet, you can skip the check:
+            latchkey.keysets.%s.create=despite-rows"""
+            .formatted(keyset));
+  }
+
+  private static LatchkeyException refusal(String keyset, String rows, boolean isIndex) {
+    return new LatchkeyException(
+        "Keyset %s does not exist in this store, but %s were written with other keys"
+            .formatted(keyset, rows),
         """
         The keyset was not created. If its keys are in another store, import them, for example \
         from the embedded store:
@@ -120,6 +168,6 @@ public final class ForeignRows {
         If the store is the right one, check spring.application.name, latchkey.owner and the name \
         of the keyset. If these rows need not be %2$s, as in a copy of production, create new keys:
             latchkey.keysets.%1$s.create=despite-rows"""
-            .formatted(keyset, stored.isIndex() ? "found until they are re-encrypted" : "read"));
+            .formatted(keyset, isIndex ? "found until they are re-encrypted" : "read"));
   }
 }

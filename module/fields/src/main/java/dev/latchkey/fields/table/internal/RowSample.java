@@ -117,6 +117,7 @@ public final class RowSample {
     read(
         sql,
         rows,
+        TIMEOUT_SECONDS,
         connection,
         row -> {
           if (index != null) {
@@ -131,13 +132,13 @@ public final class RowSample {
     void visit(ResultSet row) throws SQLException;
   }
 
-  /** Reads the first rows of a query, for a short time at most. */
-  static void read(String sql, int rows, Connection connection, Visitor visitor)
+  /** Reads the first rows of a query, for so many seconds at most. */
+  static void read(String sql, int rows, int seconds, Connection connection, Visitor visitor)
       throws SQLException {
     try (Statement query = connection.createStatement()) {
       int timeout = query.getQueryTimeout();
       query.setMaxRows(rows);
-      query.setQueryTimeout(TIMEOUT_SECONDS);
+      query.setQueryTimeout(seconds);
       try (ResultSet row = query.executeQuery(sql)) {
         while (row.next()) {
           visitor.visit(row);

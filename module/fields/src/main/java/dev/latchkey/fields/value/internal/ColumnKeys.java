@@ -1,6 +1,7 @@
 package dev.latchkey.fields.value.internal;
 
 import com.google.crypto.tink.Aead;
+import com.google.crypto.tink.Parameters;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.internal.TinkKeys;
 import dev.latchkey.key.live.Reencryptor;
@@ -77,15 +78,20 @@ public final class ColumnKeys {
     keysets.storedDataFailed(keyset(), ciphertext);
   }
 
-  /** How many bytes the active key adds to a plaintext. */
+  /** How many bytes the active key adds to a plaintext. Asking does not create the keyset. */
   int overhead() {
-    return overheads.computeIfAbsent(ids.primaryKeyId(), id -> measureOverhead());
+    Parameters planned = keysets.absent().parameters(keyset());
+    return planned != null
+        ? measureOverhead(planned)
+        : overheads.computeIfAbsent(
+            ids.primaryKeyId(),
+            id -> measureOverhead(keysets.snapshot(keyset()).activeParameters()));
   }
 
   /** With a throwaway key of the same kind, so that it does not count as a use. */
-  private int measureOverhead() {
+  private static int measureOverhead(Parameters parameters) {
     try {
-      return TinkKeys.overhead(keysets.snapshot(keyset()).activeParameters());
+      return TinkKeys.overhead(parameters);
     } catch (GeneralSecurityException ex) {
       return StoredForm.MOST_OVERHEAD;
     }

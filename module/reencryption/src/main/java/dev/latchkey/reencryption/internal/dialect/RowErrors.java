@@ -35,10 +35,13 @@ public final class RowErrors {
 
   /** Whether the database has canceled a statement because of its duration. */
   public static boolean isTimeout(RuntimeException failure) {
-    return failure.getCause() instanceof SQLException error
-        && (error instanceof SQLTimeoutException
-            || List.of("57014", "70100", "HY008").contains(String.valueOf(error.getSQLState()))
-            || error.getErrorCode() == MYSQL_TIMEOUT);
+    return failure.getCause() instanceof SQLException error && isTimeout(error);
+  }
+
+  public static boolean isTimeout(SQLException error) {
+    return error instanceof SQLTimeoutException
+        || List.of("57014", "70100", "HY008").contains(String.valueOf(error.getSQLState()))
+        || error.getErrorCode() == MYSQL_TIMEOUT;
   }
 
   /** A {@link Refusal} if the error is about a row, a {@link Conflict}, or the error itself. */
