@@ -98,7 +98,7 @@ final class Parameters {
     }
   }
 
-  /** Lets a cached plan apply the plain types again, where no column gives a use its own. */
+  /** Lets a cached plan apply the plain types again, to each use without the type of a column. */
   void keepPlainIn(Map<SqmParameter<?>, MappingModelExpressible<?>> resolutions) {
     plain.forEach(
         (parameter, type) -> {
