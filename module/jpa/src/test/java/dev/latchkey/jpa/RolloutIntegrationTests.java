@@ -92,7 +92,7 @@ class RolloutIntegrationTests {
       assertThat(twin.apply("start " + PLAIN)).isEqualTo(DONE);
       traffic.deploy(there, PLAIN);
 
-      schema.execute(
+      traffic.migrate(schema,
           migrations.widen,
           migrations.addIndex,
           "create index shop_user_email_index on shop_user (email_index)");
@@ -102,7 +102,7 @@ class RolloutIntegrationTests {
       assertDone(here.application().reencrypt("customers"));
       assertThat(count(schema, "email like 'lk:%'")).isZero();
       assertThat(count(schema, "(email is null) <> (email_index is null)")).isZero();
-      schema.execute("create unique index shop_user_email_index_key on shop_user (email_index)");
+      traffic.migrate(schema, "create unique index shop_user_email_index_key on shop_user (email_index)");
 
       traffic.replace(here, there, "accept");
       traffic.replace(there, here, "accept");
@@ -117,7 +117,7 @@ class RolloutIntegrationTests {
       assertThat(count(schema, "email like 'lk:%'")).isPositive();
       assertDone(here.application().complete("customers", KeyAction.DECRYPT, true));
       assertThat(count(schema, "email like 'lk:%'")).isZero();
-      schema.execute(migrations.dropUnique);
+      traffic.migrate(schema, migrations.dropUnique);
       traffic.replace(here, there, PLAIN);
 
       traffic.finish();

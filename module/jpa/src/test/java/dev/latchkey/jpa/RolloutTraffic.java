@@ -4,6 +4,7 @@ import static dev.latchkey.jpa.RolloutInstance.DONE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.latchkey.jpa.Database.Schema;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +16,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.UnaryOperator;
 
 /**
- * Sends requests to the instances that are running, also during migrations and runs, and compares
+ * Sends requests to the instances that are running, also during runs, and compares
  * each response with that of a plain twin.
  */
 final class RolloutTraffic implements AutoCloseable {
@@ -74,6 +75,16 @@ final class RolloutTraffic implements AutoCloseable {
     }
   }
 
+  /** Between two requests: on MySQL, any change of a table can abort an open transaction. */
+  void migrate(Schema schema, String... statements) {
+    lock.lock();
+    try {
+      schema.execute(statements);
+    } finally {
+      lock.unlock();
+    }
+  }
+
   private void awaitRequests() {
     int goal = served.get() + REQUESTS;
     await()
@@ -126,12 +137,13 @@ final class RolloutTraffic implements AutoCloseable {
   void finish() {
     awaitRequests();
     close();
+    sending.join();
     assertThat(duplicates).as("duplicates that were tried").isGreaterThan(served.get() / 20);
   }
 
   @Override
   public void close() {
     isOver = true;
-    sending.join();
+    sending.exceptionally(failure -> null).join();
   }
 }

@@ -8,8 +8,15 @@ import org.jspecify.annotations.Nullable;
  * @param shape the column, if the database may cut a value off
  * @param rollsBack whether the table has transactions
  * @param trigger one that may change the value beyond a rollback
+ * @param locksGaps whether a unique index locks the gaps between its entries. A batch would then
+ *     deadlock with an application that writes a duplicate, and the application would lose
  */
-public record Storage(@Nullable ColumnShape shape, boolean rollsBack, @Nullable Trigger trigger) {
+public record Storage(@Nullable ColumnShape shape, boolean rollsBack, @Nullable Trigger trigger, boolean locksGaps) {
+
+  /** Whether several rows may be written in one transaction. */
+  public boolean allowsBatches() {
+    return rollsBack && !locksGaps;
+  }
 
   /** Why a value of this length must not be written; null if it may. */
   public @Nullable String refusal(int needed) {

@@ -90,6 +90,11 @@ public interface Syntax {
     return true;
   }
 
+  /** Whether the check for a duplicate locks the gaps between the entries of a unique index. */
+  default boolean locksGaps() {
+    return false;
+  }
+
   /** Whether the database may cut a value off instead of refusing it. */
   default boolean truncates() {
     return false;

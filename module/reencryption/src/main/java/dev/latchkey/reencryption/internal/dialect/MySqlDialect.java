@@ -106,6 +106,11 @@ final class MySqlDialect extends Dialect {
   }
 
   @Override
+  public boolean locksGaps() {
+    return true;
+  }
+
+  @Override
   public boolean truncates() {
     return true;
   }

@@ -48,7 +48,7 @@ public final class ColumnWriter<I> {
         failed.accept(change.row().id(), refusal);
       }
     }
-    return storage.rollsBack() ? write(writes, failed) : writeEach(writes, failed);
+    return storage.allowsBatches() ? write(writes, failed) : writeEach(writes, failed);
   }
 
   private static int length(Object value) {
