@@ -23,8 +23,10 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * The properties under {@code latchkey.} in the configuration metadata of the modules on the class
  * path. A name is the list of its elements, with {@code *} for that of a keyset or secret.
+ *
+ * @param maps those that are maps
  */
-record KnownProperties(List<List<String>> all) {
+record KnownProperties(List<List<String>> all, List<List<String>> maps) {
 
   static final String ANY = "*";
 
@@ -38,31 +40,54 @@ record KnownProperties(List<List<String>> all) {
 
   static KnownProperties in(ClassLoader classLoader) {
     try {
-      return new KnownProperties(
+      List<JsonNode> properties =
           Collections.list(classLoader.getResources(METADATA)).stream()
               .filter(url -> OURS.matcher(url.toString()).matches())
               .flatMap(KnownProperties::read)
-              .filter(name -> name.startsWith("latchkey."))
-              .flatMap(name -> Stream.of(name, name.replaceFirst(OF_STORE, "$0keysets.*.import.")))
-              .distinct()
-              .map(name -> List.of(name.split("\\.")))
-              .toList());
+              .toList();
+      return new KnownProperties(
+          names(properties.stream()),
+          names(
+              properties.stream()
+                  .filter(each -> each.path("type").asString("").startsWith("java.util.Map<"))));
     } catch (IOException ex) {
       throw new UncheckedIOException(ex);
     }
   }
 
-  private static Stream<String> read(URL url) {
+  private static List<List<String>> names(Stream<JsonNode> properties) {
+    return properties
+        .map(each -> each.path("name").asString(""))
+        .filter(name -> name.startsWith("latchkey."))
+        .flatMap(name -> Stream.of(name, name.replaceFirst(OF_STORE, "$0keysets.*.import.")))
+        .distinct()
+        .map(name -> List.of(name.split("\\.")))
+        .toList();
+  }
+
+  private static Stream<JsonNode> read(URL url) {
     try (InputStream stream = url.openStream()) {
-      JsonNode properties = JsonMapper.shared().readTree(stream).path("properties");
-      return properties.valueStream().map(each -> each.path("name").asString(""));
+      return JsonMapper.shared().readTree(stream).path("properties").valueStream();
     } catch (IOException ex) {
       throw new UncheckedIOException(ex);
     }
   }
 
   boolean contains(List<String> name) {
-    return all.stream().anyMatch(each -> each.size() == name.size() && starts(each, name));
+    return all.stream().anyMatch(each -> each.size() == name.size() && starts(each, name))
+        || isEntry(name);
+  }
+
+  /**
+   * Whether a name is the key of a value in a map. The module that reads the map checks its keys.
+   */
+  boolean isEntry(List<String> name) {
+    return maps.stream()
+        .anyMatch(
+            map ->
+                map.size() < name.size()
+                    && starts(map, name.subList(0, map.size()))
+                    && below(map).isEmpty());
   }
 
   /** Returns the properties in a group; none if the name is not a group. */

@@ -170,6 +170,9 @@ public final class UnknownProperties implements BeanDefinitionRegistryPostProces
   private void refuseIfMistyped(String variable) {
     String name = variable.toUpperCase(Locale.ROOT).replaceFirst("(_\\d+)+_?$", "");
     List<String> words = List.of(name.split("_"));
+    if (known.obtain().isEntry(words)) {
+      return;
+    }
     List<String> alike = new ArrayList<>();
     List<String> same = new ArrayList<>();
     for (List<String> each : known.obtain().all()) {

@@ -2,10 +2,12 @@ package dev.latchkey.fields;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import dev.latchkey.autoconfigure.LookupAutoConfiguration;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import dev.latchkey.fields.annotation.Plaintext;
 import dev.latchkey.test.internal.RotatingKeyset;
@@ -27,8 +29,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
@@ -150,6 +156,34 @@ class WritingPlaintextTests {
             context ->
                 assertThat(context.getBean(Columns.class).name().toText("Ann")).isEqualTo("Ann"));
   }
+
+  /** With the check of all properties against the configuration metadata. */
+  @Test
+  void startsAnApplicationWhosePropertyNamesAColumn() {
+    for (String column : List.of(".shop_customer.first_name", "[shop_customer.first_name]")) {
+      try (ConfigurableApplicationContext context =
+          start("--latchkey.fields.plaintext" + column + "=write")) {
+        assertThat(context.getBean(Columns.class).name().toText("Ann")).isEqualTo("Ann");
+      }
+    }
+    assertThatException()
+        .isThrownBy(() -> start("--latchkey.fields.plaintxt.shop_customer.first_name=write"))
+        .withMessageContaining("There is no property latchkey.fields.plaintxt");
+  }
+
+  private static ConfigurableApplicationContext start(String argument) {
+    return new SpringApplicationBuilder(Shop.class, Latchkey.class)
+        .web(WebApplicationType.NONE)
+        .properties("latchkey.store.type=memory", "latchkey.keysets.customers.template=AES256_GCM")
+        .run(argument);
+  }
+
+  @ImportAutoConfiguration({
+    LookupAutoConfiguration.class,
+    KeysetAutoConfiguration.class,
+    FieldCipherAutoConfiguration.class
+  })
+  static class Latchkey {}
 
   @Test
   void failsStartupWhenThePropertyHasATypo() {

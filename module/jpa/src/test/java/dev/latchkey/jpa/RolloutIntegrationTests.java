@@ -92,7 +92,8 @@ class RolloutIntegrationTests {
       assertThat(twin.apply("start " + PLAIN)).isEqualTo(DONE);
       traffic.deploy(there, PLAIN);
 
-      traffic.migrate(schema,
+      traffic.migrate(
+          schema,
           migrations.widen,
           migrations.addIndex,
           "create index shop_user_email_index on shop_user (email_index)");
@@ -102,7 +103,8 @@ class RolloutIntegrationTests {
       assertDone(here.application().reencrypt("customers"));
       assertThat(count(schema, "email like 'lk:%'")).isZero();
       assertThat(count(schema, "(email is null) <> (email_index is null)")).isZero();
-      traffic.migrate(schema, "create unique index shop_user_email_index_key on shop_user (email_index)");
+      traffic.migrate(
+          schema, "create unique index shop_user_email_index_key on shop_user (email_index)");
 
       traffic.replace(here, there, "accept");
       traffic.replace(there, here, "accept");

@@ -16,8 +16,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.UnaryOperator;
 
 /**
- * Sends requests to the instances that are running, also during runs, and compares
- * each response with that of a plain twin.
+ * Sends requests to the instances that are running, also during runs, and compares each response
+ * with that of a plain twin.
  */
 final class RolloutTraffic implements AutoCloseable {
 

@@ -287,7 +287,8 @@ public final class KeysetData implements DataReencryption.Keyset {
     for (String name : writtenAsPlaintext()) {
       texts.add(
           ("the %s are written as plaintext. When all instances run with Plaintext.WRITE, continue"
-                  + " with Plaintext.ACCEPT, or send \"decrypt\" to stop encrypting them.")
+                  + " with Plaintext.ACCEPT, or send \"decrypt\" to stop encrypting them. If the"
+                  + " column is unique, first send \"reencrypt\" and make its index unique.")
               .formatted(name));
     }
     for (KeyMetadata key : metadata().keys()) {

@@ -239,15 +239,18 @@ public final class CatalogEntry {
 
   public Storage storage() throws SQLException {
     if (!dialect.truncates()) {
-      return new Storage(null, true, null, false); // reading a value back before the commit is enough
+      return new Storage(
+          null, true, null, false); // reading a value back before the commit is enough
     }
     if (stored == null || dialect.rollsBack(stored.table())) {
-      return new Storage(shape(), stored != null, null, stored != null && dialect.locksGaps() && isUnique());
+      return new Storage(
+          shape(), stored != null, null, stored != null && dialect.locksGaps() && isUnique());
     }
     return new Storage(
         shape(),
         false,
-        triggers().keySet().stream().filter(Trigger::precedesUpdates).findFirst().orElse(null), false);
+        triggers().keySet().stream().filter(Trigger::precedesUpdates).findFirst().orElse(null),
+        false);
   }
 
   public Syntax syntax() {

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param locksGaps whether a unique index locks the gaps between its entries. A batch would then
  *     deadlock with an application that writes a duplicate, and the application would lose
  */
-public record Storage(@Nullable ColumnShape shape, boolean rollsBack, @Nullable Trigger trigger, boolean locksGaps) {
+public record Storage(
+    @Nullable ColumnShape shape, boolean rollsBack, @Nullable Trigger trigger, boolean locksGaps) {
 
   /** Whether several rows may be written in one transaction. */
   public boolean allowsBatches() {
