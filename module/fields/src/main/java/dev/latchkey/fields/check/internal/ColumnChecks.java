@@ -10,6 +10,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,7 +68,7 @@ public final class ColumnChecks {
     }
     Connection obtained;
     try {
-      obtained = database.getConnection();
+      obtained = Objects.requireNonNull(database.getConnection()); // a mock has none
     } catch (SQLException | RuntimeException ex) { // a routing data source may lack a default
       logger.warn("Encrypted columns {} are not checked: no connection ({})", columns, cause(ex));
       return;
