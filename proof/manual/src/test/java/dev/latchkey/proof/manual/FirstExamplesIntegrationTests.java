@@ -164,6 +164,7 @@ class FirstExamplesIntegrationTests {
               "spring.application.name=billing\nlatchkey.keysets.invoices.template=ED25519",
               directory,
               defaults);
+      case "take-over-a-token-key" -> defaults.put("app.jwt.secret", "c2VjcmV0".repeat(11));
       case "use-an-hsm" -> {
         Servers.write(files, "hsm-pin", SoftHsm.PIN);
         return example.replaceAll("/usr/lib/\\S+", SoftHsm.shared().library().toString());
