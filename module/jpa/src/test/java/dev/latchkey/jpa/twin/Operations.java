@@ -15,6 +15,7 @@ import jakarta.persistence.LockModeType;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.hibernate.Hibernate;
 import org.hibernate.Session;
 import org.hibernate.query.SelectionQuery;
 
@@ -288,11 +289,17 @@ final class Operations {
         session -> {
           Object updated = reads ? session.get(side.type, id()) : detached;
           change(updated);
-          if (upserts) {
+          if (upserts && isLoaded(updated)) {
             session.upsert(updated);
           } else {
             session.update(updated);
           }
         });
+  }
+
+  /** Hibernate cannot upsert a lazy attribute that is not loaded, also without encryption. */
+  private boolean isLoaded(Object entity) {
+    return side.factory.getMetamodel().entity(side.type).getAttributes().stream()
+        .allMatch(each -> Hibernate.isPropertyInitialized(entity, each.getName()));
   }
 }
