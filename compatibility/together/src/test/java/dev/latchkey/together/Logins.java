@@ -94,7 +94,8 @@ final class Logins implements AutoCloseable {
     byte[] review =
         """
         {"kind": "TokenReview", "apiVersion": "authentication.k8s.io/v1",
-         "status": {"authenticated": true, "user": {"username": "%s", "uid": "u-1"}}}
+         "status": {"authenticated": true, "audiences": ["vault"],
+                    "user": {"username": "%s", "uid": "u-1"}}}
         """
             .formatted(ACCOUNT)
             .getBytes(UTF_8);
@@ -104,6 +105,7 @@ final class Logins implements AutoCloseable {
         "/",
         exchange -> {
           try (exchange) {
+            exchange.getResponseHeaders().set("Content-Type", "application/json");
             exchange.sendResponseHeaders(201, review.length);
             exchange.getResponseBody().write(review);
           }
@@ -209,6 +211,8 @@ final class Logins implements AutoCloseable {
             "http://127.0.0.1:" + kubernetes.getAddress().getPort(),
             "disable_local_ca_jwt",
             true,
+            "token_reviewer_jwt",
+            Files.readString(serviceAccountToken()),
             "kubernetes_ca_cert",
             Files.readString(directory.resolve("issuing_ca"))));
     server.post(
@@ -246,7 +250,7 @@ final class Logins implements AutoCloseable {
             new Payload(
                 Map.of(
                     "sub", ACCOUNT,
-                    "aud", "vault",
+                    "aud", List.of("vault"),
                     "nbf", expiry - 900,
                     "exp", expiry,
                     "kubernetes.io", account)));
