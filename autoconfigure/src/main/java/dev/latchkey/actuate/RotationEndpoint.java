@@ -167,7 +167,7 @@ public class RotationEndpoint implements EnvironmentAware {
 
   /** The steps that destroy a key, or empty if the application does not own such a keyset. */
   Optional<String> destruction(String name) {
-    String url = EndpointAddress.of(environment);
+    String url = EndpointAddress.of(environment).replaceFirst("/destruction/[^/]+$", "");
     return rotation.find(name).orElse(null) instanceof KeysetOwner owner
         ? Optional.of(
             DestructionProcedure.of(

@@ -236,6 +236,20 @@ class RotationEndpointWebTests {
   }
 
   @Test
+  void addressesTheKeysetInTheStepsOfADestruction() throws Exception {
+    start();
+    HttpRequest request =
+        HttpRequest.newBuilder(uri("/actuator/rotation/destruction/orders")).build();
+
+    String steps =
+        HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString()).body();
+
+    assertThat(steps.lines().filter(line -> line.contains("curl ")))
+        .isNotEmpty()
+        .allMatch(line -> line.endsWith(" " + uri("/actuator/rotation/orders")));
+  }
+
+  @Test
   void offersACommandThatCanBePasted() throws Exception {
     start(UNRESTRICTED, "spring.application.name=shop");
     URI endpoint = uri("/actuator/rotation");
