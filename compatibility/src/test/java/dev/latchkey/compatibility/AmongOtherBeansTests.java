@@ -7,6 +7,7 @@ import dev.latchkey.actuate.RotationEndpoint;
 import dev.latchkey.test.internal.MountedVolume;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.annotation.PostConstruct;
+import jakarta.annotation.PreDestroy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,6 +17,8 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
@@ -163,6 +166,47 @@ final class AmongOtherBeansTests {
 
       assertThat(properties.getKeys()).containsEntry("carol", "c-1");
       assertThat(text(context, "motto")).isEqualTo("new");
+    }
+  }
+
+  @Test
+  void advisesNoRestartForABeanThatIsBeingRefreshed() throws Exception {
+    try (ConfigurableApplicationContext context = run(Scoped.class)) {
+      FutureTask<List<String>> request = new FutureTask<>(() -> attention(context));
+      Thread caller = new Thread(request);
+
+      duringRefresh(
+          context,
+          () -> {
+            caller.start();
+            awaitThat(() -> request.isDone() || caller.getState() == Thread.State.TIMED_WAITING);
+          });
+
+      assertThat(request.get()).isEmpty();
+    }
+  }
+
+  @Test
+  void namesTheHoldersOfTheOldValueWhileARefreshHangs() {
+    try (ConfigurableApplicationContext context = run(Scoped.class)) {
+      duringRefresh(
+          context,
+          () -> assertThat(attention(context).toString()).contains("the old value: partners."));
+
+      awaitThat(() -> attention(context).isEmpty());
+    }
+  }
+
+  /** Runs a task while a change has reached the environment, but not yet the bean. */
+  private void duringRefresh(ConfigurableApplicationContext context, Runnable task) {
+    Semaphore binding = context.getBean(Partners.class).binding;
+    binding.acquireUninterruptibly();
+    try {
+      partners.write(Map.of("keys.alice", "a-2"));
+      awaitThat(binding::hasQueuedThreads);
+      task.run();
+    } finally {
+      binding.release();
     }
   }
 
@@ -324,6 +368,13 @@ final class AmongOtherBeansTests {
     private final List<String> hosts = new ArrayList<>();
     private String note = "default";
     private Map<String, String> tokens = Map.of();
+    private final Semaphore binding = new Semaphore(1);
+
+    @PreDestroy
+    void beforeBindingAgain() {
+      binding.acquireUninterruptibly();
+      binding.release();
+    }
 
     public Map<String, String> getTokens() {
       return tokens;

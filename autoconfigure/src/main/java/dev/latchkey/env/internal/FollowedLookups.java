@@ -14,6 +14,7 @@ import dev.latchkey.secret.SecretValue;
 import dev.latchkey.secret.following.internal.FollowedPath;
 import dev.latchkey.secret.following.internal.Holder;
 import dev.latchkey.secret.following.internal.Polling;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -53,6 +54,7 @@ public final class FollowedLookups {
   private static final Logger logger = LoggerFactory.getLogger(FollowedLookups.class);
 
   private static final int MAX_DOUBLINGS = 6;
+  private static final Duration WAIT_FOR_REFRESH = Duration.ofSeconds(2);
 
   private final ConfigurableApplicationContext context;
   private final StartupReader reader;
@@ -312,8 +314,31 @@ public final class FollowedLookups {
         .toList();
   }
 
-  /** What requires the attention of a person, each with its fix. */
+  /**
+   * What requires the attention of a person, each with its fix. Waits for a refresh in progress,
+   * because its beans need no restart. If the refresh hangs, they are reported as outdated.
+   */
   public List<String> problems() {
+    boolean isLocked = lockBetweenRefreshes();
+    try {
+      return currentProblems();
+    } finally {
+      if (isLocked) {
+        refreshing.unlock();
+      }
+    }
+  }
+
+  private boolean lockBetweenRefreshes() {
+    try {
+      return refreshing.tryLock(WAIT_FOR_REFRESH.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (InterruptedException ex) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
+  private List<String> currentProblems() {
     List<String> problems = new ArrayList<>();
     for (SecretReference path : paths.keySet()) {
       problem(path)
