@@ -66,6 +66,23 @@ class SecretCommandIntegrationTests {
   }
 
   @Test
+  void advisesAnotherTokenOnlyIfVaultRefusesThisOne() throws IOException {
+    Run invalid = run("secret", "get", "--store", "vault", path("permission denied"));
+    Run noMount = run("secret", "get", "--store", "vault", "no-such-mount/db");
+    Files.writeString(
+        project.resolve("application.properties"),
+        "latchkey.vault.token=expired",
+        StandardOpenOption.APPEND);
+    Run expired = run("secret", "get", "--store", "vault", path("db"));
+
+    assertThat(invalid.err())
+        .contains("Invalid path", "percent-encode")
+        .doesNotContain("VAULT_TOKEN");
+    assertThat(noMount.err()).contains("VAULT_TOKEN", "Also check the mount");
+    assertThat(expired.err()).contains("VAULT_TOKEN").doesNotContain("Also check the mount");
+  }
+
+  @Test
   void putKeepsOtherFieldsAndRefusesAnotherValue() {
     server.post(mount + "/data/db", Map.of("data", Map.of("password", "old", "user", "shop")));
 

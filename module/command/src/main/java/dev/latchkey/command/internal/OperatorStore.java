@@ -1,6 +1,8 @@
 package dev.latchkey.command.internal;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.failure.AccessRefusedException;
+import dev.latchkey.internal.failure.AccessRefusedException.Kind;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.store.Backend;
 import java.lang.reflect.Proxy;
@@ -83,20 +85,13 @@ public final class OperatorStore implements AutoCloseable {
   }
 
   private static boolean isRefusal(LatchkeyException failure) {
-    return says(failure, "permission denied")
-        || says(failure, "rejected the token")
-        || says(failure, "policies allow nothing");
-  }
-
-  private static boolean says(LatchkeyException failure, String text) {
-    return String.valueOf(failure.getMessage()).contains(text);
+    return AccessRefusedException.kindOf(failure).filter(kind -> kind != Kind.LOGIN).isPresent();
   }
 
   /** Vault's advice is for an application, whose login should rarely write secrets. */
   private LatchkeyException advised(LatchkeyException failure) {
-    boolean isLoginFailure =
-        says(failure, "rejected the login") || says(failure, "rejected the token");
-    if (!isRefusal(failure) && !isLoginFailure) {
+    Kind refused = AccessRefusedException.kindOf(failure).orElse(null);
+    if (refused == null) {
       return failure;
     }
     String advice =
@@ -106,7 +101,7 @@ public final class OperatorStore implements AutoCloseable {
             : "The command used the application's login, which needs no further permission. To act"
                 + " as an operator, set VAULT_ADDR to the value of latchkey.vault.uri, and"
                 + " VAULT_TOKEN to your own token.";
-    if (says(failure, "policies allow nothing")) {
+    if (refused == Kind.MOUNT) {
       advice += " Also check the mount, which is the first part of the path: `vault secrets list`.";
     }
     return new LatchkeyException(String.valueOf(failure.getMessage()), advice, failure);

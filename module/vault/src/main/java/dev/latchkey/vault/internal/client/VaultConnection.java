@@ -1,6 +1,7 @@
 package dev.latchkey.vault.internal.client;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.failure.AccessRefusedException;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -276,7 +277,8 @@ public final class VaultConnection implements AutoCloseable {
     }
     session.forget(used);
     if (login().equals(used)) {
-      throw new LatchkeyException(
+      throw new AccessRefusedException(
+          AccessRefusedException.Kind.TOKEN,
           "%s rejected the token: it is mistyped, expired or revoked".formatted(address),
           "Provide a valid token with latchkey.vault.token-file or latchkey.vault.token. `vault"
               + " token lookup` shows whether a token is valid.");
@@ -328,7 +330,8 @@ public final class VaultConnection implements AutoCloseable {
       }
     }
     String reason = String.valueOf(failure.getMessage());
-    return new LatchkeyException(
+    return new AccessRefusedException(
+        AccessRefusedException.Kind.LOGIN,
         "%s rejected the login: %s".formatted(address, reason),
         reason.contains("wrapping token")
             ? "Provide a new wrapping token: it can be unwrapped only once, before it expires. If"

@@ -4,6 +4,7 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.ValueTooLargeException;
 import dev.latchkey.internal.Outage;
+import dev.latchkey.internal.failure.AccessRefusedException;
 
 /**
  * Turns an unexpected response into an error that names the fix.
@@ -81,8 +82,10 @@ public record VaultErrors(
   }
 
   public LatchkeyException denied() {
-    return new LatchkeyException(
-        "%s: permission denied by %s".formatted(failure(), server), permissions.howToGrant(policy));
+    return new AccessRefusedException(
+        AccessRefusedException.Kind.PATH,
+        "%s: permission denied by %s".formatted(failure(), server),
+        permissions.howToGrant(policy));
   }
 
   public StoreUnavailableException unprovenAbsence() {

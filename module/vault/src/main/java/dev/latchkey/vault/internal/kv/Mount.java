@@ -2,6 +2,7 @@ package dev.latchkey.vault.internal.kv;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.PercentEncoding;
+import dev.latchkey.internal.failure.AccessRefusedException;
 import dev.latchkey.vault.internal.client.PolicyLine;
 import dev.latchkey.vault.internal.client.VaultAnswer;
 import dev.latchkey.vault.internal.client.VaultConnection;
@@ -58,7 +59,8 @@ public record Mount(String path, String type, int version) {
             "read");
     VaultAnswer answer = connection.get("sys/internal/ui/mounts/" + path);
     if (answer.says("preflight capability check")) {
-      throw new LatchkeyException(
+      throw new AccessRefusedException(
+          AccessRefusedException.Kind.MOUNT,
           "%s has no secrets engine at %s, or the token's policies allow nothing in it"
               .formatted(connection, path),
           "Correct the mount, which is the first part of the path: `vault secrets list` lists the"
