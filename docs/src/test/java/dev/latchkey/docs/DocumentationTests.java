@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.latchkey.docs.Page.Line;
 import dev.latchkey.docs.Page.Snippet;
+import dev.latchkey.env.internal.raw.RawProperties;
+import dev.latchkey.env.internal.text.SecretLookupException.Place;
 import dev.latchkey.secret.SecretReference;
 import java.io.IOException;
 import java.io.StringReader;
@@ -25,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.env.YamlPropertySourceLoader;
 import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.PropertySource;
+import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.io.ByteArrayResource;
 import org.springframework.core.io.ClassPathResource;
 
@@ -127,6 +130,9 @@ class DocumentationTests {
     } else if (!name.startsWith("app.")) {
       assertThat(KNOWN.problem(name, value)).isNull();
     }
+    RawProperties startup = new RawProperties(new StandardEnvironment());
+    startup.refuseMisuse(value, new Place(name, null));
+    startup.refuseOwn(value, new Place(name, null));
     String path = value.replaceFirst("^latchkey:([^?]*).*", "$1");
     if (path.matches("(vault|dir|aws|ssm)@.*")) {
       SecretReference.parsePath(path);

@@ -37,9 +37,13 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 
 /** Applications that bring keys along to a real server. */
 final class StoreMigrationIntegrationTests {
@@ -209,6 +213,40 @@ final class StoreMigrationIntegrationTests {
           assertThat(ids(context)).hasSize(before.size() + 1);
         });
   }
+
+  @Test
+  void logsInToTheOldStoreWithATokenThatIsLookedUp() throws Exception {
+    List<byte[]> made = new ArrayList<>();
+    application(server.rootToken()).run(context -> made.add(encrypt(context)));
+    String newMount = server.mountKv(2);
+    String newTransit = server.mountTransit();
+    server.post(newMount + "/data/old", Map.of("data", Map.of("token", server.rootToken())));
+    String all = "path \"%s/*\" { capabilities = [\"create\", \"read\", \"update\"] }%n";
+    String onlyNew =
+        server.token(server.policy(all.formatted(newMount) + all.formatted(newTransit)));
+
+    try (ConfigurableApplicationContext context =
+        new SpringApplicationBuilder(Keysets.class)
+            .web(WebApplicationType.NONE)
+            .properties(
+                "spring.application.name=shop",
+                "latchkey.vault.uri=" + server.uri(),
+                "latchkey.vault.token=" + onlyNew,
+                "latchkey.store.vault.mount=" + newMount,
+                "latchkey.store.vault.transit-mount=" + newTransit,
+                "latchkey.keysets.orders.template=AES256_GCM",
+                "latchkey.keysets.orders.import-from=vault:",
+                "latchkey.keysets.orders.import.store.vault.mount=" + mount,
+                "latchkey.keysets.orders.import.store.vault.transit-mount=" + transit,
+                "latchkey.keysets.orders.import.vault.token=${vault@%s/old#token}"
+                    .formatted(newMount))
+            .run()) {
+      assertThat(decrypt(context, made.get(0))).isEqualTo(PLAINTEXT);
+    }
+  }
+
+  @ImportAutoConfiguration(KeysetAutoConfiguration.class)
+  static class Keysets {}
 
   private ApplicationContextRunner application(String token, String... properties) {
     return new ApplicationContextRunner()

@@ -87,6 +87,8 @@ class SecretsInMessagesTests {
             "latchkey.enabled",
             "latchkey.keysets.orders.template",
             "latchkey.keysets.orders.rotation.period",
+            "latchkey.keysets.orders.import-key",
+            "latchkey.keysets.orders.import.kms.type",
             "latchkey.refresh.interval",
             "latchkey.store.type",
             "latchkey.vault.authentication",

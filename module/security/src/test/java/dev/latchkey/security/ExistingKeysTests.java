@@ -64,11 +64,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.io.ClassPathResource;
@@ -169,6 +173,32 @@ class ExistingKeysTests {
               }
             });
   }
+
+  @Test
+  void opensAKeyStoreWithAPasswordThatIsLookedUp(@TempDir Path secrets, CapturedOutput output)
+      throws Exception {
+    Files.writeString(secrets.resolve("key-store"), "changeit");
+
+    try (ConfigurableApplicationContext context =
+        new SpringApplicationBuilder(Tokens.class)
+            .web(WebApplicationType.NONE)
+            .properties(
+                "latchkey.store.type=memory",
+                "latchkey.directory.root=" + secrets,
+                "latchkey.security.jwt.keyset=tokens",
+                TOKENS + "template=JWT_RS256_2048_F4",
+                TOKENS + "import-from=classpath:keys/rsa.p12",
+                TOKENS + "import-password=${dir@key-store#}")
+            .run()) {
+      String token = sign(rsa(), JWSAlgorithm.RS256, null);
+
+      assertThat(context.getBean(JwtDecoder.class).decode(token).getSubject()).isEqualTo("old");
+      assertThat(output).doesNotContain("changeit");
+    }
+  }
+
+  @EnableAutoConfiguration
+  static class Tokens {}
 
   static Stream<Named<byte[]>> formats() throws IOException {
     String pem = new String(resource("rsa-pkcs8.pem"), UTF_8);

@@ -57,11 +57,13 @@ public final class RawProperties implements Iterable<PropertySource<?>> {
               + "(?:\\w[\\w.!%-]*/|(?:vault|dir|aws|ssm)@)[\\w./!%-]*(?:\\?[^:]*)?"
               + "|(?i:dir|aws|ssm)[:@][\\w./!%-]*(?:\\?\\w*=[\\w-]*)?#[\\w.!%-]+)(?::.*)?");
 
-  /** What Latchkey logs in to Vault with, which another source may provide. */
-  private static final Pattern LOGIN =
+  private static final String VAULT_LOGIN =
+      "vault\\.(.*[.-])?(token|secret-?id|role-?id|username|password|nonce|key|certificate)";
+
+  /** The credentials for Vault and for the source of an imported keyset, which may be looked up. */
+  private static final Pattern CREDENTIAL =
       Pattern.compile(
-          "latchkey\\.vault\\.(.*[.-])?"
-              + "(token|secret-?id|role-?id|username|password|nonce|key|certificate)");
+          "latchkey\\.(%1$s|keysets\\b.+\\.import(\\.%1$s|[.-]?password))".formatted(VAULT_LOGIN));
 
   private static final Pattern PATH = Pattern.compile("[a-z][a-z0-9-]*@[^${}#?:]*");
 
@@ -219,7 +221,7 @@ public final class RawProperties implements Iterable<PropertySource<?>> {
    */
   public void refuseOwn(String text, Place place) {
     if (place.isIn("latchkey.")
-        && !LOGIN.matcher(String.valueOf(place.property())).matches()
+        && !CREDENTIAL.matcher(String.valueOf(place.property())).matches()
         && leadsToSecret(text)) {
       throw ownProperty(text, place);
     }
@@ -243,7 +245,7 @@ public final class RawProperties implements Iterable<PropertySource<?>> {
                             .orElse("vault@database/creds/orders")))
             : new LatchkeyException(
                 "A property of Latchkey itself cannot be a secret: messages show its value",
-                "Set it to the value itself."));
+                "Set it to the value itself. For the PIN of an HSM, use 'pin-file' instead."));
   }
 
   /**

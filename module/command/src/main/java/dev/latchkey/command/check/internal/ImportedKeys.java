@@ -59,7 +59,9 @@ final class ImportedKeys {
       return "imported by the first startup"
           + rehearsal
               .map(it -> it.start(keyset.id(), template()))
-              .orElse(Optional.of("import-from has a placeholder without a value"))
+              .orElse(
+                  Optional.of(
+                      "import-from or import-password has a placeholder that only the application resolves"))
               .map("; whether that will succeed is not checked: "::concat)
               .orElse("");
     }
