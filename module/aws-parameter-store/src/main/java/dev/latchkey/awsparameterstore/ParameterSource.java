@@ -218,7 +218,7 @@ final class ParameterSource implements SecretSource, StorePolicies {
             ? "An import takes the parameters below a name, or the fields of a JSON parameter, which"
                 + " needs ssm:GetParameter. "
                 + howToCreate(name + "/" + field)
-            : "Or add '%s' to the JSON object: `%s --overwrite --value ...`."
+            : "To add '%s' to the JSON object, run `%s --overwrite --value ...`."
                 .formatted(field, command("put-parameter", name.text())));
   }
 

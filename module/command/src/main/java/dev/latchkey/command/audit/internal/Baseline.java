@@ -102,7 +102,7 @@ public final class Baseline {
    * understood.
    */
   private static String asText(Hit hit) {
-    return hit.found().why().endsWith("named like a secret") ? property(hit) : Hit.TEXT;
+    return hit.found().isFoundByName() ? property(hit) : Hit.TEXT;
   }
 
   /**

@@ -33,7 +33,8 @@ public final class Table {
   /** The notes, how much was found, and what was read. */
   public static String closing(Audit audit) {
     StringBuilder text = new StringBuilder();
-    notes(audit.notes()).forEach(each -> text.append("Note: %s.%n".formatted(each)));
+    notes(audit.notes(), audit.coverage())
+        .forEach(each -> text.append("Note: %s.%n".formatted(each)));
     text.append(summary(audit)).append(TokenSecrets.advice(audit.findings()));
     if (!audit.examples().isEmpty()) {
       text.append(
@@ -46,12 +47,10 @@ public final class Table {
   }
 
   /** A chart of Helm has many templates, none of which is valid YAML. */
-  private static List<String> notes(Map<String, String> notes) {
+  private static List<String> notes(Map<String, String> notes, Coverage coverage) {
     List<String> invalid =
         notes.keySet().stream()
-            .filter(
-                file ->
-                    notes.getOrDefault(file, "").startsWith("not valid") && !Row.isOfSpring(file))
+            .filter(file -> coverage.invalid().contains(file) && !Row.isOfSpring(file))
             .toList();
     Set<String> summedUp = invalid.size() > MAX_INVALID ? Set.copyOf(invalid) : Set.of();
     List<String> lines = new ArrayList<>();

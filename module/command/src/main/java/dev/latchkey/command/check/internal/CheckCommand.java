@@ -312,7 +312,7 @@ public final class CheckCommand implements Callable<Integer> {
     String complete = "`%s`".formatted(project.advice().command("secret", "put", path, field));
     return source
         .howToWrite(path, field, isNew)
-        .map(text -> text.replace(general, complete).replaceFirst("^Or add", "Add"))
+        .map(text -> text.replace(general, complete))
         .orElse("Write it to the %s.".formatted(source.description()));
   }
 }

@@ -13,6 +13,13 @@ import java.util.function.Supplier;
  */
 public record PlaintextSecret(int start, int end, String why, boolean isExample) {
 
+  static final String BY_NAME = "named like a secret";
+
+  /** Whether only the name of its setting shows that it is a secret. */
+  public boolean isFoundByName() {
+    return why.endsWith(BY_NAME);
+  }
+
   public PlaintextSecret asExample() {
     return new PlaintextSecret(start, end, why, true);
   }

@@ -132,7 +132,7 @@ public final class SecretRules {
       return Optional.empty();
     }
     if (Values.isNone(value)) {
-      return ofReference(name, value.strip(), form).on(value, "named like a secret");
+      return ofReference(name, value.strip(), form).on(value, PlaintextSecret.BY_NAME);
     }
     String masked = Placeholders.masked(value);
     Optional<PlaintextSecret> known = KnownFormats.find(masked);
@@ -158,7 +158,7 @@ public final class SecretRules {
         name.isOfSecret()
             || form == Form.CREDENTIAL
             || (described.isPresent() && !name.isOfPublic() && !name.isOfDescription());
-    String why = described.orElse("named like a secret");
+    String why = described.orElse(PlaintextSecret.BY_NAME);
     Optional<PlaintextSecret> found;
     if (Placeholders.areIn(value)) {
       String rest = value.replace(String.valueOf(Placeholders.MASK), "");

@@ -54,10 +54,10 @@ final class WeakEvidence {
         && CONFIGURATION.contains(form)
         && !Values.isMessage(value)
         && !Values.isMixed(value)) {
-      return Verdict.EXAMPLE.on(value, "named like a secret");
+      return Verdict.EXAMPLE.on(value, PlaintextSecret.BY_NAME);
     }
     if (name.isNearSecret() && canBeSecret(value, form)) {
-      return verdict.on(value, "named like a secret");
+      return verdict.on(value, PlaintextSecret.BY_NAME);
     }
     return isRandom(name, value, form) ? verdict.on(value, "random text") : Optional.empty();
   }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -14,12 +15,14 @@ import java.util.stream.Collectors;
  * @param leftOut the directories of tools, tests, and what the user has excluded
  * @param binaries how many files are neither a text nor a key store
  * @param skipped why a file that can hold secrets could not be read, by its name
+ * @param invalid the files that were read line by line, because their syntax is not valid
  */
 public record Coverage(
     Map<FileKind, Integer> read,
     Collection<String> leftOut,
     int binaries,
-    Map<String, String> skipped) {
+    Map<String, String> skipped,
+    Set<String> invalid) {
 
   private static final int MAX_NAMES = 10;
 

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -73,11 +74,12 @@ public record Scan(
     SortedMap<String, Path> files = new TreeMap<>();
     List<Hit> found = new ArrayList<>();
     Map<String, String> notes = new TreeMap<>();
+    Set<String> invalid = new HashSet<>();
     Map<FileKind, Integer> read = new EnumMap<>(FileKind.class);
     project.read(
         name -> true,
         file -> {
-          found.addAll(FileScan.of(file, settings(file, notes), rules));
+          found.addAll(FileScan.of(file, settings(file, notes, invalid), rules));
           read.merge(file.kind(), 1, Integer::sum);
           if (file.kind() != FileKind.OTHER && !FileKind.isExample(file.name())) {
             files.put(file.name(), file.path());
@@ -99,7 +101,8 @@ public record Scan(
         found.stream().filter(each -> !each.found().isExample()).toList(),
         found.stream().filter(each -> each.found().isExample()).toList(),
         notes,
-        new Coverage(read, project.leftOut(), project.binaries().size(), project.skipped()),
+        new Coverage(
+            read, project.leftOut(), project.binaries().size(), project.skipped(), invalid),
         rules);
   }
 
@@ -110,7 +113,7 @@ public record Scan(
         file -> {
           progress.accept("Reading the configuration");
           if (CONTEXT.matcher(file.text()).find()) {
-            settings(file, new HashMap<>()).stream()
+            settings(file, new HashMap<>(), new HashSet<>()).stream()
                 .filter(each -> CONTEXT.matcher(each.name() + each.value()).find())
                 .forEach(settings::add);
           }
@@ -119,13 +122,15 @@ public record Scan(
   }
 
   /** The message of a parser quotes the file, so only its position is used. */
-  private static List<Setting> settings(TextFile file, Map<String, String> notes) {
+  private static List<Setting> settings(
+      TextFile file, Map<String, String> notes, Set<String> invalid) {
     file.wrongEncoding().ifPresent(note -> notes.put(file.name(), note));
     try {
       return file.settings();
     } catch (YAMLException | JacksonException ex) {
-      if (!FileKind.isExample(file.name())) {
-        notes.putIfAbsent(file.name(), "not valid " + file.kind().label() + position(ex));
+      if (!FileKind.isExample(file.name()) && !notes.containsKey(file.name())) {
+        invalid.add(file.name());
+        notes.put(file.name(), "not valid " + file.kind().label() + position(ex));
       }
       return file.lines();
     }
