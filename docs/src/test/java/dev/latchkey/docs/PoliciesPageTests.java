@@ -23,7 +23,11 @@ class PoliciesPageTests {
             "transit",
             List.of(
                 new StorePolicies.Keyset(
-                    new KeysetId("shop", "orders"), KeysetAccess.OWN, false, true),
+                    new KeysetId("shop", "orders"),
+                    KeysetAccess.OWN,
+                    false,
+                    true,
+                    List.of("reencryption")),
                 new StorePolicies.Keyset(
                     new KeysetId("shop", "receipts"), KeysetAccess.OWN, true, true)),
             List.of(PolicyLine.allowing("secret/data/orders-db", "read")),
