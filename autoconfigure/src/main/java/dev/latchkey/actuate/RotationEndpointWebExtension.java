@@ -124,7 +124,7 @@ public class RotationEndpointWebExtension {
             .map("Did you mean '%s'?"::formatted)
             .orElse(
                 names.isEmpty()
-                    ? "The application has no keysets and no rotating secrets. Lookups are read once, at startup."
+                    ? "The application has no keysets and no rotating secrets. Lookups in properties have no actions."
                     : "Use one of these names: %s.".formatted(String.join(", ", names))),
         null);
   }

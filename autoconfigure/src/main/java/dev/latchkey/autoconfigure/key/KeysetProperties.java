@@ -52,8 +52,8 @@ record KeysetProperties(
    * One keyset.
    *
    * @param template Tink key template for new keys, such as AES256_GCM. Required.
-   * @param owner Application that owns the keyset, by its 'spring.application.name'. Defaults to
-   *     this application.
+   * @param owner Application that owns the keyset, by its 'latchkey.owner' or, without that
+   *     property, its 'spring.application.name'. Defaults to this application.
    * @param access What this application may do with the keyset: own and rotate it, read it, or read
    *     its public half.
    * @param privateKeys Where the private halves of new signing keys are. With 'kms', the KMS
@@ -72,9 +72,10 @@ record KeysetProperties(
    * @param importEncoding How the application turns the text of the imported secret into bytes.
    *     Required if the text could be Base64.
    * @param importPassword Password of the imported key store or encrypted PEM file.
-   * @param importAlias Key that signs today, if the source has several: its alias in a key store,
-   *     or its 'kid' in a JWK set.
-   * @param importKid Header 'kid' of today's tokens, if they have one and the source is not a JWK.
+   * @param importAlias Key to import as the active key, if the source has several: its alias in a
+   *     key store, or its 'kid' in a JWK set.
+   * @param importKid Header 'kid' of the existing tokens, if they have one and the source is not a
+   *     JWK.
    * @param importShortSecret Whether to import a secret that is shorter than the hash of its
    *     algorithm. Such a secret can be guessed, so rotate soon.
    * @param importKey Key that decrypts the imported Tink keyset: 'transit:' and the name of a
@@ -86,7 +87,7 @@ record KeysetProperties(
    *     'import.kms.type'. Properties that are not set here have the application's own values.
    * @param whenCompromised What happens to a compromised key once another key is active. By
    *     default, keys for signatures and message authentication are rejected, and other keys are
-   *     kept. Can be set for AEAD and streaming AEAD keysets.
+   *     kept for decryption. Can be set for AEAD and streaming AEAD keysets.
    * @param reencrypt When stored data is re-encrypted: if an operator requests it, or also after
    *     each rotation. Defaults to 'on-request'. Requires latchkey-reencryption.
    * @param rotation How the keyset rotates.
@@ -123,8 +124,8 @@ record KeysetProperties(
    *
    * @param path Path of the JWK set, such as '/.well-known/jwks.json'. If not set, it is not
    *     served.
-   * @param maxAge How long clients may cache the JWK set. The next key waits that much longer
-   *     before it is used.
+   * @param maxAge How long clients may cache the JWK set. The next key is published for at least
+   *     that long before it is used.
    */
   record Jwks(@Nullable String path, @DefaultValue("0s") Duration maxAge) {}
 
@@ -210,7 +211,7 @@ record KeysetProperties(
    *     verified with it. Disabling such a key, or scheduling its destruction, needs 'force'.
    *     Re-encryption does not count as a use.
    * @param backupInterval Time between two backups of the store. Leave it unset if a restored
-   *     backup need not contain every active key.
+   *     backup need not contain every active key. Has no effect on the embedded store.
    * @param whenStale What an instance does when it has not confirmed its keys for 'max-staleness'.
    */
   record Rotation(

@@ -15,7 +15,8 @@ import org.springframework.beans.factory.support.StaticListableBeanFactory;
 
 /**
  * Does with the source of an import what startup would do, and stores nothing. It opens only files
- * in cleartext and embedded stores: other sources need the application's archive, beans or logins.
+ * that need no KMS, and embedded stores: other sources need the application's archive, beans or
+ * logins.
  */
 public final class ImportRehearsal {
 

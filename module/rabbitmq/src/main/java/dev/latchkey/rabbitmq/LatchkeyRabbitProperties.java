@@ -15,7 +15,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     field, the username is spring.rabbitmq.username.
  * @param passwordField Field of the secret that holds the password.
  * @param drain How long work in progress on a connection, such as a transaction, may continue after
- *     the credentials rotate. At most a quarter of the credentials' maximum lifetime.
+ *     the credentials rotate. At most about a quarter of the credentials' maximum lifetime.
  */
 @ConfigurationProperties("latchkey.rabbitmq")
 record LatchkeyRabbitProperties(

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * @param <I> type of the ID that identifies a ciphertext
  * @since 0.1
  */
-@SuppressWarnings("deprecation")
+@SuppressWarnings("deprecation") // released code may assign it to the deprecated supertype
 public final class Reencryption<I> implements KeyReferences, KeyCensus {
 
   private static final int DEFAULT_BATCH = 500;
