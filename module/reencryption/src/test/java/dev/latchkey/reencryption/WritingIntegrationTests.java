@@ -420,6 +420,19 @@ final class WritingIntegrationTests {
     assertThat(stored(MARIADB).get(0)).startsWith("lk:");
   }
 
+  @Test
+  void keepsTheTimestampOfARowWhoseSourceIsANumber() throws Exception {
+    MARIADB.create(
+        "(id bigint primary key, name int, idx varbinary(9),"
+            + " changed datetime default '2020-01-01' on update current_timestamp)");
+    insert(MARIADB, "7", "8");
+
+    assertThat(index(MARIADB).run().reencrypted()).isEqualTo(2);
+
+    assertThat(MARIADB.jdbc().queryForList("select year(changed) from person", Integer.class))
+        .containsExactly(2020, 2020);
+  }
+
   private Reencryption<Long> index(Database database) {
     return Reencryption.of(
         texts,

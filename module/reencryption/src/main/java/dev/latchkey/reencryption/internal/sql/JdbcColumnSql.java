@@ -189,13 +189,13 @@ public record JdbcColumnSql<I>(
   }
 
   /** Replaces a value. Parameters: the new one, the ID. */
-  String update() {
-    return "update %s set %s where %s".formatted(table, assignments(List.of()), id.equal());
+  String update(List<String> kept) {
+    return "update %s set %s where %s".formatted(table, assignments(kept), id.equal());
   }
 
   /** The same for one of several equal rows. */
-  String updateOne(Syntax syntax) {
-    return syntax.updateOne(table, assignments(List.of()), id.equal());
+  String updateOne(Syntax syntax, List<String> kept) {
+    return syntax.updateOne(table, assignments(kept), id.equal());
   }
 
   private String assignments(List<String> kept) {

@@ -163,13 +163,14 @@ final class Update<I> {
   }
 
   private int[] lockAndSet(List<Write<I>> writes) throws SQLException {
+    List<String> kept = dialect.stampedColumns(sql.name());
     List<List<Current>> locked = current.lock(ids(writes), dialect);
     if (sql.isKeyless() && writes.size() == 1 && areEqualRows(locked.get(0), writes.get(0))) {
-      return execute(sql.updateOne(dialect), writes, false, i -> true);
+      return execute(sql.updateOne(dialect, kept), writes, false, i -> true);
     }
     int[] counts =
         execute(
-            sql.update(),
+            sql.update(kept),
             writes,
             false,
             i -> locked.get(i).size() == 1 && locked.get(i).get(0).isAsRead(writes.get(i).row));
