@@ -379,6 +379,21 @@ class MigrateCommandTests {
   }
 
   @Test
+  void movesThePasswordOfAnImportedKeyStore() throws IOException {
+    write(
+        "application-eu.yml",
+        """
+        latchkey.keysets.tokens.import-password: f1rst-of-store
+        latchkey.keysets.links.import-password: ${shop.key-store-password}
+        shop.key-store-password: s3cond-of-store
+        """);
+
+    assertThat(migrate().out())
+        .contains("+ latchkey.keysets.tokens.import-password: ${vault@")
+        .contains("+ shop.key-store-password: ${vault@");
+  }
+
+  @Test
   void secondRunFindsNothingToMove() throws IOException {
     migrate("--apply");
     String text = read("application.yml");

@@ -26,7 +26,8 @@ record EarlyProperties(Set<String> referenced) {
 
   private static final Pattern NAME =
       Pattern.compile(
-          "(?:latchkey|jasypt|spring\\.(?:config|profiles"
+          "(?:latchkey(?!\\.keysets\\b.+\\.import-?[pP]assword$)"
+              + "|jasypt|spring\\.(?:config|profiles"
               + "|cloud\\.(?:vault|config|aws|azure|consul|gcp|kubernetes|zookeeper)))\\..*");
 
   private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^${}:]+)");
