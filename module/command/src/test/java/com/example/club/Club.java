@@ -79,6 +79,12 @@ public final class Club {
     @Query("select m from #{#entityName} m where m.email like %:part% and m.id > 0")
     List<Member> search(String part);
 
+    @Query("select m.email, count(*) from ClubMember m group by m.email, m.id")
+    List<Object[]> perMember();
+
+    @Query("select m.email, count(m.id) from ClubMember m group by m.email order by min(m.id)")
+    List<Object[]> perEmail();
+
     @NativeQuery("select * from club_member where email = ?1")
     List<Member> login(String email);
   }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -96,12 +97,13 @@ record Repositories(Map<String, CompiledClass> classes) {
         root.annotations().has("Entity")
             && !Objects.equals(annotations.value("Query", "nativeQuery"), true);
     if (query != null && isJpql) {
-      return new QueryText(entityName(target.entity), associations(target.entity), target.field)
+      return new QueryText(
+              entityName(target.entity), associations(target.entity), ids(), target.field)
           .uses(query.replace("#{#entityName}", entityName(root)));
     }
     String sql = query == null ? annotations.text("NativeQuery", "value") : query;
     if (sql != null) {
-      QueryText column = new QueryText(target.table, Set.of(), target.column);
+      QueryText column = new QueryText(target.table, Set.of(), ids(), target.column);
       return column.uses(sql).isEmpty() ? Set.of() : Set.of(QueryUse.SQL);
     }
     Set<QueryUse> uses = EnumSet.noneOf(QueryUse.class);
@@ -115,9 +117,17 @@ record Repositories(Map<String, CompiledClass> classes) {
   }
 
   private Set<String> associations(CompiledClass entity) {
+    return fieldNames(field -> field.refersTo().contains(entity.name()));
+  }
+
+  private Set<String> ids() {
+    return fieldNames(field -> field.annotations().hasAny(List.of("Id", "EmbeddedId")));
+  }
+
+  private Set<String> fieldNames(Predicate<CompiledClass.Field> filter) {
     return classes.values().stream()
         .flatMap(each -> each.fields().stream())
-        .filter(field -> field.refersTo().contains(entity.name()))
+        .filter(filter)
         .map(CompiledClass.Field::name)
         .collect(Collectors.toSet());
   }

@@ -21,6 +21,7 @@ class RepositoriesTests {
             "Members.findAllByOrderByIdAscEmailDesc sorts or groups by email",
             "Members.existsByIdAndEmailEndingWith compares email with a pattern or a range",
             "Members.search compares email with a pattern or a range",
+            "Members.perEmail sorts or groups by email",
             "Members.login uses the column of email in SQL, which sees ciphertexts",
             "Visits.findByMember_EmailContaining compares email with a pattern or a range",
             "Visits.planned sorts or groups by email",

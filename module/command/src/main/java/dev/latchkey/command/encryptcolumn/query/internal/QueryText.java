@@ -5,6 +5,7 @@ import dev.latchkey.reencryption.internal.syntax.Token;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Finds the evident uses of an attribute in the text of a {@code @Query}. Only the application
@@ -12,9 +13,10 @@ import java.util.Set;
  *
  * @param source the name of the entity, or of the table in SQL
  * @param associations the names of the attributes that refer to the entity
+ * @param ids the names of the attributes that are IDs
  * @param name the name of the attribute, or of the column in SQL
  */
-public record QueryText(String source, Set<String> associations, String name) {
+public record QueryText(String source, Set<String> associations, Set<String> ids, String name) {
 
   private static final String[] CLAUSES = {
     "select", "from", "where", "on", "set", "having", "order", "group"
@@ -54,7 +56,10 @@ public record QueryText(String source, Set<String> associations, String name) {
     String clause = outerClause;
     for (int i = 0; i < sql.size(); i++) {
       Token token = sql.at(i);
-      clause = token.is(CLAUSES) ? token.text() : clause;
+      if (token.is(CLAUSES)) {
+        // with an ID, each group has one value of the attribute, as if it were only selected
+        clause = token.is("group") && listsId(sql.from(i + 1)) ? "select" : token.text();
+      }
       if (isAttribute(token, qualifiers)) {
         use(sql.at(i - 1), sql.from(i + 1), clause, QueryUse.EQUALITY, uses);
       } else if (sql.at(i).is("lower", "upper") && isCallWithAttribute(sql, i, qualifiers)) {
@@ -69,6 +74,13 @@ public record QueryText(String source, Set<String> associations, String name) {
         collect(sql.inside(i), clause, qualifiers, uses);
       }
     }
+  }
+
+  private boolean listsId(Sql clause) {
+    return IntStream.range(0, clause.size())
+        .mapToObj(clause::at)
+        .takeWhile(token -> !token.is(CLAUSES))
+        .anyMatch(token -> token.isName() && ids.stream().anyMatch(token::isNamed));
   }
 
   private boolean isAttribute(Token token, Set<String> qualifiers) {
