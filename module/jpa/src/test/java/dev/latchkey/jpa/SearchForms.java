@@ -25,6 +25,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.hibernate.Hibernate;
 import org.hibernate.Session;
 import org.hibernate.query.SelectionQuery;
 import org.jspecify.annotations.Nullable;
@@ -197,6 +198,7 @@ final class SearchForms {
                 .setParameter(1, "a")
                 .list()
                 .stream()
+                .map(each -> Hibernate.unproxy(each, Member.class))
                 .map(each -> each.id + " " + ids(each.sponsored))
                 .sorted()
                 .toList());
@@ -333,8 +335,11 @@ final class SearchForms {
     return new JpaRepositoryFactory(session).getRepository(Members.class);
   }
 
+  /**
+   * A member is a proxy, with empty fields, if the database returns a row that refers to it first.
+   */
   private static List<Long> ids(List<?> members) {
-    return members.stream().map(each -> ((Member) each).id).sorted().toList();
+    return members.stream().map(each -> ((Member) Hibernate.unproxy(each)).id).sorted().toList();
   }
 
   private void where(String condition, Object... parameters) {

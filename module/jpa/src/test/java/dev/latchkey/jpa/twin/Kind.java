@@ -155,7 +155,7 @@ enum Kind {
       case UUID -> new java.util.UUID(7, n);
       case DAY -> LocalDate.ofEpochDay(n);
       case INSTANT -> Instant.ofEpochSecond(1_700_000_000, 1000L * n);
-      case CHARACTER -> (char) ('ü' + n);
+      case CHARACTER -> (char) ('α' + n); // letters that differ in every collation
       case BYTE -> (byte) (n - 1);
       case SHORT -> (short) (n * 10_000);
       case BIG_INTEGER -> BigInteger.TEN.pow(10 * n);
