@@ -128,8 +128,8 @@ public record ImportFrom(
     }
     if (isStore() && (key != null || !associatedData.isEmpty())) {
       throw new LatchkeyException(
-          "%s.import-key is set, but the keysets of a store are opened with its KMS"
-              .formatted(property),
+          "%s.%s is set, but the keysets of a store are opened with its KMS"
+              .formatted(property, key != null ? "import-key" : "import-associated-data"),
           ("Remove it. If that store does not use its default KMS, configure the KMS under"
                   + " %s.import.kms.")
               .formatted(property));

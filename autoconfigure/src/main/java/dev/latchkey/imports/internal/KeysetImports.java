@@ -110,9 +110,9 @@ public final class KeysetImports implements AutoCloseable {
 
   private static LatchkeyException noServer(ImportFrom from) {
     return new LatchkeyException(
-        "%s.import-key names a Transit key, but the store is not on a Vault server"
+        "%s.import-key names a Transit key, but the KMS is not Vault's Transit engine"
             .formatted(from.property()),
-        "Set latchkey.store.type=vault, or name a bean of type com.google.crypto.tink.Aead.");
+        "Set latchkey.kms.type=transit, or name a bean of type com.google.crypto.tink.Aead.");
   }
 
   private final class Origin implements KeysetOrigin {

@@ -159,7 +159,8 @@ class KeysetAutoConfigurationTests {
         .withPropertyValues("latchkey.keysets.orders.minimum-generation=2")
         .run(
             context -> {
-              assertThat(failure(context)).hasMessageContaining("does not exist");
+              assertThat(failure(context))
+                  .hasMessageContainingAll("does not exist", "minimum-generation");
               assertThat(store.load(new KeysetId("application", "orders"))).isEmpty();
             });
     onStore.run(context -> assertThat(context).hasNotFailed());

@@ -172,7 +172,9 @@ class AwsKmsProviderIntegrationTests {
                                     alias/latchkey/shop/invoices --target-key-id $key
 
                                     Then start the application once with create=if-absent and a \
-                                    policy that allows it, or check mount, path and owner.\
+                                    policy that allows it, or check mount, path and owner. \
+                                    If you set 'minimum-generation', the keyset has existed \
+                                    before: restore it instead of creating other keys.\
                                     """)));
   }
 }

@@ -503,8 +503,8 @@ class ImportTests {
                     PROPERTY + "=file:" + file, "latchkey.keysets.orders.import-key=transit:old")))
         .hasMessage(
             PROPERTY
-                + ": latchkey.keysets.orders.import-key names a Transit key, but the store is not"
-                + " on a Vault server");
+                + ": latchkey.keysets.orders.import-key names a Transit key, but the KMS is not"
+                + " Vault's Transit engine");
   }
 
   @ParameterizedTest

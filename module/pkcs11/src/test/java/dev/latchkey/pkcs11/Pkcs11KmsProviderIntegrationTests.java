@@ -167,7 +167,7 @@ class Pkcs11KmsProviderIntegrationTests {
                     .rootCause()
                     .hasMessage(
                         "Keyset invoices does not exist at memory/latchkey/shop/invoices, and its"
-                            + " property 'create' is 'never'")
+                            + " property 'create' is 'never' or its 'minimum-generation' is above 1")
                     .isInstanceOfSatisfying(
                         LatchkeyException.class,
                         ex ->
@@ -182,7 +182,9 @@ class Pkcs11KmsProviderIntegrationTests {
                                     --label latchkey.shop.invoices.1.$(date +%%s)
 
                                     Then start the application once with create=if-absent and a \
-                                    policy that allows it, or check mount, path and owner.\
+                                    policy that allows it, or check mount, path and owner. \
+                                    If you set 'minimum-generation', the keyset has existed \
+                                    before: restore it instead of creating other keys.\
                                     """,
                                     hsm.library())));
   }

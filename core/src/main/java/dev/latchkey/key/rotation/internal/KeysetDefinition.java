@@ -153,11 +153,13 @@ public record KeysetDefinition(
 
     if (!createIfAbsent) {
       throw new LatchkeyException(
-          "Keyset %s does not exist at %s, and its property 'create' is 'never'"
+          ("Keyset %s does not exist at %s, and its property 'create' is 'never' or its"
+                  + " 'minimum-generation' is above 1")
               .formatted(id.name(), location),
           createKeyAndStart(commands.apply(id))
               + " the application once with create=if-absent and a policy that allows it, or check"
-              + " mount, path and owner.");
+              + " mount, path and owner. If you set 'minimum-generation', the keyset has existed"
+              + " before: restore it instead of creating other keys.");
     }
   }
 

@@ -96,7 +96,7 @@ class RotatorTests {
         .isThrownBy(instance.rotator::open)
         .withMessage(
             "Keyset orders does not exist at memory/latchkey/shop/orders, and"
-                + " its property 'create' is 'never'");
+                + " its property 'create' is 'never' or its 'minimum-generation' is above 1");
     assertThat(store.load(ORDERS)).isEmpty();
   }
 

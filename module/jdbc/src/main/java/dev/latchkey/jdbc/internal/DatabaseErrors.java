@@ -107,13 +107,14 @@ record DatabaseErrors(
           "Table %s does not exist in %s, and migrations run later, since they need a keyset: %s"
               .formatted(table, database, neededFirstBy),
           "A migration cannot create the table while one of these beans injects a keyset. Create it"
-              + " by hand or in an earlier deployment, or set latchkey.store.jdbc.initialize-schema=always:\n\n"
+              + " by hand or in an earlier deployment, or in development set"
+              + " latchkey.store.jdbc.initialize-schema=always:\n\n"
               + schema.indent(4));
     }
     if (isMissing(ex)) {
       return new LatchkeyException(
           "Table %s does not exist in %s".formatted(table, database),
-          "Create it with Flyway, Liquibase or by hand, or set"
+          "Create it with Flyway, Liquibase or by hand, or in development set"
               + " latchkey.store.jdbc.initialize-schema=always:\n\n"
               + schema.indent(4));
     }
