@@ -124,7 +124,7 @@ final class VaultLeakIntegrationTests {
       server.close();
       attempt(exceptions, () -> use(other));
 
-      assertThat(exceptions.toString().split("LatchkeyException|StoreUnavailableException"))
+      assertThat(exceptions.toString().split("(Latchkey|AccessRefused|StoreUnavailable)Exception"))
           .hasSizeGreaterThan(5);
       assertNowhere(exceptions.toString(), token, server.rootToken(), ciphertext);
       assertNowhere(recorder.text(), token, server.rootToken(), ciphertext);
