@@ -197,7 +197,8 @@ public final class ReadProofs {
     } else if (written.isSuccess()) {
       unproven(
           "several nodes serve reads, and none reports a replication index",
-          "Use Vault or OpenBao 2.7 or newer, or route all requests to the active node.");
+          "Use OpenBao 2.7 or later, or Vault 1.16 or later, and let any proxy pass the header"
+              + " X-Vault-Index. Until then, no key is created or rotated.");
     } else {
       unproven(
           "the write to the token's cubbyhole returned status %s, %s"

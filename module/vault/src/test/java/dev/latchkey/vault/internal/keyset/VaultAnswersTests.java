@@ -26,9 +26,12 @@ import org.assertj.core.api.InstanceOfAssertFactories;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** Responses that a healthy server does not return, or not on demand. */
 final class VaultAnswersTests {
@@ -254,6 +257,25 @@ final class VaultAnswersTests {
                 + "\"created_time\":\"2026-01-01T00:00:00Z\",\"deletion_time\":\"\"}}}");
 
     assertThat(store.load(ORDERS)).get().returns(proved, StoredDocument::proved);
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void advisesAnUpgradeWhenEvenTheActiveNodeCannotProveReads(CapturedOutput output) {
+    vault
+        .answers("cubbyhole/latchkey", 204, "")
+        .answers("sys/leader", 200, "{\"ha_enabled\":true,\"is_self\":true}")
+        .answers("sys/health", 200, "{\"version\":\"2.5.0\",\"standby\":false}")
+        .answers(
+            DOCUMENT,
+            200,
+            "{\"data\":{\"data\":{\"document\":\"x\"},\"metadata\":{\"version\":1,"
+                + "\"created_time\":\"2026-01-01T00:00:00Z\",\"deletion_time\":\"\"}}}");
+
+    assertThat(store.load(ORDERS)).get().returns(false, StoredDocument::proved);
+    assertThat(output)
+        .contains("Use OpenBao 2.7 or later", "no key is created or rotated")
+        .doesNotContain("to the active node");
   }
 
   /** The header has a resolution of one second, unlike the clocks here. */
