@@ -48,7 +48,7 @@ public final class SecretMetrics implements MeterBinder {
         status -> Duration.between(status.confirmedAt(), clock.instant()));
     meters.number(
         "latchkey.secret.stale",
-        "1 if the secret is older than its max-age, and not served",
+        "1 if the secret was not confirmed within its max-age, and is not served",
         status -> status.stale() ? 1 : 0);
     if (leased) {
       meters.time("latchkey.secret.lease", "Remaining time of the secret's lease", this::leaseLeft);

@@ -55,22 +55,24 @@ record KeysetProperties(
    * @param owner Application that owns the keyset, by its 'latchkey.owner' or, without that
    *     property, its 'spring.application.name'. Defaults to this application.
    * @param access What this application may do with the keyset: own and rotate it, read it, or read
-   *     its public half.
+   *     only its public keys.
    * @param privateKeys Where the private halves of new signing keys are. With 'kms', the KMS
    *     creates them and signs, and they are never in the application's memory. Only for signatures
    *     and JWT signatures.
    * @param create Whether to create the keyset and its key-encryption key if the store confirms
-   *     that they have never existed. With 'despite-rows', startup also creates a keyset whose rows
-   *     were encrypted with other keys.
-   * @param minimumGeneration Lowest generation of the keyset that startup accepts. Protects against
-   *     an old copy of the keyset that was put back into the store. With a value of 2 or more, a
-   *     missing keyset is not created.
-   * @param importFrom Keys that a new keyset starts with. 'file:' or 'classpath:' and a path, or
-   *     'property:' and a name, specify a Tink keyset or, for tokens, a secret, a JWK, a JWK set, a
-   *     PEM private key or a PKCS#12 key store. 'vault:', 'jdbc:', or 'file-store:' and a directory
-   *     specify the keyset of another store. Ignored once the keyset exists.
-   * @param importEncoding How the application turns the text of the imported secret into bytes.
-   *     Required if the text could be Base64.
+   *     that they have never existed. With 'despite-rows', startup creates a missing keyset even if
+   *     its columns hold values that were encrypted with other keys. The new keyset cannot decrypt
+   *     those values.
+   * @param minimumGeneration Lowest version number of the keyset ('generation' at the rotation
+   *     endpoint) that startup accepts. Protects against an old copy of the keyset that was put
+   *     back into the store. With a value of 2 or more, a missing keyset is not created.
+   * @param importFrom Keys that a new keyset starts with. Write 'file:PATH', 'classpath:PATH' or
+   *     'property:NAME' for a Tink keyset. For tokens, the content may also be a secret, a JWK, a
+   *     JWK set, a PEM private key or a PKCS#12 key store. Write 'vault:', 'jdbc:' or
+   *     'file-store:DIRECTORY' for the keyset of another store. Ignored once the keyset exists.
+   * @param importEncoding How your existing code turns the text of the imported secret into bytes:
+   *     'text' is UTF-8, and 'legacy-base64' is Base64 as JJWT 0.9 reads it. Required if the text
+   *     could be Base64.
    * @param importPassword Password of the imported key store or encrypted PEM file.
    * @param importAlias Key to import as the active key, if the source has several: its alias in a
    *     key store, or its 'kid' in a JWK set.
@@ -169,12 +171,13 @@ record KeysetProperties(
    * @param period How long a key stays active, in days if there is no unit. Defaults to 90d, or
    *     365d for hybrid encryption. By default, deterministic keysets and keysets whose output has
    *     no key ID do not rotate automatically.
-   * @param propagation Minimum time between creating the next key and using it. Defaults to 24h on
-   *     a shared store, or longer if the settings of 'latchkey.rotation' require it, and to 0 on an
-   *     embedded store.
+   * @param propagation Minimum time between creating the next key and using it. Defaults to 24h in
+   *     Vault or a database, and to 0 on an embedded store. The default of 24h grows if a key needs
+   *     longer to reach all instances and backups, as with a 'latchkey.rotation.backup-interval' of
+   *     two days.
    * @param emergencyPropagation Minimum time between creating and using the replacement of a
-   *     compromised key. Defaults to twice the refresh interval plus the drain time on a shared
-   *     store, and to 0 on an embedded store.
+   *     compromised key. Defaults to 'latchkey.rotation.drain' plus two refresh intervals in Vault
+   *     or a database, and to 0 on an embedded store.
    * @param maxOperations Usage limit: how many times a key may encrypt, compute or sign, on all
    *     instances together. The keyset rotates at half the limit. Defaults to 2^32 for AES-GCM and
    *     ChaCha20-Poly1305, and to 2^48 for AES-EAX, AES-CTR-HMAC and AES-CMAC; other keys have no
@@ -182,9 +185,9 @@ record KeysetProperties(
    * @param decryptFor How long a retired key still decrypts and verifies, in days if there is no
    *     unit. If not set, it does so indefinitely, so that no protected data is lost.
    * @param destroyAfter Waiting time between the end of 'decrypt-for' and the destruction of a key,
-   *     in days if there is no unit. Requires 'decrypt-for'. Must be at least 7d on a shared store,
-   *     so that there is time to notice that the key is still needed. If not set, the key is
-   *     disabled and never destroyed automatically.
+   *     in days if there is no unit. Requires 'decrypt-for'. Must be at least 7d in Vault or a
+   *     database, so that there is time to notice that the key is still needed. If not set, the key
+   *     is disabled and never destroyed automatically.
    */
   record KeysetRotation(
       @DurationUnit(ChronoUnit.DAYS) @Nullable Duration period,
@@ -208,10 +211,11 @@ record KeysetProperties(
    *     for a key to be disabled or destroyed automatically. On an embedded store, the maximum jump
    *     of its clock.
    * @param recentUse How long a key counts as recently used after this instance has decrypted or
-   *     verified with it. Disabling such a key, or scheduling its destruction, needs 'force'.
-   *     Re-encryption does not count as a use.
-   * @param backupInterval Time between two backups of the store. Leave it unset if a restored
-   *     backup need not contain every active key. Has no effect on the embedded store.
+   *     verified with it. Disabling such a key, or scheduling its destruction, needs 'force' in the
+   *     request to the rotation endpoint. Re-encryption does not count as a use.
+   * @param backupInterval Time between two backups of the store. If set, a regular rotation
+   *     activates a key only once it is old enough to be in a backup. Has no effect on the embedded
+   *     store.
    * @param whenStale What an instance does when it has not confirmed its keys for 'max-staleness'.
    */
   record Rotation(

@@ -10,8 +10,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param acceptPlaintext Whether all encrypted columns also read values that are not encrypted,
  *     such as the seed data of tests.
- * @param plaintext How single columns treat unencrypted values: 'refuse', 'accept' or 'write'. Each
- *     key names a table and a column, such as customer.email. Overrides the annotation.
+ * @param plaintext How single columns treat unencrypted values: 'refuse' fails when it reads
+ *     plaintext, 'accept' reads plaintext too and writes ciphertext, and 'write' reads both and
+ *     writes only plaintext. Each key names a table and a column, such as customer.email. Overrides
+ *     the annotation.
  * @param readBack Whether saved rows are read back before the commit if the database may have
  *     changed their ciphertexts, for example in a trigger that Latchkey cannot see.
  */

@@ -13,7 +13,8 @@ import org.springframework.boot.sql.init.DatabaseInitializationMode;
  * @param datasource Name of the 'DataSource' bean whose database stores the keysets. By default the
  *     one annotated with '@LatchkeyDataSource', else the primary one.
  * @param table Name of the table, which may include its schema.
- * @param initializeSchema When to create the table if it does not exist.
+ * @param initializeSchema When to create the table if it does not exist. With 'embedded', it is
+ *     created only in an embedded database, such as H2 in memory.
  */
 @ConfigurationProperties(JdbcStoreProperties.PREFIX)
 record JdbcStoreProperties(

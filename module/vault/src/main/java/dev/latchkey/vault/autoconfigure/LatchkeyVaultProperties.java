@@ -49,7 +49,8 @@ record LatchkeyVaultProperties(
    * Retries during startup while the server is unreachable, sealed or not ready. A request that the
    * server rejects is never retried.
    *
-   * @param attempts Maximum number of attempts. By default 1, or unlimited if 'total' is set.
+   * @param attempts Maximum number of attempts to reach Vault during startup. By default 1, or
+   *     unlimited if 'total' is set.
    * @param interval Delay after the first attempt.
    * @param multiplier Multiplier of the delay after each further attempt.
    * @param total Maximum duration of all attempts. By default unlimited.
