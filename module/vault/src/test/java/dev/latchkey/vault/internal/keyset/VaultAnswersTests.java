@@ -246,6 +246,24 @@ final class VaultAnswersTests {
       })
   void provesReadsWithoutAnIndexWhenOnlyTheActiveNodeServesRequests(
       String leader, String health, boolean proved) {
+    serveDocumentWithoutIndex(leader, health);
+
+    assertThat(store.load(ORDERS)).get().returns(proved, StoredDocument::proved);
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void advisesAnUpgradeWhenEvenTheActiveNodeCannotProveReads(CapturedOutput output) {
+    serveDocumentWithoutIndex(
+        "{\"ha_enabled\":true,\"is_self\":true}", "{\"version\":\"2.5.0\",\"standby\":false}");
+
+    assertThat(store.load(ORDERS)).get().returns(false, StoredDocument::proved);
+    assertThat(output)
+        .contains("Use OpenBao 2.7 or later", "no key is created or rotated")
+        .doesNotContain("to the active node");
+  }
+
+  private void serveDocumentWithoutIndex(String leader, String health) {
     vault
         .answers("cubbyhole/latchkey", 204, "")
         .answers("sys/leader", 200, leader)
@@ -255,27 +273,6 @@ final class VaultAnswersTests {
             200,
             "{\"data\":{\"data\":{\"document\":\"x\"},\"metadata\":{\"version\":1,"
                 + "\"created_time\":\"2026-01-01T00:00:00Z\",\"deletion_time\":\"\"}}}");
-
-    assertThat(store.load(ORDERS)).get().returns(proved, StoredDocument::proved);
-  }
-
-  @Test
-  @ExtendWith(OutputCaptureExtension.class)
-  void advisesAnUpgradeWhenEvenTheActiveNodeCannotProveReads(CapturedOutput output) {
-    vault
-        .answers("cubbyhole/latchkey", 204, "")
-        .answers("sys/leader", 200, "{\"ha_enabled\":true,\"is_self\":true}")
-        .answers("sys/health", 200, "{\"version\":\"2.5.0\",\"standby\":false}")
-        .answers(
-            DOCUMENT,
-            200,
-            "{\"data\":{\"data\":{\"document\":\"x\"},\"metadata\":{\"version\":1,"
-                + "\"created_time\":\"2026-01-01T00:00:00Z\",\"deletion_time\":\"\"}}}");
-
-    assertThat(store.load(ORDERS)).get().returns(false, StoredDocument::proved);
-    assertThat(output)
-        .contains("Use OpenBao 2.7 or later", "no key is created or rotated")
-        .doesNotContain("to the active node");
   }
 
   /** The header has a resolution of one second, unlike the clocks here. */
