@@ -5,6 +5,7 @@ import static dev.latchkey.reencryption.Database.LENIENT_MARIADB;
 import static dev.latchkey.reencryption.Database.MARIADB;
 import static dev.latchkey.reencryption.Database.POSTGRESQL;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -13,7 +14,10 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.reencryption.Ciphertexts.Replacement;
 import dev.latchkey.test.internal.RotatingKeyset;
 import dev.latchkey.test.internal.database.MariaDbServer;
+import dev.latchkey.test.internal.database.SessionCounters;
 import java.security.GeneralSecurityException;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import javax.sql.DataSource;
@@ -29,6 +33,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -431,6 +436,45 @@ final class WritingIntegrationTests {
 
     assertThat(MARIADB.jdbc().queryForList("select year(changed) from person", Integer.class))
         .containsExactly(2020, 2020);
+  }
+
+  @Test
+  void sendsThreeStatementsForEachRowOfAUniqueColumn() throws SQLException {
+    assertThat(statementsToEncrypt(60) - statementsToEncrypt(10)).isEqualTo(3 * 50);
+  }
+
+  private long statementsToEncrypt(int rows) throws SQLException {
+    MARIADB.create("(id bigint primary key, name varchar(200) unique)");
+    MARIADB.execute("insert into person select seq, seq from seq_1_to_" + rows);
+    try (SingleConnectionDataSource one =
+        new SingleConnectionDataSource(MariaDbServer.shared().url(), "root", "", true)) {
+      assertThat(Reencryption.of(texts, names(one)).run().reencrypted()).isEqualTo(rows);
+      return SessionCounters.statements(one.getConnection());
+    }
+  }
+
+  @Test
+  void rollsBackOnlyTheAlteredRowOfAUniqueColumnAndSelectsTheTenantForEachRow() {
+    MARIADB.create("(id bigint primary key, name varchar(200) unique, tenant text)");
+    insert(MARIADB, "a", "b", "c", "d");
+    MARIADB.execute(
+        "create trigger spoil before update on person for each row set new.name = if(new.id = 3, 'spoiled', new.name), new.tenant = @tenant, @tenant = null");
+    Tenants tenants =
+        Tenants.perTransaction(
+            () -> List.of("one"),
+            (tenant, connection) -> {
+              try (Statement statement = connection.createStatement()) {
+                statement.execute("set @tenant = 'one'");
+              }
+            });
+
+    Progress<Long> end =
+        Reencryption.of(texts, names(MARIADB.dataSource()).withTenants(tenants)).run();
+
+    assertThat(List.of(end.reencrypted(), end.failed())).containsExactly(3L, 1L);
+    assertThat(stored(MARIADB).get(2)).isEqualTo("c");
+    assertThat(MARIADB.jdbc().queryForList("select tenant from person order by id", String.class))
+        .containsExactly("one", "one", null, "one");
   }
 
   private Reencryption<Long> index(Database database) {

@@ -75,14 +75,19 @@ public record Route(
     return connected(connection -> inTransaction(connection, work));
   }
 
+  /** Selects the tenant for a transaction. Work that continues after a commit calls it again. */
+  public void begin(Connection connection) throws SQLException {
+    if (setup != null) {
+      setup.prepare(connection);
+    }
+  }
+
   private <T> T inTransaction(Connection connection, Work<T> work) throws SQLException {
     boolean autoCommit = connection.getAutoCommit();
     connection.setAutoCommit(false);
     T result;
     try {
-      if (setup != null) {
-        setup.prepare(connection);
-      }
+      begin(connection);
       result = work.with(connection);
     } catch (SQLException | RuntimeException | Error ex) {
       try {

@@ -6,6 +6,7 @@ import dev.latchkey.reencryption.internal.dialect.RowErrors;
 import dev.latchkey.reencryption.internal.sql.StoredRow.Change;
 import dev.latchkey.reencryption.internal.sql.Update.Outcome;
 import dev.latchkey.reencryption.internal.sql.Update.Write;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +59,51 @@ public final class ColumnWriter<I> {
   }
 
   private int writeEach(List<Write<I>> writes, BiConsumer<I, String> failed) {
-    return writes.stream().mapToInt(each -> write(List.of(each), failed)).sum();
+    int replaced = 0;
+    int next = 0;
+    while (next < writes.size()) {
+      List<Write<I>> remaining = writes.subList(next, writes.size());
+      List<Outcome> outcomes = new ArrayList<>();
+      SQLException rowError = null;
+      try {
+        column.route().write(connection -> commitEach(remaining, outcomes, connection));
+      } catch (RowErrors.Conflict | RowErrors.Refusal ex) {
+        rowError = ex;
+      } catch (SQLException ex) {
+        throw column.failed("written", ex);
+      }
+      for (Outcome outcome : outcomes) {
+        replaced += report(writes.get(next++).row().id(), outcome, failed);
+      }
+      if (rowError instanceof RowErrors.Refusal) {
+        failed.accept(writes.get(next++).row().id(), String.valueOf(rowError.getMessage()));
+      } else if (rowError != null) {
+        replaced += write(List.of(writes.get(next++)), failed);
+      }
+    }
+    return replaced;
+  }
+
+  /**
+   * Commits row after row, until a row needs a rollback. The rows share a connection, since taking
+   * and returning one costs more statements than a row does.
+   *
+   * @param outcomes receives the outcome of each row, and keeps them if a later row fails
+   */
+  private List<Outcome> commitEach(
+      List<Write<I>> writes, List<Outcome> outcomes, Connection connection) throws SQLException {
+    Update<I> update = new Update<>(column, connection);
+    for (Write<I> write : writes) {
+      if (!outcomes.isEmpty()) {
+        column.route().begin(connection);
+      }
+      Outcome outcome = update.run(List.of(write)).get(0);
+      outcomes.add(outcome);
+      if (outcome.rollsBack()) {
+        break;
+      }
+    }
+    return outcomes;
   }
 
   private int write(List<Write<I>> writes, BiConsumer<I, String> failed) {

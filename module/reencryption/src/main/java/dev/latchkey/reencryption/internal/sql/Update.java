@@ -19,8 +19,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One transaction, which replaces unchanged values, reads them back, and commits only if it finds
- * what it wrote. Where the update cannot compare exactly, it locks the rows and compares them here.
+ * Transactions on one connection. Each replaces unchanged values, reads them back, and commits only
+ * if it finds what it wrote. Where the update cannot compare exactly, it locks the rows and
+ * compares them here.
  */
 final class Update<I> {
 
@@ -46,6 +47,7 @@ final class Update<I> {
   private final Connection connection;
   private final Dialect dialect;
   private final CurrentRows<I> current;
+  private @Nullable List<String> stamped;
 
   Update(Column<I> column, Connection connection) throws SQLException {
     this.column = column;
@@ -115,13 +117,20 @@ final class Update<I> {
     }
     boolean hasEquals =
         sql.isKeyless() && writes.size() == 1 && current.read(ids(writes)).get(0).size() > 1;
-    List<String> kept = dialect.stampedColumns(sql.name());
+    List<String> kept = stampedColumns();
     boolean isText = column.encoding().isText();
     String update =
         hasEquals
             ? sql.updateOneIfUnchanged(dialect, isText, isSourceText, kept)
             : sql.updateIfUnchanged(dialect, isText, isSourceText, kept);
     return execute(update, writes, true, i -> true);
+  }
+
+  private List<String> stampedColumns() throws SQLException {
+    if (stamped == null) {
+      stamped = dialect.stampedColumns(sql.name());
+    }
+    return stamped;
   }
 
   /** If all sources are null, their type is unknown. */
@@ -163,7 +172,7 @@ final class Update<I> {
   }
 
   private int[] lockAndSet(List<Write<I>> writes) throws SQLException {
-    List<String> kept = dialect.stampedColumns(sql.name());
+    List<String> kept = stampedColumns();
     List<List<Current>> locked = current.lock(ids(writes), dialect);
     if (sql.isKeyless() && writes.size() == 1 && areEqualRows(locked.get(0), writes.get(0))) {
       return execute(sql.updateOne(dialect, kept), writes, false, i -> true);
