@@ -3,12 +3,12 @@ package dev.latchkey.datajdbc;
 import static java.util.Objects.requireNonNull;
 
 import dev.latchkey.fields.check.internal.ColumnChecks;
+import dev.latchkey.fields.check.internal.ColumnGuard;
 import dev.latchkey.fields.check.internal.KnownColumns;
-import dev.latchkey.fields.check.internal.WatchedColumn;
 import dev.latchkey.fields.check.internal.Writer;
 import dev.latchkey.fields.table.internal.DeclaredColumn;
 import dev.latchkey.fields.table.internal.ForeignRows;
-import dev.latchkey.fields.table.internal.TableColumn;
+import dev.latchkey.fields.table.internal.MappedColumn;
 import dev.latchkey.reencryption.internal.TenantRoutes;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -40,8 +40,8 @@ final class EncryptedTables {
   private final Dialect dialect;
   private final EncryptedProperties properties;
   private final KnownColumns known;
-  private final Map<String, TableColumn> columns = new LinkedHashMap<>();
-  private final Map<String, WatchedColumn> watched = new ConcurrentHashMap<>();
+  private final Map<String, MappedColumn> columns = new LinkedHashMap<>();
+  private final Map<String, ColumnGuard> watched = new ConcurrentHashMap<>();
   private final Set<Class<?>> used = ConcurrentHashMap.newKeySet();
 
   EncryptedTables(
@@ -89,13 +89,13 @@ final class EncryptedTables {
     Map<String, List<AggregatePath>> attributes =
         declared.keySet().stream()
             .collect(Collectors.groupingBy(this::name, LinkedHashMap::new, Collectors.toList()));
-    List<TableColumn> added = new ArrayList<>();
+    List<MappedColumn> added = new ArrayList<>();
     attributes.forEach(
         (name, paths) -> {
           if (!columns.containsKey(name)) {
-            TableColumn column = column(paths, requireNonNull(declared.get(paths.get(0))));
+            MappedColumn column = column(paths, requireNonNull(declared.get(paths.get(0))));
             columns.put(name, column);
-            watched.put(name, new WatchedColumn(column, database, known.checks()));
+            watched.put(name, new ColumnGuard(column, database, known.checks()));
             added.add(column);
           }
         });
@@ -122,16 +122,16 @@ final class EncryptedTables {
     return sql(EncryptedProperties.row(attribute).getRequiredLeafEntity().getQualifiedTableName());
   }
 
-  private TableColumn column(List<AggregatePath> attributes, DeclaredColumn declared) {
+  private MappedColumn column(List<AggregatePath> attributes, DeclaredColumn declared) {
     AggregatePath path = attributes.get(0);
-    return new TableColumn(
+    return new MappedColumn(
         declared,
         table(path),
         sql(path.getColumnInfo().name()),
         RowIdentity.of(attributes).stream().map(this::sql).distinct().toList(),
         Map.of(),
         null,
-        TableColumn.Mapping.PLAIN);
+        MappedColumn.Mapping.PLAIN);
   }
 
   private String sql(SqlIdentifier name) {
@@ -144,23 +144,23 @@ final class EncryptedTables {
 
   /** Compares the known columns with the database. */
   synchronized void check() {
-    List<TableColumn> all = List.copyOf(columns.values());
+    List<MappedColumn> all = List.copyOf(columns.values());
     ColumnChecks.checkDefinitions(
         columns.keySet().stream().map(it -> requireNonNull(watched.get(it))).toList(), database);
     ColumnChecks.checkRows(all, database);
   }
 
   /** The columns of a table whose written rows must be read back. */
-  List<TableColumn> toReadBack(SqlIdentifier table) {
+  List<MappedColumn> toReadBack(SqlIdentifier table) {
     String name = sql(table);
-    List<WatchedColumn> candidates =
+    List<ColumnGuard> candidates =
         watched.values().stream().filter(each -> each.column().table().equals(name)).toList();
-    List<TableColumn> doubted = new ArrayList<>();
+    List<MappedColumn> doubted = new ArrayList<>();
     if (!candidates.isEmpty()) {
       check(
           new Writer.Schema(),
           writer -> {
-            for (WatchedColumn each : candidates) {
+            for (ColumnGuard each : candidates) {
               if (each.needsReadBack(writer, false)) {
                 doubted.add(each.column());
               }
@@ -176,7 +176,7 @@ final class EncryptedTables {
 
   /** Fails if the column of an attribute would not store the ciphertext of a value. */
   void require(AggregatePath attribute, Object value, Writer.Schema schema) {
-    WatchedColumn column = watched.get(name(attribute));
+    ColumnGuard column = watched.get(name(attribute));
     if (column != null) {
       check(schema, writer -> column.require(value, writer));
     }

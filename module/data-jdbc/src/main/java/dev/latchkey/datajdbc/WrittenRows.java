@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.latchkey.datajdbc.internal.RowKeys;
 import dev.latchkey.fields.check.internal.ReadBack;
-import dev.latchkey.fields.table.internal.TableColumn;
+import dev.latchkey.fields.table.internal.MappedColumn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -99,7 +99,7 @@ final class WrittenRows implements BeanPostProcessor {
       MethodInvocation call, DataAccessStrategy strategy, RowKeys rows) throws Throwable {
     Object result = call.proceed();
     EncryptedTables tables = databases.known(strategy); // the write may have added columns
-    List<TableColumn> columns = tables == null ? List.of() : tables.toReadBack(rows.table());
+    List<MappedColumn> columns = tables == null ? List.of() : tables.toReadBack(rows.table());
     if (columns.isEmpty()) {
       return result;
     }

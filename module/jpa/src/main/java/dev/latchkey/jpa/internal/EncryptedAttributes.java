@@ -6,7 +6,7 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.BlindIndexes;
 import dev.latchkey.fields.internal.EncryptedType;
 import dev.latchkey.fields.internal.EncryptedTypes;
-import dev.latchkey.fields.table.internal.TableColumn;
+import dev.latchkey.fields.table.internal.MappedColumn;
 import dev.latchkey.fields.value.internal.ColumnCiphers;
 import dev.latchkey.jpa.column.internal.BulkWrites;
 import dev.latchkey.jpa.column.internal.ColumnNames;
@@ -124,7 +124,7 @@ public final class EncryptedAttributes implements EncryptedTypes {
   }
 
   /** Notes the columns from which entities are read. */
-  void readFrom(List<TableColumn> readable, boolean isPerTenant) {
+  void readFrom(List<MappedColumn> readable, boolean isPerTenant) {
     names = new ColumnNames(readable);
     unindexed.watch(readable, isPerTenant);
   }

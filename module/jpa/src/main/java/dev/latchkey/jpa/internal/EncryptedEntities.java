@@ -82,8 +82,8 @@ public final class EncryptedEntities implements Integrator {
       new IndexWriter().register(steps, listeners);
     }
     steps.add(rows);
-    WatchedTables watched =
-        new WatchedTables(mapped, FactoryDataSource.of(factory), attributes.factories().checks());
+    GuardedTables watched =
+        new GuardedTables(mapped, FactoryDataSource.of(factory), attributes.factories().checks());
     SessionWrites sessions = new SessionWrites();
     WriteGuard writes = new WriteGuard(metadata, watched, sessions);
     steps.add(writes);

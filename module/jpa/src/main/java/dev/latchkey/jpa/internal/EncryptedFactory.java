@@ -2,9 +2,9 @@ package dev.latchkey.jpa.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.check.internal.ColumnChecks;
-import dev.latchkey.fields.check.internal.WatchedColumn;
+import dev.latchkey.fields.check.internal.ColumnGuard;
 import dev.latchkey.fields.table.internal.ForeignRows;
-import dev.latchkey.fields.table.internal.TableColumn;
+import dev.latchkey.fields.table.internal.MappedColumn;
 import dev.latchkey.jpa.index.internal.IndexChecks;
 import dev.latchkey.reencryption.internal.TenantRoutes;
 import java.util.List;
@@ -21,9 +21,9 @@ import org.hibernate.tool.schema.spi.SchemaManagementToolCoordinator.ActionGroup
  */
 record EncryptedFactory(
     SessionFactoryImplementor factory,
-    List<TableColumn> stored,
-    List<TableColumn> readable,
-    List<WatchedColumn> watched,
+    List<MappedColumn> stored,
+    List<MappedColumn> readable,
+    List<ColumnGuard> watched,
     IndexChecks indexes) {
 
   /** Fails once, with the statements for the encrypted columns and for those of their indexes. */
@@ -68,7 +68,7 @@ record EncryptedFactory(
    */
   void evict(String keyset) {
     if (readable.stream()
-        .map(TableColumn::index)
+        .map(MappedColumn::index)
         .anyMatch(each -> each != null && each.index().keyset().equals(keyset))) {
       factory.getQueryEngine().getInterpretationCache().close(); // only empties it
     }

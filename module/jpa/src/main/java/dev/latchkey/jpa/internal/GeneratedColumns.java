@@ -1,6 +1,6 @@
 package dev.latchkey.jpa.internal;
 
-import dev.latchkey.fields.table.internal.LiveColumn;
+import dev.latchkey.fields.table.internal.ColumnDefinition;
 import dev.latchkey.jpa.column.internal.ColumnType;
 import dev.latchkey.reencryption.internal.dialect.Dialects;
 import java.util.Collection;
@@ -52,6 +52,6 @@ final class GeneratedColumns {
     ColumnType type = attribute.columnType();
     long plaintext =
         type.isPadded() && !attribute.declaresLength() ? 0 : attribute.plaintextBytes();
-    return type.isLarge() ? Length.LONG32 : LiveColumn.sizeFor(plaintext, type.form());
+    return type.isLarge() ? Length.LONG32 : ColumnDefinition.sizeFor(plaintext, type.form());
   }
 }

@@ -2,7 +2,7 @@ package dev.latchkey.jpa.internal;
 
 import dev.latchkey.fields.BlindIndex;
 import dev.latchkey.fields.annotation.Normalization;
-import dev.latchkey.fields.table.internal.TableColumn;
+import dev.latchkey.fields.table.internal.MappedColumn;
 import dev.latchkey.fields.value.internal.StoredForm;
 import dev.latchkey.jpa.index.internal.IndexChecks.Indexed;
 import dev.latchkey.jpa.index.internal.IndexConstraints;
@@ -29,9 +29,9 @@ final class MappedTables {
       Set.of(Normalization.NONE, Normalization.UNICODE);
 
   private final SessionFactoryImplementor factory;
-  private final Map<Table, List<TableColumn>> stored = new LinkedHashMap<>();
+  private final Map<Table, List<MappedColumn>> stored = new LinkedHashMap<>();
   private final List<Indexed> indexed = new ArrayList<>();
-  private final List<TableColumn> selected = new ArrayList<>();
+  private final List<MappedColumn> selected = new ArrayList<>();
 
   MappedTables(Metadata metadata, SessionFactoryImplementor factory) {
     this.factory = factory;
@@ -63,12 +63,12 @@ final class MappedTables {
   }
 
   /** The columns of tables and views. */
-  List<TableColumn> stored() {
+  List<MappedColumn> stored() {
     return stored.values().stream().flatMap(List::stream).toList();
   }
 
   /** Those, and the columns of queries that are mapped with {@code @Subselect}. */
-  List<TableColumn> readable() {
+  List<MappedColumn> readable() {
     return Stream.concat(stored().stream(), selected.stream()).toList();
   }
 
@@ -78,7 +78,7 @@ final class MappedTables {
   }
 
   /** The columns to which an entity is written, with those of its history. */
-  List<TableColumn> writtenBy(PersistentClass entity) {
+  List<MappedColumn> writtenBy(PersistentClass entity) {
     List<Table> tables = new ArrayList<>();
     for (PersistentClass each = entity; each != null; each = each.getSuperclass()) {
       tables.add(each.getTable());
@@ -98,12 +98,12 @@ final class MappedTables {
         .toList();
   }
 
-  private List<TableColumn> columns(Table table, String name, boolean isWritten) {
-    List<TableColumn> columns = new ArrayList<>();
+  private List<MappedColumn> columns(Table table, String name, boolean isWritten) {
+    List<MappedColumn> columns = new ArrayList<>();
     for (Column column : table.getColumns()) {
       EncryptedAttribute attribute = EncryptedAttributes.find(column.getValue());
       if (attribute != null) {
-        TableColumn mapped = column(attribute, table, name, column, isWritten);
+        MappedColumn mapped = column(attribute, table, name, column, isWritten);
         columns.add(mapped);
         if (mapped.index() != null) {
           indexed.add(
@@ -122,10 +122,10 @@ final class MappedTables {
     return columns;
   }
 
-  private TableColumn column(
+  private MappedColumn column(
       EncryptedAttribute attribute, Table table, String name, Column column, boolean isWritten) {
     List<Column> id = table.hasPrimaryKey() ? table.getPrimaryKey().getColumns() : List.of(column);
-    Map<String, TableColumn.Row> rows = new LinkedHashMap<>();
+    Map<String, MappedColumn.Row> rows = new LinkedHashMap<>();
     attribute
         .rowColumns()
         .forEach(
@@ -133,24 +133,24 @@ final class MappedTables {
                 rows.put(bindTo, row(table.getColumn(row) == null ? id.get(0) : row, row)));
     Column indexes = attribute.indexColumn();
     BlindIndex index = attribute.index();
-    return new TableColumn(
+    return new MappedColumn(
         attribute.declared(),
         name,
         name(column),
         id.stream().map(this::name).toList(),
         rows,
         index != null && indexes != null && table.getColumn(indexes) != null
-            ? new TableColumn.Index(name(indexes), index)
+            ? new MappedColumn.Index(name(indexes), index)
             : null,
-        new TableColumn.Mapping(
+        new MappedColumn.Mapping(
             isWritten,
             attribute.declaresLength() ? attribute.plaintextBytes() : 0,
             attribute.columnType().wasLargeObject()));
   }
 
-  private TableColumn.Row row(Column column, Column ofAttribute) {
+  private MappedColumn.Row row(Column column, Column ofAttribute) {
     BasicType<?> type = (BasicType<?>) ofAttribute.getValue().getType();
-    return new TableColumn.Row(
+    return new MappedColumn.Row(
         name(column),
         (row, position) ->
             type.convertToDomainValue(

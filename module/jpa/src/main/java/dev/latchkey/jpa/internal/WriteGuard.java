@@ -1,6 +1,6 @@
 package dev.latchkey.jpa.internal;
 
-import dev.latchkey.fields.check.internal.WatchedColumn;
+import dev.latchkey.fields.check.internal.ColumnGuard;
 import dev.latchkey.fields.check.internal.Writer;
 import dev.latchkey.fields.table.internal.DeclaredColumn;
 import dev.latchkey.jpa.column.internal.Leaves;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class WriteGuard implements PreInsertEventListener, PreUpdateEventListener {
 
   /** By the name of an entity, and by the table and column of one of its attributes. */
-  private final transient Map<String, Map<String, List<WatchedColumn>>> byEntity = new HashMap<>();
+  private final transient Map<String, Map<String, List<ColumnGuard>>> byEntity = new HashMap<>();
 
   /** The attributes of embeddables that an insert leaves out, although it has the embeddable. */
   private final transient Set<DeclaredColumn> notInserted =
@@ -40,10 +40,10 @@ final class WriteGuard implements PreInsertEventListener, PreUpdateEventListener
   private final transient SessionWrites sessions;
 
   private interface Check {
-    void run(WatchedColumn column, @Nullable Object value) throws SQLException;
+    void run(ColumnGuard column, @Nullable Object value) throws SQLException;
   }
 
-  WriteGuard(Metadata metadata, WatchedTables tables, SessionWrites sessions) {
+  WriteGuard(Metadata metadata, GuardedTables tables, SessionWrites sessions) {
     this.sessions = sessions;
     for (PersistentClass entity : metadata.getEntityBindings()) {
       for (Property each : Leaves.of(entity.getProperties()).toList()) {
@@ -52,7 +52,7 @@ final class WriteGuard implements PreInsertEventListener, PreUpdateEventListener
           notInserted.add(attribute.declared());
         }
       }
-      for (WatchedColumn column : tables.writtenBy(entity)) {
+      for (ColumnGuard column : tables.writtenBy(entity)) {
         byEntity
             .computeIfAbsent(entity.getEntityName(), name -> new HashMap<>())
             .computeIfAbsent(column.column().declared().cipher().name(), name -> new ArrayList<>())
@@ -64,7 +64,7 @@ final class WriteGuard implements PreInsertEventListener, PreUpdateEventListener
   @Override
   public boolean onPreInsert(PreInsertEvent event) {
     EntityPersister entity = event.getPersister();
-    Map<String, List<WatchedColumn>> columns = byEntity.get(entity.getEntityName());
+    Map<String, List<ColumnGuard>> columns = byEntity.get(entity.getEntityName());
     if (columns == null) {
       return false;
     }
@@ -91,7 +91,7 @@ final class WriteGuard implements PreInsertEventListener, PreUpdateEventListener
 
   @Override
   public boolean onPreUpdate(PreUpdateEvent event) {
-    Map<String, List<WatchedColumn>> columns = byEntity.get(event.getPersister().getEntityName());
+    Map<String, List<ColumnGuard>> columns = byEntity.get(event.getPersister().getEntityName());
     if (columns == null) {
       return false;
     }
@@ -135,7 +135,7 @@ final class WriteGuard implements PreInsertEventListener, PreUpdateEventListener
                 before[position], event.getState()[position], event.getSession()));
   }
 
-  private static void require(WatchedColumn column, @Nullable Object value, Writer writer)
+  private static void require(ColumnGuard column, @Nullable Object value, Writer writer)
       throws SQLException {
     if (value != null) {
       column.require(value, writer);
@@ -146,7 +146,7 @@ final class WriteGuard implements PreInsertEventListener, PreUpdateEventListener
   private static void each(
       Type type,
       @Nullable Object value,
-      Map<String, List<WatchedColumn>> columns,
+      Map<String, List<ColumnGuard>> columns,
       SharedSessionContractImplementor session,
       Check visitor) {
     if (value == LazyPropertyInitializer.UNFETCHED_PROPERTY) {
@@ -155,7 +155,7 @@ final class WriteGuard implements PreInsertEventListener, PreUpdateEventListener
     EncryptedAttribute attribute = EncryptedAttributes.find(type);
     if (attribute != null) {
       attribute.requireKept(RowValue.unwrap(value), session);
-      for (WatchedColumn watched :
+      for (ColumnGuard watched :
           columns.getOrDefault(attribute.declared().cipher().name(), List.of())) {
         try {
           visitor.run(watched, RowValue.unwrap(value));

@@ -1,9 +1,9 @@
 package dev.latchkey.jpa.internal;
 
+import dev.latchkey.fields.check.internal.ColumnGuard;
 import dev.latchkey.fields.check.internal.ReadBack;
-import dev.latchkey.fields.check.internal.WatchedColumn;
 import dev.latchkey.fields.check.internal.Writer;
-import dev.latchkey.fields.table.internal.TableColumn;
+import dev.latchkey.fields.table.internal.MappedColumn;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,12 +35,12 @@ final class WrittenRows
    *
    * @param isDoubted whether its row may have another value than the one to which it is bound
    */
-  private record Written(WatchedColumn watched, boolean isDoubted) {}
+  private record Written(ColumnGuard watched, boolean isDoubted) {}
 
   private final Map<String, List<Written>> byEntity = new HashMap<>();
   private final SessionWrites sessions;
 
-  WrittenRows(Metadata metadata, WatchedTables tables, SessionWrites sessions) {
+  WrittenRows(Metadata metadata, GuardedTables tables, SessionWrites sessions) {
     this.sessions = sessions;
     for (PersistentClass entity : metadata.getEntityBindings()) {
       List<String> doubted =
@@ -79,7 +79,7 @@ final class WrittenRows
   }
 
   private void written(AbstractDatabaseOperationEvent event, boolean isUpdate) {
-    List<TableColumn> columns = toReadBack(event);
+    List<MappedColumn> columns = toReadBack(event);
     if (columns.isEmpty()) {
       return;
     }
@@ -88,7 +88,7 @@ final class WrittenRows
         rows -> {
           // not the tables of its history
           for (TableDetails table : event.getPersister().getTableMappings()) {
-            for (TableColumn column : columns) {
+            for (MappedColumn column : columns) {
               if (table.getTableName().equals(column.table())) {
                 rows.add(column, key(table, event.getId(), event.getSession()), isUpdate);
               }
@@ -97,13 +97,13 @@ final class WrittenRows
         });
   }
 
-  private List<TableColumn> toReadBack(AbstractDatabaseOperationEvent event) {
+  private List<MappedColumn> toReadBack(AbstractDatabaseOperationEvent event) {
     List<Written> written = byEntity.getOrDefault(event.getPersister().getEntityName(), List.of());
     if (written.isEmpty()) {
       return List.of();
     }
     Writer writer = sessions.after(event.getSession());
-    List<TableColumn> columns = new ArrayList<>();
+    List<MappedColumn> columns = new ArrayList<>();
     try {
       for (Written each : written) {
         if (each.watched.needsReadBack(writer, each.isDoubted)) {

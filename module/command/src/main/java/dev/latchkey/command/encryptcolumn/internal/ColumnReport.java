@@ -6,9 +6,9 @@ import dev.latchkey.fields.check.internal.ColumnFindings;
 import dev.latchkey.fields.check.internal.ColumnNeeds;
 import dev.latchkey.fields.check.internal.Finding;
 import dev.latchkey.fields.check.internal.Finding.Subject;
+import dev.latchkey.fields.table.internal.ColumnDefinition;
 import dev.latchkey.fields.table.internal.IndexColumn;
-import dev.latchkey.fields.table.internal.LiveColumn;
-import dev.latchkey.fields.table.internal.TableColumn;
+import dev.latchkey.fields.table.internal.MappedColumn;
 import dev.latchkey.reencryption.internal.catalog.ColumnShape;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -42,12 +42,12 @@ final class ColumnReport {
    *
    * @param overhead the bytes by which a ciphertext is longer than its plaintext
    */
-  static ColumnReport of(StoredColumn stored, int overhead, Steps steps) throws SQLException {
+  static ColumnReport of(RowCounter stored, int overhead, Steps steps) throws SQLException {
     Attribute attribute = stored.attribute();
     ColumnNeeds column = needs(attribute, overhead);
     ColumnReport report = new ColumnReport();
     try (Connection connection = stored.database().getConnection()) {
-      LiveColumn live = stored.find(connection);
+      ColumnDefinition live = stored.find(connection);
       List<Finding> findings = ColumnFindings.of(column, connection);
       findings.forEach(each -> report.add(each, live, steps));
       connection.setAutoCommit(false);
@@ -85,13 +85,13 @@ final class ColumnReport {
         attribute.form(),
         overhead,
         Plaintext.ACCEPT,
-        new TableColumn.Mapping(true, declared.plaintextBytes(), attribute.isLarge()),
+        new MappedColumn.Mapping(true, declared.plaintextBytes(), attribute.isLarge()),
         List.of(attribute.id()),
         List.of(),
         index == null ? null : index.column());
   }
 
-  private void add(Finding finding, LiveColumn live, Steps steps) {
+  private void add(Finding finding, ColumnDefinition live, Steps steps) {
     boolean needsAction = !finding.statements().isEmpty() || finding.subject() == Subject.UNIQUE;
     add(
         finding.isFatal() ? Weight.BLOCKS : needsAction ? Weight.PROBLEM : Weight.NOTE,
@@ -105,7 +105,7 @@ final class ColumnReport {
     }
   }
 
-  private void alter(List<String> statements, LiveColumn live, Steps steps) {
+  private void alter(List<String> statements, ColumnDefinition live, Steps steps) {
     steps.prepare.add(statements);
     live.effectsOfAltering().forEach(steps.prepare::note);
     if (!isCountable || !(live.shape().isText() || live.shape().isBinary())) {
@@ -116,7 +116,7 @@ final class ColumnReport {
   }
 
   private void checkRoom(
-      StoredColumn stored, RowScan rows, LiveColumn live, List<Finding> findings, Steps steps)
+      RowCounter stored, RowScan rows, ColumnDefinition live, List<Finding> findings, Steps steps)
       throws SQLException {
     ColumnNeeds column = rows.column();
     if (live.shape().room() == ColumnShape.UNLIMITED) {
@@ -138,7 +138,7 @@ final class ColumnReport {
   }
 
   /** Without a declared length, the plain column alone shows how long a text may be. */
-  private void keepCapacity(StoredColumn stored, RowScan rows, LiveColumn live, Steps steps)
+  private void keepCapacity(RowCounter stored, RowScan rows, ColumnDefinition live, Steps steps)
       throws SQLException {
     ColumnNeeds column = rows.column();
     long room = live.shape().room();
@@ -153,7 +153,7 @@ final class ColumnReport {
     }
     List<String> widening =
         live.statementsToStore(
-            column.form(), LiveColumn.sizeFor(live.shape().plaintextBytes(), column.form()));
+            column.form(), ColumnDefinition.sizeFor(live.shape().plaintextBytes(), column.form()));
     String index = column.index();
     // the first migration adds the index, and leaves a size that a ciphertext fills exactly
     boolean isOriginal =
@@ -166,7 +166,7 @@ final class ColumnReport {
           "Step 1 widens it, so that any %s characters still fit. For a smaller column, declare @Size(max = ...)"
               .formatted(room));
       alter(widening, live, steps);
-    } else if (index == null && room == LiveColumn.sizeFor(0, column.form())) {
+    } else if (index == null && room == ColumnDefinition.sizeFor(0, column.form())) {
       add(
           Weight.NOTE,
           "Unless you have just widened it, keep its capacity of %s characters with: %s"
@@ -174,7 +174,7 @@ final class ColumnReport {
     }
   }
 
-  private void nameTriggers(LiveColumn live) throws SQLException {
+  private void nameTriggers(ColumnDefinition live) throws SQLException {
     for (String trigger : live.entry().updateTriggers()) {
       add(
           Weight.NOTE,

@@ -7,7 +7,7 @@ import dev.latchkey.fields.annotation.Encrypted;
 import dev.latchkey.fields.annotation.Plaintext;
 import dev.latchkey.fields.check.internal.ColumnChecks;
 import dev.latchkey.fields.table.internal.DeclaredColumn;
-import dev.latchkey.fields.table.internal.TableColumn;
+import dev.latchkey.fields.table.internal.MappedColumn;
 import dev.latchkey.fields.value.internal.ColumnCiphers;
 import dev.latchkey.fields.value.internal.Conventions;
 import dev.latchkey.reencryption.Progress;
@@ -23,7 +23,7 @@ import org.springframework.core.env.Environment;
 /**
  * Counts, encrypts and decrypts the rows of a column with its keys, as the application's job does.
  */
-record ColumnRun(StoredColumn stored, TableColumn column) {
+record ColumnRun(RowCounter stored, MappedColumn column) {
 
   /**
    * Prepares a run.
@@ -31,7 +31,7 @@ record ColumnRun(StoredColumn stored, TableColumn column) {
    * @param mode {@code ACCEPT} to encrypt, and {@code WRITE} to decrypt
    */
   static ColumnRun of(
-      StoredColumn stored, Plaintext mode, ColumnCiphers ciphers, Environment environment) {
+      RowCounter stored, Plaintext mode, ColumnCiphers ciphers, Environment environment) {
     Attribute attribute = stored.attribute();
     Row row = attribute.row();
     Map<String, Object> values =
@@ -53,7 +53,7 @@ record ColumnRun(StoredColumn stored, TableColumn column) {
             conventions(environment));
     return new ColumnRun(
         stored,
-        new TableColumn(
+        new MappedColumn(
             DeclaredColumn.of(declared, attribute.table(), attribute.column(), ciphers),
             attribute.qualifiedTable(),
             attribute.column(),
@@ -62,11 +62,11 @@ record ColumnRun(StoredColumn stored, TableColumn column) {
                 ? Map.of()
                 : Map.of(
                     row.attribute(),
-                    new TableColumn.Row(
+                    new MappedColumn.Row(
                         row.column(),
                         (result, position) -> result.getObject(position, row.type()))),
             null,
-            new TableColumn.Mapping(true, 0, attribute.isLarge())));
+            new MappedColumn.Mapping(true, 0, attribute.isLarge())));
   }
 
   /** The time zone of this process says nothing about that of the application. */
@@ -81,24 +81,24 @@ record ColumnRun(StoredColumn stored, TableColumn column) {
   }
 
   /** Counts the rows, and separately those with ciphertexts of other keys. */
-  StoredColumn.Counts count() throws SQLException {
+  RowCounter.Counts count() throws SQLException {
     ColumnChecks.checkRows(List.of(column), stored.database()); // else its names are wrong
-    StoredColumn.Counts byLook = stored.count();
+    RowCounter.Counts byLook = stored.count();
     KeyCounts counts = encryption().countByKey();
     long encrypted = counts.counts().values().stream().mapToLong(Long::longValue).sum();
     // a write between the two counts changes only one of these differences
     long foreign =
         Math.max(0, Math.min(byLook.encrypted() - encrypted, counts.unknown() - byLook.plain()));
-    return new StoredColumn.Counts(counts.unknown() - foreign, encrypted, foreign);
+    return new RowCounter.Counts(counts.unknown() - foreign, encrypted, foreign);
   }
 
   /** False if a row has failed. */
-  boolean encrypt(StoredColumn.Counts counts, Console console) {
+  boolean encrypt(RowCounter.Counts counts, Console console) {
     return run(encryption(), "Encrypted", counts, console);
   }
 
   /** False if a row has failed. */
-  boolean decrypt(StoredColumn.Counts counts, Console console) {
+  boolean decrypt(RowCounter.Counts counts, Console console) {
     return run(column.decryption(stored.database()), "Decrypted", counts, console);
   }
 
@@ -107,7 +107,7 @@ record ColumnRun(StoredColumn stored, TableColumn column) {
   }
 
   private static boolean run(
-      Reencryption<?> rows, String verb, StoredColumn.Counts counts, Console console) {
+      Reencryption<?> rows, String verb, RowCounter.Counts counts, Console console) {
     long total = counts.plain() + counts.encrypted() + counts.foreign();
     Progress<?> done =
         rows.onProgress(progress -> console.line("  %s of %s", progress.read(), total))

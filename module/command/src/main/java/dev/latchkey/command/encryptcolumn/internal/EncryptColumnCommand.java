@@ -4,7 +4,7 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.autoconfigure.internal.ConfiguredPolicies;
 import dev.latchkey.command.encryptcolumn.internal.ColumnReport.Weight;
 import dev.latchkey.command.encryptcolumn.internal.EncryptedAttributes.Attribute;
-import dev.latchkey.command.encryptcolumn.internal.StoredColumn.Counts;
+import dev.latchkey.command.encryptcolumn.internal.RowCounter.Counts;
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.OperatorStore;
 import dev.latchkey.command.internal.Project;
@@ -101,7 +101,7 @@ public final class EncryptColumnCommand implements Callable<Integer> {
       Map<String, Optional<ColumnCiphers>> keysets = new HashMap<>();
       PlaintextPolicy modes = modes(environment);
       for (Attribute each : attributes) {
-        StoredColumn stored = new StoredColumn(each, database);
+        RowCounter stored = new RowCounter(each, database);
         Plaintext mode =
             modes.mode(each.table() + "." + each.column(), each.declaration().plaintext());
         if (decrypt && mode != Plaintext.WRITE) {
@@ -277,7 +277,7 @@ public final class EncryptColumnCommand implements Callable<Integer> {
   }
 
   /** Reports what is certain about an attribute whose rows the command does not rewrite. */
-  private void reportInDoubt(StoredColumn stored) throws SQLException {
+  private void reportInDoubt(RowCounter stored) throws SQLException {
     Attribute attribute = stored.attribute();
     console.line(
         "%s: only the application knows %s.", attribute, String.valueOf(attribute.doubt()));
@@ -299,7 +299,7 @@ public final class EncryptColumnCommand implements Callable<Integer> {
    *
    * @param run null to only count and check
    */
-  private boolean encrypt(StoredColumn stored, @Nullable ColumnRun run, Plaintext mode)
+  private boolean encrypt(RowCounter stored, @Nullable ColumnRun run, Plaintext mode)
       throws SQLException {
     ColumnReport report =
         ColumnReport.of(stored, run == null ? StoredForm.MOST_OVERHEAD : run.overhead(), steps);
@@ -326,7 +326,7 @@ public final class EncryptColumnCommand implements Callable<Integer> {
   }
 
   /** False if rows remain that cannot be decrypted. */
-  private boolean decrypt(StoredColumn stored, @Nullable ColumnRun run) throws SQLException {
+  private boolean decrypt(RowCounter stored, @Nullable ColumnRun run) throws SQLException {
     Counts counts = count(stored, run);
     hasWork |= counts.encrypted() > 0;
     boolean isDecrypted =
@@ -334,7 +334,7 @@ public final class EncryptColumnCommand implements Callable<Integer> {
     return isDecrypted && counts.foreign() == 0;
   }
 
-  private Counts count(StoredColumn stored, @Nullable ColumnRun run) throws SQLException {
+  private Counts count(RowCounter stored, @Nullable ColumnRun run) throws SQLException {
     Attribute attribute = stored.attribute();
     Counts counts = run == null ? stored.count() : run.count();
     console.line("%s: %s plain, %s encrypted", attribute, counts.plain(), counts.encrypted());

@@ -1,8 +1,8 @@
 package dev.latchkey.command.encryptcolumn.internal;
 
 import dev.latchkey.command.encryptcolumn.internal.ColumnReport.Weight;
+import dev.latchkey.fields.table.internal.ColumnDefinition;
 import dev.latchkey.fields.table.internal.IndexColumn;
-import dev.latchkey.fields.table.internal.LiveColumn;
 import dev.latchkey.fields.value.internal.StoredForm;
 import dev.latchkey.reencryption.internal.catalog.Queries;
 import dev.latchkey.reencryption.internal.catalog.Relation;
@@ -20,7 +20,7 @@ record IndexReport(
       "Creating an index may block writes to the table until it is built.";
 
   static void add(
-      Declaration attribute, RowScan rows, LiveColumn live, ColumnReport report, Steps steps)
+      Declaration attribute, RowScan rows, ColumnDefinition live, ColumnReport report, Steps steps)
       throws SQLException {
     Declaration.Index declared = attribute.index();
     if (declared != null) {
@@ -30,7 +30,7 @@ record IndexReport(
     }
   }
 
-  private void check(boolean isDeclaredUnique, LiveColumn live) throws SQLException {
+  private void check(boolean isDeclaredUnique, ColumnDefinition live) throws SQLException {
     Connection connection = rows.connection();
     boolean isMissing = index.isMissing(connection);
     if (isMissing) {

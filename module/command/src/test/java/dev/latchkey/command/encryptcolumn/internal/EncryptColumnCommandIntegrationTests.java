@@ -210,8 +210,7 @@ class EncryptColumnCommandIntegrationTests {
           .params(Arrays.copyOf(new byte[] {1, -1}, 40), new byte[40], new byte[] {1})
           .update();
 
-      assertThat(new StoredColumn(scan, source).count())
-          .isEqualTo(new StoredColumn.Counts(2, 1, 0));
+      assertThat(new RowCounter(scan, source).count()).isEqualTo(new RowCounter.Counts(2, 1, 0));
       dropRows();
     }
   }

@@ -3,9 +3,9 @@ package dev.latchkey.fields.check.internal;
 import static java.util.stream.Collectors.joining;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.fields.table.internal.LiveColumn;
+import dev.latchkey.fields.table.internal.ColumnDefinition;
+import dev.latchkey.fields.table.internal.MappedColumn;
 import dev.latchkey.fields.table.internal.RowSample;
-import dev.latchkey.fields.table.internal.TableColumn;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +28,7 @@ public final class ColumnChecks {
    *
    * @throws LatchkeyException with the statements for all columns that cannot be written
    */
-  public static void checkDefinitions(List<WatchedColumn> columns, DataSource database) {
+  public static void checkDefinitions(List<ColumnGuard> columns, DataSource database) {
     List<Finding> findings = new ArrayList<>();
     each(columns, database, (column, connection) -> findings.addAll(column.examine(connection)));
     findings.stream().filter(it -> !it.isFatal()).forEach(it -> logger.warn("{}", it));
@@ -42,7 +42,7 @@ public final class ColumnChecks {
                   fatal.stream().anyMatch(it -> it.subject() == Finding.Subject.LARGE_OBJECTS)
                       ? ", which moves its large objects into the column and deletes them"
                       : "",
-                  LiveColumn.indented(
+                  ColumnDefinition.indented(
                       fatal.stream().flatMap(it -> it.statements().stream()).distinct().toList())));
     }
   }
@@ -52,7 +52,7 @@ public final class ColumnChecks {
    *
    * @throws LatchkeyException if none of a column's rows with an enabled key opens
    */
-  public static void checkRows(List<TableColumn> columns, DataSource database) {
+  public static void checkRows(List<MappedColumn> columns, DataSource database) {
     each(columns, database, RowSample::check);
   }
 

@@ -2,7 +2,7 @@ package dev.latchkey.fields.check.internal;
 
 import dev.latchkey.fields.annotation.Plaintext;
 import dev.latchkey.fields.check.internal.Finding.Subject;
-import dev.latchkey.fields.table.internal.LiveColumn;
+import dev.latchkey.fields.table.internal.ColumnDefinition;
 import dev.latchkey.fields.value.internal.StoredForm;
 import dev.latchkey.reencryption.internal.catalog.BlindSpot;
 import dev.latchkey.reencryption.internal.catalog.ColumnShape;
@@ -45,7 +45,7 @@ public final class ColumnFindings {
 
   private List<Finding> all() throws SQLException {
     facts.destroying().forEach(each -> add(column.name(), each));
-    LiveColumn live = find(column.name()).orElse(null);
+    ColumnDefinition live = find(column.name()).orElse(null);
     if (live != null) { // else the sample warns
       check("its foreign keys", () -> checkForeignKeys(column.name(), live));
       check("its unique keys", () -> checkUniqueness(live));
@@ -54,7 +54,7 @@ public final class ColumnFindings {
       checkDefault(live);
     }
     String index = column.index();
-    LiveColumn indexes = index == null ? null : find(index).orElse(null);
+    ColumnDefinition indexes = index == null ? null : find(index).orElse(null);
     if (index != null && indexes != null) {
       check("its index", () -> checkIndex(index, indexes));
     }
@@ -67,9 +67,10 @@ public final class ColumnFindings {
     return List.copyOf(findings);
   }
 
-  private Optional<LiveColumn> find(String name) throws SQLException {
+  private Optional<ColumnDefinition> find(String name) throws SQLException {
     return questions.ask(
-        "its definition", () -> LiveColumn.find(connection, column.table(), name).orElse(null));
+        "its definition",
+        () -> ColumnDefinition.find(connection, column.table(), name).orElse(null));
   }
 
   private void check(String subject, Check check) throws SQLException {
@@ -82,7 +83,7 @@ public final class ColumnFindings {
             });
   }
 
-  private void checkForeignKeys(String name, LiveColumn live) throws SQLException {
+  private void checkForeignKeys(String name, ColumnDefinition live) throws SQLException {
     for (ForeignKey key : live.entry().foreignKeys()) {
       if (!key.cascades()) {
         add(name, new Obstacle("a foreign key that refers to it", key.drop()));
@@ -101,7 +102,7 @@ public final class ColumnFindings {
   }
 
   /** The constraint is needed while rows are plaintext, and harmless once the index has one. */
-  private void checkUniqueness(LiveColumn live) throws SQLException {
+  private void checkUniqueness(ColumnDefinition live) throws SQLException {
     BlindSpot unresolved = live.entry().unresolved();
     if (unresolved != null) {
       warn(
@@ -122,12 +123,12 @@ public final class ColumnFindings {
     if (index == null || column.plaintext() != Plaintext.REFUSE) {
       return index != null;
     }
-    Optional<LiveColumn> indexes = LiveColumn.find(connection, column.table(), index);
+    Optional<ColumnDefinition> indexes = ColumnDefinition.find(connection, column.table(), index);
     return indexes.isPresent() && indexes.get().entry().isUnique();
   }
 
   /** The database sees only ciphertexts, which differ for equal values. No data is lost by that. */
-  private void checkUsers(LiveColumn live) throws SQLException {
+  private void checkUsers(ColumnDefinition live) throws SQLException {
     List<String> users = new ArrayList<>();
     live.entry().derivedColumns().forEach(name -> users.add("the generated column " + name));
     users.addAll(facts.assigning());
@@ -142,11 +143,11 @@ public final class ColumnFindings {
     }
   }
 
-  private void checkType(LiveColumn live) throws SQLException {
+  private void checkType(ColumnDefinition live) throws SQLException {
     StoredForm form = column.form();
     ColumnShape shape = live.shape();
     long shortest = column.sizeOf(0);
-    long needed = LiveColumn.sizeFor(column.mapping().plaintextBytes(), form);
+    long needed = ColumnDefinition.sizeFor(column.mapping().plaintextBytes(), form);
     List<String> largeObjects =
         column.mapping().wasLargeObject() ? live.largeObjectsAsText() : List.of();
     if (!live.stores(form)) {
@@ -180,7 +181,7 @@ public final class ColumnFindings {
     }
   }
 
-  private void refuse(String reason, boolean isFatal, LiveColumn live, long needed)
+  private void refuse(String reason, boolean isFatal, ColumnDefinition live, long needed)
       throws SQLException {
     String text =
         "Column %s %s the ciphertexts of %s".formatted(column, reason, column.attribute());
@@ -197,7 +198,7 @@ public final class ColumnFindings {
             live.statementsToStore(column.form(), needed)));
   }
 
-  private void checkDefault(LiveColumn live) {
+  private void checkDefault(ColumnDefinition live) {
     if (!facts.dropDefault().isEmpty() && live.stores(column.form())) {
       findings.add(
           new Finding(
@@ -209,7 +210,7 @@ public final class ColumnFindings {
     }
   }
 
-  private void checkIndex(String name, LiveColumn index) throws SQLException {
+  private void checkIndex(String name, ColumnDefinition index) throws SQLException {
     if (!index.stores(StoredForm.BYTES) || !index.shape().fits(StoredForm.INDEX_SIZE)) {
       findings.add(
           new Finding(

@@ -1,7 +1,7 @@
 package dev.latchkey.fields.check.internal;
 
 import dev.latchkey.fields.internal.WriteChecks;
-import dev.latchkey.fields.table.internal.TableColumn;
+import dev.latchkey.fields.table.internal.MappedColumn;
 import dev.latchkey.reencryption.internal.Route;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -41,14 +41,14 @@ final class ColumnMemory {
    */
   private record Learned(ColumnFacts facts, long at, boolean isInReach) {}
 
-  private final TableColumn column;
+  private final MappedColumn column;
   private final DataSource database;
   private final WriteChecks checks;
   private final Map<Place, Learned> places = new ConcurrentHashMap<>();
   private final Set<Place> refreshing = ConcurrentHashMap.newKeySet();
   private final Set<String> warnings = ConcurrentHashMap.newKeySet();
 
-  ColumnMemory(TableColumn column, DataSource database, WriteChecks checks) {
+  ColumnMemory(MappedColumn column, DataSource database, WriteChecks checks) {
     this.column = column;
     this.database = database;
     this.checks = checks;

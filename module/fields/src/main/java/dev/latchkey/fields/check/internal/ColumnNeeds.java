@@ -1,7 +1,7 @@
 package dev.latchkey.fields.check.internal;
 
 import dev.latchkey.fields.annotation.Plaintext;
-import dev.latchkey.fields.table.internal.TableColumn;
+import dev.latchkey.fields.table.internal.MappedColumn;
 import dev.latchkey.fields.value.internal.StoredForm;
 import dev.latchkey.fields.value.internal.ValueCipher;
 import java.util.List;
@@ -24,15 +24,15 @@ public record ColumnNeeds(
     StoredForm form,
     int overhead,
     Plaintext plaintext,
-    TableColumn.Mapping mapping,
+    MappedColumn.Mapping mapping,
     List<String> id,
     List<String> boundTo,
     @Nullable String index) {
 
-  static ColumnNeeds of(TableColumn column) {
+  static ColumnNeeds of(MappedColumn column) {
     ValueCipher<Object> cipher = column.declared().cipher();
     Plaintext reading = cipher.acceptsPlaintext() ? Plaintext.ACCEPT : Plaintext.REFUSE;
-    TableColumn.Index index = column.index();
+    MappedColumn.Index index = column.index();
     return new ColumnNeeds(
         column.declared().attribute(),
         column.table(),
@@ -42,7 +42,7 @@ public record ColumnNeeds(
         cipher.writesPlaintext() ? Plaintext.WRITE : reading,
         column.mapping(),
         column.id(),
-        column.rows().values().stream().map(TableColumn.Row::name).distinct().toList(),
+        column.rows().values().stream().map(MappedColumn.Row::name).distinct().toList(),
         index == null ? null : index.name());
   }
 

@@ -1,6 +1,6 @@
 package dev.latchkey.fields.check.internal;
 
-import dev.latchkey.fields.table.internal.LiveColumn;
+import dev.latchkey.fields.table.internal.ColumnDefinition;
 import dev.latchkey.reencryption.internal.catalog.CatalogEntry;
 import dev.latchkey.reencryption.internal.catalog.ColumnShape;
 import dev.latchkey.reencryption.internal.catalog.Dialect;
@@ -82,7 +82,7 @@ final class ColumnSurvey {
 
   private ColumnFacts.Type type(ColumnShape shape, List<String> dropDefault) {
     return new ColumnFacts.Type(
-        shape, LiveColumn.stores(shape, dialect, column.form()), dropDefault);
+        shape, ColumnDefinition.stores(shape, dialect, column.form()), dropDefault);
   }
 
   /** Whether a trigger assigns a column to which the ciphertexts are bound. */

@@ -1,6 +1,6 @@
 package dev.latchkey.fields.check.internal;
 
-import dev.latchkey.fields.table.internal.LiveColumn;
+import dev.latchkey.fields.table.internal.ColumnDefinition;
 import java.util.List;
 
 /**
@@ -34,6 +34,6 @@ public record Finding(Subject subject, boolean isFatal, String text, List<String
   public String toString() {
     return statements.isEmpty()
         ? text
-        : text + ":" + System.lineSeparator() + LiveColumn.indented(statements);
+        : text + ":" + System.lineSeparator() + ColumnDefinition.indented(statements);
   }
 }

@@ -1,7 +1,7 @@
 package dev.latchkey.fields.check.internal;
 
 import dev.latchkey.fields.internal.WriteChecks;
-import dev.latchkey.fields.table.internal.TableColumn;
+import dev.latchkey.fields.table.internal.MappedColumn;
 import dev.latchkey.reencryption.Reencryption;
 import dev.latchkey.reencryption.ReencryptionRegistry;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ public final class KnownColumns {
   }
 
   /** Adds columns of one database. */
-  public synchronized void add(List<TableColumn> columns, DataSource database) {
+  public synchronized void add(List<MappedColumn> columns, DataSource database) {
     List<Reencryption<?>> added =
         columns.stream().flatMap(each -> each.reencryptions(database, columns)).toList();
     reencryptions.addAll(added);

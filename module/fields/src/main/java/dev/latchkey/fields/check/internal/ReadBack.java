@@ -5,7 +5,7 @@ import static java.util.Collections.nCopies;
 import static java.util.stream.Collectors.joining;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.fields.table.internal.TableColumn;
+import dev.latchkey.fields.table.internal.MappedColumn;
 import dev.latchkey.fields.value.internal.StoredForm;
 import dev.latchkey.fields.value.internal.ValueCipher;
 import java.sql.Connection;
@@ -50,7 +50,7 @@ public final class ReadBack {
   private record Rows(
       Table table,
       Binder binder,
-      Map<String, TableColumn> columns,
+      Map<String, MappedColumn> columns,
       Set<List<@Nullable Object>> written,
       Set<List<@Nullable Object>> inserted) {}
 
@@ -61,7 +61,7 @@ public final class ReadBack {
    *
    * @param isUpdate whether the write may have left the column as it was
    */
-  public void add(TableColumn column, Key key, boolean isUpdate) {
+  public void add(MappedColumn column, Key key, boolean isUpdate) {
     Rows rows =
         tables.computeIfAbsent(
             new Table(column.table(), key.columns),
@@ -110,7 +110,7 @@ public final class ReadBack {
         }
         try (ResultSet row = query.executeQuery()) {
           while (row.next()) {
-            for (TableColumn column : rows.columns.values()) {
+            for (MappedColumn column : rows.columns.values()) {
               hasPlaintext |= check(column, row, mayBePlain);
             }
           }
@@ -125,7 +125,7 @@ public final class ReadBack {
     return "select %s from %s where %s"
         .formatted(
             rows.columns.values().stream()
-                .flatMap(TableColumn::columns)
+                .flatMap(MappedColumn::columns)
                 .distinct()
                 .collect(joining(", ")),
             rows.table.name,
@@ -136,7 +136,7 @@ public final class ReadBack {
   }
 
   /** Whether the value is plaintext that the column accepts. */
-  private static boolean check(TableColumn column, ResultSet row, boolean mayBePlain)
+  private static boolean check(MappedColumn column, ResultSet row, boolean mayBePlain)
       throws SQLException {
     byte[] stored = column.stored(row);
     if (stored == null) {
@@ -161,7 +161,7 @@ public final class ReadBack {
     throw refusal(column);
   }
 
-  private static LatchkeyException refusal(TableColumn column) {
+  private static LatchkeyException refusal(MappedColumn column) {
     String bound = String.join(" or ", column.rows().keySet());
     return new LatchkeyException(
         "%s cannot be saved: the database has changed its ciphertext in column %s%s"

@@ -43,13 +43,13 @@ public final class ForeignRows {
    *
    * @throws LatchkeyException if a row names a key that no existing keyset has
    */
-  public static void refuse(List<TableColumn> columns, DataSource database) {
+  public static void refuse(List<MappedColumn> columns, DataSource database) {
     waiting(columns).forEach(column -> refuse(column, Route.to(database)));
   }
 
   /** The same for the rows of each declared tenant. */
-  public static void refuse(List<TableColumn> columns, DataSource database, TenantRoutes tenants) {
-    List<KeyedColumn> waiting = waiting(columns);
+  public static void refuse(List<MappedColumn> columns, DataSource database, TenantRoutes tenants) {
+    List<KeySample> waiting = waiting(columns);
     if (waiting.isEmpty()) {
       return;
     }
@@ -63,16 +63,16 @@ public final class ForeignRows {
     routes.forEach(route -> waiting.forEach(column -> refuse(column, route)));
   }
 
-  private static List<KeyedColumn> waiting(List<TableColumn> columns) {
-    return columns.stream().flatMap(KeyedColumn::of).filter(ForeignRows::waits).toList();
+  private static List<KeySample> waiting(List<MappedColumn> columns) {
+    return columns.stream().flatMap(KeySample::of).filter(ForeignRows::waits).toList();
   }
 
-  private static boolean waits(KeyedColumn column) {
+  private static boolean waits(KeySample column) {
     AbsentKeysets absent = column.registry().absent();
     return !absent.isForbidden() && column.keysets().stream().anyMatch(absent::contains);
   }
 
-  private static void refuse(KeyedColumn column, Route route) {
+  private static void refuse(KeySample column, Route route) {
     if (!waits(column)) {
       return;
     }
@@ -113,7 +113,7 @@ public final class ForeignRows {
   }
 
   /** After an outage or a timeout, the rows are unknown, which is not the same as absent. */
-  private static void failed(KeyedColumn column, String what, Exception failure) {
+  private static void failed(KeySample column, String what, Exception failure) {
     String cause =
         errors(failure)
             .filter(each -> each.getSQLState() != null)

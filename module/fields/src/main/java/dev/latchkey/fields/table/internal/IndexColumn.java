@@ -25,13 +25,13 @@ public record IndexColumn(String table, String value, String name) {
 
   /** Whether the encrypted column exists, and that of the index does not. */
   public boolean isMissing(Connection connection) throws SQLException {
-    return LiveColumn.find(connection, table, name).isEmpty()
-        && LiveColumn.find(connection, table, value).isPresent();
+    return ColumnDefinition.find(connection, table, name).isEmpty()
+        && ColumnDefinition.find(connection, table, value).isPresent();
   }
 
   /** Whether the column exists, and no unique constraint or index contains it. */
   public boolean admitsDuplicates(Connection connection) throws SQLException {
-    LiveColumn live = LiveColumn.find(connection, table, name).orElse(null);
+    ColumnDefinition live = ColumnDefinition.find(connection, table, name).orElse(null);
     return live != null && !live.entry().isUnique();
   }
 

@@ -43,8 +43,8 @@ record PlaintextGuard(
     try {
       route.read(
           connection -> {
-            Optional<LiveColumn> live = LiveColumn.find(connection, table, column);
-            if (isReplaced && live.map(LiveColumn::isBinary).orElse(true)) {
+            Optional<ColumnDefinition> live = ColumnDefinition.find(connection, table, column);
+            if (isReplaced && live.map(ColumnDefinition::isBinary).orElse(true)) {
               throw refused("is bytes that are not text");
             }
             if (isNumber

@@ -31,7 +31,7 @@ public final class RowSample {
   /** Finding rows that are not null may read the whole table. */
   private static final int TIMEOUT_SECONDS = 2;
 
-  private final TableColumn column;
+  private final MappedColumn column;
   private int read;
   private int opened;
   private int unopened;
@@ -41,7 +41,7 @@ public final class RowSample {
   private int ofUnknownKeys;
   private @Nullable String problem;
 
-  private RowSample(TableColumn column) {
+  private RowSample(MappedColumn column) {
     this.column = column;
   }
 
@@ -50,7 +50,7 @@ public final class RowSample {
    *
    * @throws LatchkeyException if there are rows whose key is enabled, and none of them opens
    */
-  public static void check(TableColumn column, Connection connection) throws SQLException {
+  public static void check(MappedColumn column, Connection connection) throws SQLException {
     RowSample first = of(column, "is not null", FEW, connection);
     RowSample sample = first;
     if (first.opened == 0 && first.read == FEW) {
@@ -82,7 +82,7 @@ public final class RowSample {
           column,
           first.problem);
     }
-    TableColumn.Index index = column.index();
+    MappedColumn.Index index = column.index();
     if (index != null && first.indexedWithUnknownKeys > 0) {
       logger.warn(
           "{} of {} sampled rows of {} have a blind index of a key that keyset {} does not have. A"
@@ -104,12 +104,12 @@ public final class RowSample {
     }
   }
 
-  private static RowSample of(TableColumn column, String condition, int rows, Connection connection)
-      throws SQLException {
+  private static RowSample of(
+      MappedColumn column, String condition, int rows, Connection connection) throws SQLException {
     RowSample sample = new RowSample(column);
-    TableColumn.Index index = column.index();
+    MappedColumn.Index index = column.index();
     String selected =
-        Stream.concat(Stream.ofNullable(index).map(TableColumn.Index::name), column.columns())
+        Stream.concat(Stream.ofNullable(index).map(MappedColumn.Index::name), column.columns())
             .collect(joining(", "));
     String sql =
         "select %s from %s where %s %s"

@@ -1,6 +1,6 @@
 package dev.latchkey.jpa.column.internal;
 
-import dev.latchkey.fields.check.internal.WatchedColumn;
+import dev.latchkey.fields.check.internal.ColumnGuard;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,9 +9,9 @@ import java.util.Map;
 public final class BulkWrites {
 
   /** By the name of an entity: its own columns, and all columns of the tables that it updates. */
-  private final Map<String, List<WatchedColumn>> inserted = new HashMap<>();
+  private final Map<String, List<ColumnGuard>> inserted = new HashMap<>();
 
-  private final Map<String, List<WatchedColumn>> updated = new HashMap<>();
+  private final Map<String, List<ColumnGuard>> updated = new HashMap<>();
 
   /**
    * Adds an entity.
@@ -19,7 +19,7 @@ public final class BulkWrites {
    * @param attributes the names of its encrypted attributes
    * @param columns those of its tables, which other entities may share
    */
-  public void add(String entity, List<String> attributes, List<WatchedColumn> columns) {
+  public void add(String entity, List<String> attributes, List<ColumnGuard> columns) {
     inserted.put(entity, columns.stream().filter(each -> attributes.contains(name(each))).toList());
     updated.put(entity, columns);
   }
@@ -32,15 +32,15 @@ public final class BulkWrites {
   public void requireNoDefault(String entity, List<String> named) {
     inserted.getOrDefault(entity, List.of()).stream()
         .filter(each -> !named.contains(name(each)))
-        .forEach(WatchedColumn::requireNoDefaultInBulk);
+        .forEach(ColumnGuard::requireNoDefaultInBulk);
   }
 
   /** Fails if an update may make the database compute with a ciphertext. */
   public void requireNoTrigger(String entity) {
-    updated.getOrDefault(entity, List.of()).forEach(WatchedColumn::requireIntactInBulk);
+    updated.getOrDefault(entity, List.of()).forEach(ColumnGuard::requireIntactInBulk);
   }
 
-  private static String name(WatchedColumn column) {
+  private static String name(ColumnGuard column) {
     return column.column().declared().attribute();
   }
 }

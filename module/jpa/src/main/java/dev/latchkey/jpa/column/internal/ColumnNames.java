@@ -1,6 +1,6 @@
 package dev.latchkey.jpa.column.internal;
 
-import dev.latchkey.fields.table.internal.TableColumn;
+import dev.latchkey.fields.table.internal.MappedColumn;
 import dev.latchkey.reencryption.internal.catalog.SqlName;
 import java.util.List;
 import java.util.Locale;
@@ -12,16 +12,16 @@ public final class ColumnNames {
   /** All columns of a table, and not {@code count(*)}. */
   private static final Pattern STAR = Pattern.compile("(?<!\\()\\*");
 
-  private final List<TableColumn> columns;
+  private final List<MappedColumn> columns;
 
-  public ColumnNames(List<TableColumn> columns) {
+  public ColumnNames(List<MappedColumn> columns) {
     this.columns = columns;
   }
 
   public boolean mayBeUsedBy(String statement) {
     String sql = statement.toLowerCase(Locale.ROOT);
-    for (TableColumn column : columns) {
-      TableColumn.Index index = column.index();
+    for (MappedColumn column : columns) {
+      MappedColumn.Index index = column.index();
       boolean isQuery = column.table().startsWith("("); // of @Subselect
       if ((isQuery || names(sql, column.table()))
           && (names(sql, column.name())

@@ -4,9 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.check.internal.ColumnLoop;
+import dev.latchkey.fields.table.internal.ColumnDefinition;
 import dev.latchkey.fields.table.internal.IndexColumn;
-import dev.latchkey.fields.table.internal.LiveColumn;
-import dev.latchkey.fields.table.internal.TableColumn;
+import dev.latchkey.fields.table.internal.MappedColumn;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ public final class IndexChecks {
    * @param distinguishesCase whether the index is that of a text, and treats its cases as different
    */
   public record Indexed(
-      TableColumn column, List<List<String>> uniqueKeys, boolean distinguishesCase) {
+      MappedColumn column, List<List<String>> uniqueKeys, boolean distinguishesCase) {
 
     IndexColumn index() {
       return new IndexColumn(column.table(), column.name(), requireNonNull(column.index()).name());
@@ -86,7 +86,7 @@ public final class IndexChecks {
         : new LatchkeyException(
             String.join(System.lineSeparator(), problems),
             "Add the column, and a database index for searches:%n%n%s%n%nFor a table with rows, `latchkey encrypt-column --migration FILE` saves all statements, and also widens the encrypted column."
-                .formatted(LiveColumn.indented(statements.stream().distinct().toList())));
+                .formatted(ColumnDefinition.indented(statements.stream().distinct().toList())));
   }
 
   /** Warns of what makes searches and constraints differ from those of the plain column. */
@@ -121,7 +121,7 @@ public final class IndexChecks {
           indexed.attribute(),
           indexed.index(),
           System.lineSeparator(),
-          LiveColumn.indented(indexed.statementsToMakeUnique(connection)));
+          ColumnDefinition.indented(indexed.statementsToMakeUnique(connection)));
     }
   }
 

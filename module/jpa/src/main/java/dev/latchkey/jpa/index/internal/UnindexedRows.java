@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.BlindIndex;
 import dev.latchkey.fields.table.internal.DeclaredColumn;
-import dev.latchkey.fields.table.internal.TableColumn;
+import dev.latchkey.fields.table.internal.MappedColumn;
 import dev.latchkey.fields.value.internal.PlaintextPolicy;
 import dev.latchkey.fields.value.internal.StoredForm;
 import java.sql.Connection;
@@ -40,7 +40,7 @@ public final class UnindexedRows {
 
   private final ToLongBiFunction<String, String> unfinished;
   private final Set<Scope> complete = ConcurrentHashMap.newKeySet();
-  private List<TableColumn> columns = List.of();
+  private List<MappedColumn> columns = List.of();
   private boolean isPerTenant;
 
   /**
@@ -58,7 +58,7 @@ public final class UnindexedRows {
    *
    * @param isPerTenant whether each tenant has tables of its own
    */
-  public void watch(List<TableColumn> all, boolean isPerTenant) {
+  public void watch(List<MappedColumn> all, boolean isPerTenant) {
     this.columns = all.stream().filter(each -> each.index() != null).toList();
     this.isPerTenant = isPerTenant;
   }
@@ -97,7 +97,7 @@ public final class UnindexedRows {
     if (complete.contains(scope)) {
       return null;
     }
-    for (TableColumn column : columns) {
+    for (MappedColumn column : columns) {
       if (name(column.declared()).equals(scope.column)
           && lacksIndexes(column, connection, timeout)) {
         return refusal(attribute, column);
@@ -107,7 +107,7 @@ public final class UnindexedRows {
     return null;
   }
 
-  private boolean lacksIndexes(TableColumn column, Connection connection, int timeout)
+  private boolean lacksIndexes(MappedColumn column, Connection connection, int timeout)
       throws SQLException {
     long reported = reported(column);
     List<byte[]> bounds = bounds(requireNonNull(column.index()).index());
@@ -163,7 +163,7 @@ public final class UnindexedRows {
   }
 
   /** A run leaves the rows of a view in its table, whose ciphertexts have the same context. */
-  private long reported(TableColumn column) {
+  private long reported(MappedColumn column) {
     return columns.stream()
         .filter(
             each ->
@@ -174,7 +174,7 @@ public final class UnindexedRows {
         .sum();
   }
 
-  private static LatchkeyException refusal(DeclaredColumn attribute, TableColumn column) {
+  private static LatchkeyException refusal(DeclaredColumn attribute, MappedColumn column) {
     return new LatchkeyException(
         "%s cannot be searched: rows of %s have no index yet, or an index of an unknown key"
             .formatted(attribute.attribute(), column),
@@ -189,7 +189,7 @@ public final class UnindexedRows {
     return attribute.cipher().name();
   }
 
-  private static String index(TableColumn column) {
+  private static String index(MappedColumn column) {
     return requireNonNull(column.index()).name();
   }
 }

@@ -2,8 +2,8 @@ package dev.latchkey.fields.check.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.internal.WriteChecks;
-import dev.latchkey.fields.table.internal.LiveColumn;
-import dev.latchkey.fields.table.internal.TableColumn;
+import dev.latchkey.fields.table.internal.ColumnDefinition;
+import dev.latchkey.fields.table.internal.MappedColumn;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -16,19 +16,19 @@ import org.jspecify.annotations.Nullable;
  * Checks the writes to a column against the {@linkplain ColumnFacts facts} of their database. An
  * {@link SQLException} means that the connection has failed.
  */
-public final class WatchedColumn {
+public final class ColumnGuard {
 
-  private final TableColumn column;
+  private final MappedColumn column;
   private final boolean readsBack;
   private final ColumnMemory memory;
 
-  public WatchedColumn(TableColumn column, DataSource database, WriteChecks checks) {
+  public ColumnGuard(MappedColumn column, DataSource database, WriteChecks checks) {
     this.column = column;
     this.readsBack = checks.readsBack();
     this.memory = new ColumnMemory(column, database, checks);
   }
 
-  public TableColumn column() {
+  public MappedColumn column() {
     return column;
   }
 
@@ -75,8 +75,8 @@ public final class WatchedColumn {
     if (objection != null) {
       Questions.Question<List<String>> fix =
           () -> {
-            Optional<LiveColumn> live =
-                LiveColumn.find(writer.connection(), column.table(), column.name());
+            Optional<ColumnDefinition> live =
+                ColumnDefinition.find(writer.connection(), column.table(), column.name());
             return live.isEmpty() ? null : objection.fix().statements(live.get());
           };
       throw refused(
@@ -143,6 +143,6 @@ public final class WatchedColumn {
   private LatchkeyException refused(String reason, String action, List<String> statements) {
     return new LatchkeyException(
         "%s cannot be saved%s".formatted(column.declared().attribute(), reason),
-        "%s%n%n%s".formatted(action, LiveColumn.indented(statements)));
+        "%s%n%n%s".formatted(action, ColumnDefinition.indented(statements)));
   }
 }

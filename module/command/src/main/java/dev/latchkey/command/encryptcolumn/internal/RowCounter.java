@@ -2,7 +2,7 @@ package dev.latchkey.command.encryptcolumn.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.encryptcolumn.internal.EncryptedAttributes.Attribute;
-import dev.latchkey.fields.table.internal.LiveColumn;
+import dev.latchkey.fields.table.internal.ColumnDefinition;
 import dev.latchkey.fields.value.internal.StoredForm;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -11,7 +11,7 @@ import java.sql.Statement;
 import javax.sql.DataSource;
 
 /** The column of an attribute in the database, as far as it can be examined without keys. */
-record StoredColumn(Attribute attribute, DataSource database) {
+record RowCounter(Attribute attribute, DataSource database) {
 
   /**
    * The rows that are not null.
@@ -32,8 +32,8 @@ record StoredColumn(Attribute attribute, DataSource database) {
     }
   }
 
-  LiveColumn find(Connection connection) throws SQLException {
-    return LiveColumn.find(connection, attribute.qualifiedTable(), attribute.column())
+  ColumnDefinition find(Connection connection) throws SQLException {
+    return ColumnDefinition.find(connection, attribute.qualifiedTable(), attribute.column())
         .orElseThrow(
             () ->
                 new LatchkeyException(

@@ -21,20 +21,20 @@ import java.util.stream.Stream;
  *
  * @param keysets those that may have its keys
  */
-record KeyedColumn(TableColumn column, String name, List<String> keysets) {
+record KeySample(MappedColumn column, String name, List<String> keysets) {
 
   private static final int SAMPLED = 200;
 
   /** Finding that no row is encrypted reads the whole table. */
   private static final int TIMEOUT_SECONDS = 10;
 
-  static Stream<KeyedColumn> of(TableColumn column) {
+  static Stream<KeySample> of(MappedColumn column) {
     List<String> names = column.declared().keysets().stream().map(ColumnKeys::keyset).toList();
-    KeyedColumn values = new KeyedColumn(column, column.name(), names);
-    TableColumn.Index index = column.index();
+    KeySample values = new KeySample(column, column.name(), names);
+    MappedColumn.Index index = column.index();
     return index == null
         ? Stream.of(values)
-        : Stream.of(values, new KeyedColumn(column, index.name(), List.of(index.index().keyset())));
+        : Stream.of(values, new KeySample(column, index.name(), List.of(index.index().keyset())));
   }
 
   KeysetRegistry registry() {

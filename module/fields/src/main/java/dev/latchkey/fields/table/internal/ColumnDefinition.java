@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** A column on an open connection, with the statements that make it store ciphertexts. */
-public final class LiveColumn {
+public final class ColumnDefinition {
 
   /** What most schemas use, and enough for every number, time and enum. */
   private static final long SMALLEST = 255;
@@ -26,7 +26,8 @@ public final class LiveColumn {
   private final String name;
   private final ColumnShape shape;
 
-  private LiveColumn(Connection connection, CatalogEntry entry, String name, ColumnShape shape) {
+  private ColumnDefinition(
+      Connection connection, CatalogEntry entry, String name, ColumnShape shape) {
     this.connection = connection;
     this.entry = entry;
     this.name = name;
@@ -38,11 +39,11 @@ public final class LiveColumn {
    *
    * @return empty if there is no such table or column
    */
-  public static Optional<LiveColumn> find(Connection connection, String table, String name)
+  public static Optional<ColumnDefinition> find(Connection connection, String table, String name)
       throws SQLException {
     CatalogEntry entry = CatalogEntry.of(Dialects.of(connection), table, name);
     return Optional.ofNullable(entry.shape())
-        .map(shape -> new LiveColumn(connection, entry, name, shape));
+        .map(shape -> new ColumnDefinition(connection, entry, name, shape));
   }
 
   /** The size of a column for the ciphertexts of so many bytes of plaintext, with any template. */

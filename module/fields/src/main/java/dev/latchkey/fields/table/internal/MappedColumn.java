@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param rows the column of each attribute to which ciphertexts are bound
  * @param index the blind index, if there is one
  */
-public record TableColumn(
+public record MappedColumn(
     DeclaredColumn declared,
     String table,
     String name,
@@ -72,10 +72,10 @@ public record TableColumn(
    *
    * @param others the columns of the same database, of which this one may be a view
    */
-  public Stream<Reencryption<?>> reencryptions(DataSource database, List<TableColumn> others) {
+  public Stream<Reencryption<?>> reencryptions(DataSource database, List<MappedColumn> others) {
     JdbcColumn<?> stored = stored(name, database);
     JdbcColumn<?> indexed = index == null ? null : stored(index.name, database).computedFrom(name);
-    for (TableColumn other : others) {
+    for (MappedColumn other : others) {
       if (indexed != null && sharesIndexWith(other)) {
         indexed = indexed.unlessComputedFrom(other.name);
       }
@@ -119,7 +119,7 @@ public record TableColumn(
         : stored.withAssociatedDataFrom(this::contexts, rowColumns().toArray(String[]::new));
   }
 
-  private boolean sharesIndexWith(TableColumn other) {
+  private boolean sharesIndexWith(MappedColumn other) {
     return index != null
         && other.index != null
         && other.table.equals(table)
