@@ -4,12 +4,12 @@ import com.google.crypto.tink.KeyStatus;
 import com.google.crypto.tink.KeysetHandle;
 import com.google.crypto.tink.jwt.JwkSetConverter;
 import com.google.crypto.tink.jwt.JwtMlDsaPublicKey;
-import com.google.crypto.tink.jwt.JwtSignaturePublicKey;
 import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.PrimitiveFamily;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
-import java.util.function.Predicate;
+import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Converts public keys for JWT signatures to JWK sets (RFC 7517). */
 @AccessesKeyMaterial
@@ -25,7 +25,7 @@ public final class JwkSets {
 
   /**
    * The JWK set of all keys that verify, including the spare. A key has the same {@code kid} as its
-   * tokens. A key that signs without one, such as a {@code RAW} variant or an imported key, has
+   * tokens. A key that is stored without one, such as a {@code RAW} variant or an imported key, has
    * none if no key has, and {@linkplain Thumbprints its thumbprint} otherwise. Keys for ML-DSA,
    * which the keyset may hold from an earlier template, are omitted.
    *
@@ -33,23 +33,38 @@ public final class JwkSets {
    * @return JSON
    */
   public static String of(KeysetSnapshot keyset) {
-    return Thumbprints.asMissingKids(convert(keyset, key -> true));
+    return Thumbprints.asMissingKids(convert(keyset));
   }
 
-  /** The JWK set of only those keys that sign without a {@code kid}. */
-  public static String withoutKid(KeysetSnapshot keyset) {
-    return convert(keyset, key -> key.getKid().isEmpty());
+  /**
+   * The {@code kid} with which a key signs. An imported key that is stored without one signs with
+   * its name in the JWK set, since many verifiers select a key only by name.
+   *
+   * <p>A keyset with several unnamed keys has, or had, a {@code RAW} template. Those keys sign
+   * without a {@code kid}, because a verifier may have cached a set without names.
+   */
+  public static Optional<String> kidOfTokens(TokenKey key, KeysetHandle keyset) {
+    if (key.kid() != null) {
+      return Optional.of(key.kid());
+    }
+    boolean isOnlyUnnamed =
+        IntStream.range(0, keyset.size())
+            .mapToObj(keyset::getAt)
+            .flatMap(entry -> TokenKey.of(entry).stream())
+            .allMatch(other -> other.id() == key.id() || other.kid() != null);
+    return isOnlyUnnamed && TokenKey.enabledIn(keyset).size() > 1
+        ? key.thumbprint()
+        : Optional.empty();
   }
 
-  private static String convert(KeysetSnapshot keyset, Predicate<JwtSignaturePublicKey> wanted) {
+  private static String convert(KeysetSnapshot keyset) {
     try {
       KeysetHandle keys = TinkKeys.publicHalf(keyset.handle());
       KeysetHandle.Builder held = KeysetHandle.newBuilder();
       for (int i = 0; i < keys.size(); i++) {
         KeysetHandle.Entry entry = keys.getAt(i);
         if (entry.getStatus() == KeyStatus.ENABLED
-            && !(entry.getKey() instanceof JwtMlDsaPublicKey)
-            && (!(entry.getKey() instanceof JwtSignaturePublicKey key) || wanted.test(key))) {
+            && !(entry.getKey() instanceof JwtMlDsaPublicKey)) {
           held.addEntry(KeysetHandle.importKey(entry.getKey()).withFixedId(entry.getId()));
         }
       }

@@ -42,6 +42,16 @@ public final class KeyIds {
         .encodeToString(ByteBuffer.allocate(4).putInt((int) keyId).array());
   }
 
+  /** The id that a {@code kid} names, or {@link #NONE}. */
+  public static long ofKid(String kid) {
+    try {
+      byte[] id = Base64.getUrlDecoder().decode(kid);
+      return id.length == 4 ? bigEndian(id, 0) : NONE;
+    } catch (IllegalArgumentException ex) {
+      return NONE;
+    }
+  }
+
   /** The id in the header of a token in compact form, or {@link #NONE}. */
   public static long ofJwt(String compact) {
     int end = compact.indexOf('.');
@@ -50,14 +60,11 @@ public final class KeyIds {
     }
     try {
       byte[] header = Base64.getUrlDecoder().decode(compact.substring(0, end));
-      byte[] id =
-          Base64.getUrlDecoder()
-              .decode(
-                  Json.MAPPER
-                      .readTree(new String(header, StandardCharsets.UTF_8))
-                      .path("kid")
-                      .asString(""));
-      return id.length == 4 ? bigEndian(id, 0) : NONE;
+      return ofKid(
+          Json.MAPPER
+              .readTree(new String(header, StandardCharsets.UTF_8))
+              .path("kid")
+              .asString(""));
     } catch (IllegalArgumentException | JacksonException ex) {
       return NONE; // not the id of one of our keys
     }

@@ -2,10 +2,16 @@ package dev.latchkey.key.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.crypto.tink.KeysetHandle;
+import com.google.crypto.tink.jwt.JwkSetConverter;
+import com.google.crypto.tink.jwt.JwtSignaturePublicKey;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -13,8 +19,9 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Names the public keys of a JWK set by their thumbprints (RFC 7638). Spring Security's encoder
  * writes the thumbprint as {@code kid} by default, so resource servers find an imported key for the
- * tokens that it signed before. Tokens without a {@code kid} match a key whatever its name is.
+ * tokens that it signed before.
  */
+@AccessesKeyMaterial
 final class Thumbprints {
 
   private Thumbprints() {}
@@ -28,6 +35,20 @@ final class Thumbprints {
     }
     unnamed.forEach(key -> ((ObjectNode) key).put("kid", of((ObjectNode) key)));
     return set.toString();
+  }
+
+  static String of(JwtSignaturePublicKey key) {
+    try {
+      KeysetHandle.Builder.Entry entry =
+          KeysetHandle.importKey(key)
+              .withFixedId(Objects.requireNonNullElse(key.getIdRequirementOrNull(), 1));
+      String set =
+          JwkSetConverter.fromPublicKeysetHandle(
+              KeysetHandle.newBuilder().addEntry(entry.makePrimary()).build());
+      return of((ObjectNode) JsonMapper.shared().readTree(set).at("/keys/0"));
+    } catch (GeneralSecurityException | IOException ex) {
+      throw new IllegalArgumentException("A JWK cannot hold the key", ex);
+    }
   }
 
   private static String of(ObjectNode key) {

@@ -96,10 +96,9 @@ public final class ApplicationTokensAutoConfiguration {
       Environment environment,
       ObjectProvider<OAuth2TokenValidator<Jwt>> validators) {
     String keyset = environment.getRequiredProperty(KEYSET);
-    NimbusJwtDecoder decoder =
-        hasSharedSecrets(environment) ? beans.macDecoder(keyset) : beans.decoder(keyset);
+    NimbusJwtDecoder decoder = beans.decoder(keyset);
     decoder.setJwtValidator(
-        TokenValidators.of(environment, properties.types(), validators.orderedStream().toList()));
+        TokenValidators.of(environment, properties, validators.orderedStream().toList()));
     return decoder;
   }
 

@@ -9,6 +9,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.security.config.Customizer;
@@ -25,11 +26,12 @@ import reactor.core.publisher.Mono;
  */
 @AutoConfiguration(after = KeysetAutoConfiguration.class)
 @ConditionalOnBean(KeysetRegistry.class)
+@EnableConfigurationProperties(JwtProperties.class)
 public final class KeysetSecurityAutoConfiguration {
 
   @Bean
-  SecurityBeans latchkeySecurityBeans(KeysetRegistry keysets) {
-    return new SecurityBeans(keysets);
+  SecurityBeans latchkeySecurityBeans(KeysetRegistry keysets, JwtProperties properties) {
+    return new SecurityBeans(keysets, properties.clockSkew());
   }
 
   @Configuration(proxyBeanMethods = false)

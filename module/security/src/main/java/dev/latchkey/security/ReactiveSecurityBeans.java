@@ -18,10 +18,6 @@ final class ReactiveSecurityBeans {
     return adapt(beans.decoder(keyset));
   }
 
-  ReactiveJwtDecoder macDecoder(String keyset) {
-    return adapt(beans.macDecoder(keyset));
-  }
-
   /** Leaves the event loop, since a token with an unknown key waits for a refresh of the keyset. */
   static ReactiveJwtDecoder adapt(JwtDecoder decoder) {
     return token ->

@@ -20,7 +20,7 @@ final class SecurityBeanProvider implements KeysetBeanProvider {
   public List<KeysetBeanType> beans(ConfiguredKeysets.Keyset keyset) {
     return switch (keyset.template().family()) {
       case AEAD -> List.of(bean(KeysetEncryptors.class, "encryptors"));
-      case JWT_MAC -> withDecoders(List.of(bean(JwtEncoder.class, "macEncoder")), "macDecoder");
+      case JWT_MAC -> withDecoders(List.of(bean(JwtEncoder.class, "macEncoder")));
       case JWT_SIGNATURE -> JwkSets.canHold(keyset.template()) ? tokens(keyset) : List.of();
       default -> List.of();
     };
@@ -32,16 +32,16 @@ final class SecurityBeanProvider implements KeysetBeanProvider {
       tokens.add(bean(JwtEncoder.class, "encoder"));
     }
     tokens.add(bean(JWKSource.class, "source"));
-    return withDecoders(tokens, "decoder");
+    return withDecoders(tokens);
   }
 
-  private static List<KeysetBeanType> withDecoders(List<KeysetBeanType> others, String method) {
+  private static List<KeysetBeanType> withDecoders(List<KeysetBeanType> others) {
     List<KeysetBeanType> beans = new ArrayList<>(others);
-    beans.add(bean(JwtDecoder.class, method));
+    beans.add(bean(JwtDecoder.class, "decoder"));
     if (ClassUtils.isPresent(
         "reactor.core.publisher.Mono", SecurityBeanProvider.class.getClassLoader())) {
       beans.add(
-          new KeysetBeanType(ReactiveJwtDecoder.class, "latchkeyReactiveSecurityBeans", method));
+          new KeysetBeanType(ReactiveJwtDecoder.class, "latchkeyReactiveSecurityBeans", "decoder"));
     }
     return beans;
   }

@@ -6,6 +6,9 @@ import com.google.crypto.tink.jwt.JwtPublicKeySign;
 import com.nimbusds.jose.jwk.source.JWKSource;
 import com.nimbusds.jose.proc.SecurityContext;
 import dev.latchkey.key.live.internal.KeysetRegistry;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.springframework.security.oauth2.jwt.JwtEncoder;
 import org.springframework.security.oauth2.jwt.NimbusJwtDecoder;
 
@@ -13,9 +16,15 @@ import org.springframework.security.oauth2.jwt.NimbusJwtDecoder;
 final class SecurityBeans {
 
   private final KeysetRegistry keysets;
+  private final @Nullable Duration clockSkew;
 
   SecurityBeans(KeysetRegistry keysets) {
+    this(keysets, null);
+  }
+
+  SecurityBeans(KeysetRegistry keysets, @Nullable Duration clockSkew) {
     this.keysets = keysets;
+    this.clockSkew = clockSkew;
   }
 
   JwtEncoder encoder(String keyset) {
@@ -23,7 +32,10 @@ final class SecurityBeans {
   }
 
   NimbusJwtDecoder decoder(String keyset) {
-    return new NimbusJwtDecoder(new SignatureProcessor(keyset, keysets));
+    NimbusJwtDecoder decoder =
+        new NimbusJwtDecoder(new KeysetJwtProcessor(keysets.tokenSignatures(keyset)));
+    decoder.setJwtValidator(TokenValidators.withDefaults(List.of(), clockSkew));
+    return decoder;
   }
 
   JWKSource<SecurityContext> source(String keyset) {
@@ -32,10 +44,6 @@ final class SecurityBeans {
 
   JwtEncoder macEncoder(String keyset) {
     return new TinkJwtEncoder(keysets.primitive(keyset, JwtMac.class)::computeMacAndEncode);
-  }
-
-  NimbusJwtDecoder macDecoder(String keyset) {
-    return new NimbusJwtDecoder(new MacProcessor(keysets.primitive(keyset, JwtMac.class)));
   }
 
   KeysetEncryptors encryptors(String keyset) {

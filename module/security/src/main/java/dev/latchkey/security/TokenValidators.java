@@ -1,5 +1,6 @@
 package dev.latchkey.security;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -12,6 +13,7 @@ import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.security.oauth2.jwt.JwtClaimNames;
 import org.springframework.security.oauth2.jwt.JwtClaimValidator;
 import org.springframework.security.oauth2.jwt.JwtIssuerValidator;
+import org.springframework.security.oauth2.jwt.JwtTimestampValidator;
 import org.springframework.security.oauth2.jwt.JwtTypeValidator;
 import org.springframework.security.oauth2.jwt.JwtValidators;
 import org.springframework.util.StringUtils;
@@ -25,7 +27,7 @@ final class TokenValidators {
 
   static OAuth2TokenValidator<Jwt> of(
       Environment environment,
-      @Nullable List<String> types,
+      JwtProperties properties,
       List<OAuth2TokenValidator<Jwt>> additional) {
     List<OAuth2TokenValidator<Jwt>> validators = new ArrayList<>(additional);
     String issuer = environment.getProperty(RESOURCE_SERVER + "issuer-uri");
@@ -42,10 +44,21 @@ final class TokenValidators {
               JwtClaimNames.AUD,
               claim -> claim != null && !Collections.disjoint(claim, audiences)));
     }
+    List<String> types = properties.types();
     if (types != null) {
       JwtTypeValidator type = new JwtTypeValidator(types);
       type.setAllowEmpty(types.contains("JWT"));
       validators.add(type);
+    }
+    return withDefaults(validators, properties.clockSkew());
+  }
+
+  /** Adds Spring's default validators, except for those whose type is present. */
+  static OAuth2TokenValidator<Jwt> withDefaults(
+      List<OAuth2TokenValidator<Jwt>> own, @Nullable Duration clockSkew) {
+    List<OAuth2TokenValidator<Jwt>> validators = new ArrayList<>(own);
+    if (clockSkew != null) {
+      validators.add(new JwtTimestampValidator(clockSkew));
     }
     return validators.isEmpty()
         ? JwtValidators.createDefault()

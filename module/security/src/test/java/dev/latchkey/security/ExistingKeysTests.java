@@ -106,7 +106,7 @@ class ExistingKeysTests {
     return Stream.of(
         file("RS256_2048_F4", thumbprint, "rsa-pkcs8.pem"),
         file("PS256_2048_F4", named, "rsa.p12", PASSWORD, "import-alias=JWT", "import-kid=mine"),
-        value("JWK with its own algorithm", "ES256", rs384, rs384.toJSONString()),
+        value("JWK with its own algorithm, and no kid", "ES256_RAW", rs384, rs384.toJSONString()),
         value("JWK of a curve", "ES512", ec, ec.toJSONString()),
         value("JWK of a secret", "HS256", oct, oct.toJSONString()),
         value(

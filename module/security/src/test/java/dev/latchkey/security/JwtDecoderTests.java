@@ -141,10 +141,7 @@ class JwtDecoderTests {
                       JwtClaimsSet.builder().expiresAt(Instant.now().minusSeconds(99)).build()));
 
       assertThatExceptionOfType(JwtValidationException.class)
-          .isThrownBy(
-              () ->
-                  (mac ? expiring.macDecoder(KEYSET) : expiring.decoder(KEYSET))
-                      .decode(token.getTokenValue()))
+          .isThrownBy(() -> expiring.decoder(KEYSET).decode(token.getTokenValue()))
           .withMessageContaining("Jwt expired at");
     }
   }
@@ -166,9 +163,9 @@ class JwtDecoderTests {
     secrets.rotate();
 
     assertThat(token.getHeaders()).containsEntry("alg", MacAlgorithm.HS256);
-    assertThat(macs.macDecoder(KEYSET).decode(token.getTokenValue()).getSubject()).isEqualTo("a");
+    assertThat(macs.decoder(KEYSET).decode(token.getTokenValue()).getSubject()).isEqualTo("a");
     JwtDecoder other =
-        new SecurityBeans(new RotatingKeyset("JWT_HS256").registry()).macDecoder(KEYSET);
+        new SecurityBeans(new RotatingKeyset("JWT_HS256").registry()).decoder(KEYSET);
     assertThatExceptionOfType(BadJwtException.class)
         .isThrownBy(() -> other.decode(token.getTokenValue()));
     assertThatExceptionOfType(BadJwtException.class)
@@ -183,12 +180,12 @@ class JwtDecoderTests {
         macs.macEncoder(KEYSET)
             .encode(
                 JwtEncoderParameters.from(
-                    JwtClaimsSet.builder().notBefore(now).expiresAt(now).build()))
+                    JwtClaimsSet.builder().notBefore(now).expiresAt(now.minusSeconds(99)).build()))
             .getTokenValue();
 
     assertThatExceptionOfType(BadJwtException.class)
-        .isThrownBy(() -> macs.macDecoder(KEYSET).decode(token))
-        .withMessageContaining("token has expired since");
+        .isThrownBy(() -> macs.decoder(KEYSET).decode(token))
+        .withMessageContaining("Jwt expired at");
   }
 
   @Test

@@ -123,17 +123,9 @@ public final class KeysetRegistry {
     return entry(name).live.generation().identifies(keyId);
   }
 
-  /** Counts a token that was verified with a public key of the snapshot, not with a primitive. */
-  public void countVerified(String name, long keyId) {
-    entry(name).live.generation().countProcessed(keyId);
-  }
-
-  /**
-   * Whether to verify such a token again after it was refused, as primitives do: its key was not
-   * held, and was fetched in time.
-   */
-  public boolean isWorthRetrying(String name, long keyId) {
-    return entry(name).live.isWorthRetrying(keyId);
+  /** Signs and verifies the bytes of tokens with a keyset for JWTs. */
+  public TokenSignatures tokenSignatures(String name) {
+    return entry(name).live.tokenSignatures();
   }
 
   /**

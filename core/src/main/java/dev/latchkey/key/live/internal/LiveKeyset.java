@@ -1,6 +1,10 @@
 package dev.latchkey.key.live.internal;
 
+import com.google.crypto.tink.Key;
 import com.google.crypto.tink.KeysetHandle;
+import com.google.crypto.tink.PublicKeySign;
+import com.google.crypto.tink.jwt.JwtPublicKeySign;
+import com.google.crypto.tink.jwt.JwtSignaturePrivateKey;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.PrimitiveFamily;
@@ -14,8 +18,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The primitives of one keyset that applications hold: the same objects while the keys behind them
@@ -93,13 +99,13 @@ final class LiveKeyset {
    */
   void swap(KeysetHandle keyset, long spareId) {
     try {
+      TokenGeneration tokens = isForTokens() ? new TokenGeneration(keyset, signer, usage) : null;
       List<Object> next = new ArrayList<>();
       for (Class<?> type : interfaces) {
-        next.add(
-            keyset.getPrimary().getKey() instanceof RemoteKey remote
-                    && !PrimitiveFamily.needsPublicKeysOnly(type)
-                ? RemotePrimitives.of(type, remote, signer)
-                : TinkKeys.primitive(keyset, type));
+        next.add(create(type, keyset, tokens));
+      }
+      if (tokens != null) {
+        next.add(tokens);
       }
       current.set(new Generation(next.toArray(), keyset, spareId, usage));
     } catch (GeneralSecurityException ex) {
@@ -109,6 +115,39 @@ final class LiveKeyset {
               + " one with the same primitives.",
           ex);
     }
+  }
+
+  /** Tink's primitive, unless the key is in a KMS or has a {@code kid} that Tink does not know. */
+  private Object create(Class<?> type, KeysetHandle keyset, @Nullable TokenGeneration tokens)
+      throws GeneralSecurityException {
+    Key active = keyset.getPrimary().getKey();
+    if (tokens != null && type == JwtPublicKeySign.class) {
+      boolean unnamed = active instanceof JwtSignaturePrivateKey local && local.getKid().isEmpty();
+      Optional<TokenSigner> own =
+          tokens
+              .signer()
+              .filter(it -> active instanceof RemoteKey || (unnamed && it.kid() != null));
+      if (own.isPresent()) {
+        return own.get().asTink();
+      }
+    }
+    if (active instanceof RemoteKey remote && type == PublicKeySign.class) {
+      return (PublicKeySign) data -> signer.sign(remote, data);
+    }
+    return TinkKeys.primitive(keyset, type);
+  }
+
+  private boolean isForTokens() {
+    return family == PrimitiveFamily.JWT_MAC || family == PrimitiveFamily.JWT_SIGNATURE;
+  }
+
+  TokenSignatures tokenSignatures() {
+    if (!isForTokens()) {
+      throw new IllegalStateException(
+          "A keyset that provides %s signs no tokens".formatted(names()));
+    }
+    // The generation counts the key that verifies, which the token need not name.
+    return new TokenSignatures(new Slot<>(current, interfaces.size(), false), family);
   }
 
   private String names() {
@@ -121,10 +160,6 @@ final class LiveKeyset {
 
   Generation generation() {
     return current.get();
-  }
-
-  boolean isWorthRetrying(long keyId) {
-    return current.isWorthRetrying(current.get(), keyId);
   }
 
   RemoteSigner signer() {

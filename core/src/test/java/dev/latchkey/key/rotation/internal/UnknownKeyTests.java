@@ -190,7 +190,13 @@ class UnknownKeyTests {
       CompletionService<Boolean> waits = new ExecutorCompletionService<>(callers);
       for (String name : List.of("orders", "invoices")) {
         for (int i = 0; i < 10; i++) {
-          waits.submit(() -> registry.isWorthRetrying(name, 7));
+          waits.submit(
+              () -> {
+                byte[] ofKey7 = {1, 0, 0, 0, 7, 0};
+                assertThatExceptionOfType(GeneralSecurityException.class)
+                    .isThrownBy(() -> registry.primitive(name, Aead.class).decrypt(ofKey7, NONE));
+                return released.getCount() == 0; // whether it has waited
+              });
         }
       }
 
