@@ -35,6 +35,7 @@
     <module>module/pkcs11</module>
     <module>module/deprecated</module>
     <module>module/jwks</module>
+    <module>module/jjwt</module>
     <module>module/security</module>
     <module>module/reencryption</module>
     <module>module/fields</module>
@@ -112,6 +113,7 @@
     <hibernate-models.version>1.1.2</hibernate-models.version>
     <spring-vault.version>4.0.4</spring-vault.version>
     <tink.version>1.24.0</tink.version>
+    <jjwt.version>0.13.0</jjwt.version>
     <bouncycastle.version>1.84</bouncycastle.version>
     <aws-sdk.version>2.59.7</aws-sdk.version>
     <google-iamcredentials.version>2.80.0</google-iamcredentials.version>
@@ -263,6 +265,21 @@
         <version>${project.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.jsonwebtoken</groupId>
+        <artifactId>jjwt-api</artifactId>
+        <version>${jjwt.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.jsonwebtoken</groupId>
+        <artifactId>jjwt-impl</artifactId>
+        <version>${jjwt.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.jsonwebtoken</groupId>
+        <artifactId>jjwt-jackson</artifactId>
+        <version>${jjwt.version}</version>
       </dependency>
     </dependencies>
   </dependencyManagement>

@@ -151,6 +151,11 @@
       </dependency>
       <dependency>
         <groupId>dev.latchkey</groupId>
+        <artifactId>latchkey-jjwt</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.latchkey</groupId>
         <artifactId>latchkey-security</artifactId>
         <version>${project.version}</version>
       </dependency>

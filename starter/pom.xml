@@ -80,6 +80,10 @@
     </dependency>
     <dependency>
       <groupId>dev.latchkey</groupId>
+      <artifactId>latchkey-jjwt</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.latchkey</groupId>
       <artifactId>latchkey-reencryption</artifactId>
     </dependency>
     <dependency>

@@ -116,6 +116,7 @@ record ArchitectureRules(String root) {
             "internal",
             "property");
     house = room(house, "jwks", "key", "autoconfigure");
+    house = room(house, "jjwt", "key", "autoconfigure", "annotation");
     house = room(house, "security", "key", "autoconfigure", "annotation", "internal");
     house = room(house, "fields", "key", "autoconfigure", "annotation", "reencryption");
     house = room(house, "jpa", "key", "autoconfigure", "fields", "reencryption");

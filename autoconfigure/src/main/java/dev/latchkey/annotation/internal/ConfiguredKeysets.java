@@ -8,6 +8,7 @@ import dev.latchkey.property.internal.EffectiveProperty;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
@@ -67,6 +68,11 @@ public record ConfiguredKeysets(Map<String, Keyset> keysets) {
         .keysets()
         .forEach(keyset -> keysets.put(keyset.name(), keyset(keyset, environment)));
     return new ConfiguredKeysets(keysets);
+  }
+
+  /** Why no keyset has a type that a module offers; empty if its module knows no reason. */
+  public static Optional<LatchkeyException> whyUnavailable(Class<?> type) {
+    return Keyset.modules().flatMap(module -> module.whyUnavailable(type).stream()).findFirst();
   }
 
   private static Keyset keyset(NamedProperties keyset, Environment environment) {

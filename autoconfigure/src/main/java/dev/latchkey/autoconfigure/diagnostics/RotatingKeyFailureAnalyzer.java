@@ -1,5 +1,6 @@
 package dev.latchkey.autoconfigure.diagnostics;
 
+import dev.latchkey.LatchkeyException;
 import dev.latchkey.annotation.RotatingKey;
 import dev.latchkey.annotation.internal.ConfiguredKeysets;
 import dev.latchkey.annotation.internal.ConfiguredNames;
@@ -75,6 +76,12 @@ final class RotatingKeyFailureAnalyzer
   }
 
   private @Nullable Explanation explain(ResolvableType type, @Nullable InjectionPoint point) {
+    Optional<LatchkeyException> unavailable = ConfiguredKeysets.whyUnavailable(type.toClass());
+    if (unavailable.isPresent()) {
+      return new Explanation(
+          "%s, but %s".formatted(type.toClass().getSimpleName(), unavailable.get().getMessage()),
+          unavailable.get().action());
+    }
     MergedAnnotations annotations = MergedAnnotations.from(annotationsAt(point));
     String name = annotations.get(Qualifier.class).getValue("value", String.class).orElse(null);
     if (name != null && annotations.isPresent(RotatingKey.class)) {

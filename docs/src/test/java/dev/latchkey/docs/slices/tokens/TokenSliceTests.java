@@ -2,6 +2,9 @@ package dev.latchkey.docs.slices.tokens;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.latchkey.annotation.RotatingKey;
+import dev.latchkey.jjwt.JjwtKeys;
+import io.jsonwebtoken.Jwts;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.SpringBootConfiguration;
@@ -37,6 +40,13 @@ class TokenSliceTests {
     String token = encoder.encode(JwtEncoderParameters.from(alice)).getTokenValue();
 
     assertThat(mvc.get().uri("/")).hasStatus(401);
+    assertThat(mvc.get().uri("/").header("Authorization", "Bearer " + token)).hasStatus(404);
+  }
+
+  @Test
+  void acceptsTokensOfJjwt(@RotatingKey("tokens") JjwtKeys keys) {
+    String token = keys.sign(Jwts.builder().issuer("http://127.0.0.1:1").subject("alice"));
+
     assertThat(mvc.get().uri("/").header("Authorization", "Bearer " + token)).hasStatus(404);
   }
 
