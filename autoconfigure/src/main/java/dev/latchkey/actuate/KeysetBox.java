@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** A keyset on the page: its data, the time line of each key, and the actions that make sense. */
-record KeysetBox(String name, Keyset keyset, PageText text) {
+record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
 
   Markup draw(boolean open) {
     TimeLine line = TimeLine.of(keyset, text.now());
@@ -37,7 +37,9 @@ record KeysetBox(String name, Keyset keyset, PageText text) {
         keyset.template(),
         keyset.policy() == null ? ", owned by " + keyset.owner() : "",
         next(keyset.next()),
-        Markup.of("%s%s", data(), signing()),
+        Markup.of(
+            "%s%s%s%s",
+            obstacle(), data(), signing(), new ColumnRows(name, text).draw(notes.columns())),
         reencryption(keyset.reencryption()),
         Markup.join(newestFirst.stream().map(key -> key(key, line)).toList()),
         line.hasHistory()
@@ -48,7 +50,11 @@ record KeysetBox(String name, Keyset keyset, PageText text) {
 
   private Markup actions() {
     List<Markup> actions = new ArrayList<>();
-    Suggestion.of(keyset, text.now()).forEach(each -> actions.add(text.suggestion(name, each)));
+    boolean columnsAdvise =
+        keyset.data().stream().filter(Data::acceptsPlaintext).allMatch(this::hasOwnRow);
+    Suggestion.of(keyset, text.now()).stream()
+        .filter(each -> !(columnsAdvise && each.equals(Suggestion.ENCRYPT_ROWS)))
+        .forEach(each -> actions.add(text.suggestion(name, each)));
     if (keyset.policy() != null
         && keyset.keys().stream().anyMatch(key -> Suggestion.isUncounted(key, keyset))) {
       actions.add(text.offer(name, Suggestion.COUNT));
@@ -85,9 +91,21 @@ record KeysetBox(String name, Keyset keyset, PageText text) {
         next.blockedBy() == null ? "" : ". Blocked: " + next.blockedBy());
   }
 
+  private Markup obstacle() {
+    String obstacle = notes.obstacle();
+    return obstacle == null
+        ? Markup.NONE
+        : Markup.of(
+            "<p><b>This keyset does not rotate by itself:</b> %s</p>", PageText.withCode(obstacle));
+  }
+
+  private boolean hasOwnRow(Data data) {
+    return notes.columns().stream().anyMatch(column -> column.data().equals(data.name()));
+  }
+
   private Markup data() {
     List<Markup> all = new ArrayList<>();
-    for (Data each : keyset.data()) {
+    for (Data each : keyset.data().stream().filter(it -> !hasOwnRow(it)).toList()) {
       all.add(
           Markup.of(
               "%s%s%s",
@@ -129,9 +147,15 @@ record KeysetBox(String name, Keyset keyset, PageText text) {
         key.compromised() && key.state() != KeyState.COMPROMISED
             ? Markup.of(" <span class=\"tag compromised\">compromised</span>")
             : Markup.NONE,
-        Markup.of("%s%s", privateKey(key), rows(key)),
+        Markup.of("%s%s%s", imported(key), privateKey(key), rows(key)),
         line.draw(key, changes ? next.at() : null),
         Markup.of("%s%s", Markup.join(times), destroyable(key)));
+  }
+
+  private Markup imported(RotationDescriptor.Key key) {
+    return notes.imported().contains(Long.valueOf(key.id()))
+        ? Markup.of(" <span class=\"tag\">imported</span>")
+        : Markup.NONE;
   }
 
   private Markup rows(RotationDescriptor.Key key) {

@@ -8,6 +8,8 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +35,20 @@ record PageText(Instant now, String url) {
     String escaped = Markup.of("%s", text).text();
     return Markup.of(
         "<code>%s</code>", new Markup(OPTION.matcher(escaped).replaceAll("<span>$0</span>")));
+  }
+
+  /** A text that has code between backticks. A backtick without a partner stays. */
+  static Markup withCode(String text) {
+    List<Markup> parts = new ArrayList<>();
+    String[] pieces = text.split("`", -1);
+    for (int i = 0; i < pieces.length; i++) {
+      boolean isLast = i == pieces.length - 1;
+      parts.add(
+          i % 2 == 1 && !isLast
+              ? command(pieces[i])
+              : Markup.of(i % 2 == 1 ? "`%s" : "%s", pieces[i]));
+    }
+    return Markup.join(parts);
   }
 
   /** The command that sends a body to a keyset, secret or certificate. */

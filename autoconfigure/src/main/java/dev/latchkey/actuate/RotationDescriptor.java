@@ -3,9 +3,8 @@ package dev.latchkey.actuate;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
-import dev.latchkey.actuate.internal.text.Outages;
-import dev.latchkey.actuate.internal.text.Problem;
 import dev.latchkey.internal.DurationText;
+import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.key.KeyDestruction;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
@@ -109,7 +108,7 @@ public record RotationDescriptor(
         secretStatus,
         lookups,
         certificates,
-        Outages.merged(Attention.of(status, secretStatus, certificates, storeProblem)),
+        Attention.of(status, secretStatus, certificates, storeProblem, List.of()),
         null);
   }
 

@@ -2,30 +2,29 @@ package dev.latchkey.actuate;
 
 import dev.latchkey.actuate.internal.text.DestructionProcedure;
 import dev.latchkey.actuate.internal.text.EndpointAddress;
-import dev.latchkey.actuate.internal.text.Outages;
 import dev.latchkey.actuate.internal.text.Outcome;
-import dev.latchkey.actuate.internal.text.Problem;
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.ProblemList;
+import dev.latchkey.internal.problem.ProblemSource;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.key.rotation.internal.Rotator;
+import dev.latchkey.key.rotation.internal.column.ColumnSource;
 import dev.latchkey.secret.LookupStatus;
-import dev.latchkey.secret.SecretStatus;
 import dev.latchkey.secret.rotating.internal.RotatingSecrets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.audit.listener.AuditApplicationEvent;
 import org.springframework.boot.actuate.endpoint.Access;
@@ -62,8 +61,8 @@ public class RotationEndpoint implements EnvironmentAware {
   private final RotatingCertificates certificates;
 
   private final Supplier<List<LookupStatus>> lookups;
-  private final Supplier<List<String>> lookupProblems;
-  private final Supplier<Optional<String>> storeProblem;
+  private final ProblemList problems;
+  private final ColumnSource columns;
 
   private final ApplicationEventPublisher events;
 
@@ -107,12 +106,39 @@ public class RotationEndpoint implements EnvironmentAware {
       Supplier<List<String>> lookupProblems,
       Supplier<Optional<String>> storeProblem,
       ApplicationEventPublisher events) {
-    this.lookupProblems = lookupProblems;
+    this(
+        new ProblemList(
+            List.<ProblemSource>of(
+                () ->
+                    Attention.of(
+                        rotation,
+                        secrets.status(),
+                        certificates.status(),
+                        storeProblem.get(),
+                        lookupProblems.get()))),
+        keyset -> List.of(),
+        rotation,
+        secrets,
+        certificates,
+        lookups,
+        events);
+  }
+
+  /** The endpoint that auto-configuration creates. It shows the problems of all modules. */
+  public RotationEndpoint(
+      ProblemList problems,
+      ColumnSource columns,
+      RotationService rotation,
+      RotatingSecrets secrets,
+      RotatingCertificates certificates,
+      Supplier<List<LookupStatus>> lookups,
+      ApplicationEventPublisher events) {
+    this.problems = problems;
+    this.columns = columns;
     this.rotation = rotation;
     this.secrets = secrets;
     this.certificates = certificates;
     this.lookups = lookups;
-    this.storeProblem = storeProblem;
     this.events = events;
   }
 
@@ -124,20 +150,12 @@ public class RotationEndpoint implements EnvironmentAware {
   /** Returns the state of everything that rotates and of lookups, and what requires attention. */
   @ReadOperation(producesFrom = RotationFormat.class)
   public RotationDescriptor rotation() {
-    Map<String, SecretStatus> status = secrets.status();
-    Map<String, CertificateDescriptor> bundles = certificates.status();
-    return RotationDescriptor.describing(
-        rotation, status, lookups.get(), bundles, problems(status, bundles), application());
+    return describe(problems.current());
   }
 
-  private List<Problem> problems(
-      Map<String, SecretStatus> status, Map<String, CertificateDescriptor> bundles) {
-    return Outages.merged(
-        Stream.concat(
-                Attention.of(rotation, status, bundles, storeProblem.get()).stream(),
-                lookupProblems.get().stream().map(text -> new Problem(null, text, List.of(), null)))
-            .distinct() // lookups and keysets may share a login
-            .toList());
+  private RotationDescriptor describe(List<Problem> current) {
+    return RotationDescriptor.describing(
+        rotation, secrets.status(), lookups.get(), certificates.status(), current, application());
   }
 
   /**
@@ -155,13 +173,11 @@ public class RotationEndpoint implements EnvironmentAware {
 
   /** The state of everything, as a page for people. */
   String page(Instant now) {
-    Map<String, SecretStatus> status = secrets.status();
-    Map<String, CertificateDescriptor> bundles = certificates.status();
-    List<Problem> problems = problems(status, bundles);
+    List<Problem> current = problems.current();
     return RotationPage.of(
-        RotationDescriptor.describing(
-            rotation, status, lookups.get(), bundles, problems, application()),
-        problems,
+        describe(current),
+        current,
+        name -> rotation.find(name).map(it -> KeysetNotes.of(it, columns)).orElse(KeysetNotes.NONE),
         new PageText(now, EndpointAddress.of(environment)));
   }
 

@@ -4,7 +4,7 @@ import dev.latchkey.actuate.RotationDescriptor.Keyset;
 import dev.latchkey.actuate.RotationDescriptor.Lookup;
 import dev.latchkey.actuate.SecretDescriptor.Lease;
 import dev.latchkey.actuate.internal.text.PageStyle;
-import dev.latchkey.actuate.internal.text.Problem;
+import dev.latchkey.internal.problem.Problem;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,18 +31,28 @@ final class RotationPage {
 
   private final RotationDescriptor status;
   private final List<Problem> problems;
+  private final Function<String, KeysetNotes> notes;
   private final PageText text;
   private final Set<String> troubled = new HashSet<>();
 
-  private RotationPage(RotationDescriptor status, List<Problem> problems, PageText text) {
+  private RotationPage(
+      RotationDescriptor status,
+      List<Problem> problems,
+      Function<String, KeysetNotes> notes,
+      PageText text) {
     this.status = status;
-    this.problems = problems;
+    this.problems = problems.stream().sorted(Comparator.comparing(Problem::severity)).toList();
+    this.notes = notes;
     this.text = text;
     problems.stream().flatMap(each -> Stream.ofNullable(each.name())).forEach(troubled::add);
   }
 
-  static String of(RotationDescriptor status, List<Problem> problems, PageText text) {
-    return new RotationPage(status, problems, text).page().text();
+  static String of(
+      RotationDescriptor status,
+      List<Problem> problems,
+      Function<String, KeysetNotes> notes,
+      PageText text) {
+    return new RotationPage(status, problems, notes, text).page().text();
   }
 
   private Markup page() {
@@ -73,7 +83,7 @@ final class RotationPage {
         summary,
         new Markup(PageStyle.CSS),
         title,
-        status.status(),
+        problems.isEmpty() ? "ok" : "attention " + problems.get(0).severity().text(),
         summary,
         status.instance() == null ? "" : "Instance %s. ".formatted(status.instance()),
         store(),
@@ -124,27 +134,28 @@ final class RotationPage {
 
   private Markup problem(Problem problem) {
     List<Markup> parts = new ArrayList<>();
-    String[] pieces = problem.text().split("`", -1);
-    for (int i = 0; i < pieces.length; i++) {
-      boolean isLast = i == pieces.length - 1;
-      parts.add(
-          i % 2 == 1 && !isLast
-              ? PageText.command(pieces[i])
-              : Markup.of(i % 2 == 1 ? "`%s" : "%s", pieces[i]));
-    }
+    parts.add(PageText.withCode(problem.message()));
     String separator = " ";
     for (String each : problem.commands()) {
       parts.add(Markup.of("%s%s", separator, PageText.command(each)));
       separator = ", ";
     }
-    if (problem.name() != null && problem.request() != null) {
-      parts.add(Markup.of(" %s", text.request(problem.name(), problem.request())));
+    String name = problem.name();
+    String request = problem.request();
+    if (request != null) {
+      parts.add(
+          Markup.of(" %s", name == null ? PageText.command(request) : text.request(name, request)));
     }
-    return Markup.of("<li>%s</li>\n", Markup.join(parts));
+    return Markup.of(
+        "<li class=\"%s\"><span class=\"tag\">%s: %s</span> %s</li>\n",
+        problem.severity().text(),
+        problem.severity().text(),
+        problem.kind().name(),
+        Markup.join(parts));
   }
 
   private Markup keyset(String name, Keyset keyset) {
-    return new KeysetBox(name, keyset, text)
+    return new KeysetBox(name, keyset, notes.apply(name), text)
         .draw(troubled.contains(name) || status.keysets().size() <= MAX_OPEN);
   }
 

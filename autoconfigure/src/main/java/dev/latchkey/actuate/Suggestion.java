@@ -31,6 +31,12 @@ record Suggestion(String title, String effect, String request) {
           "To count the rows of each key",
           "This reads the tables, and changes nothing.");
 
+  static final Suggestion ENCRYPT_ROWS =
+      of(
+          KeyAction.REENCRYPT,
+          "Encrypt existing rows",
+          "Replaces the plaintext that is left, in the background.");
+
   private static final int MOST = 2;
 
   /** The open tasks of a keyset. Nothing while it cannot be changed. */
@@ -68,11 +74,7 @@ record Suggestion(String title, String effect, String request) {
     }
     return keyset.data().stream().anyMatch(it -> it.acceptsPlaintext() && !it.writesPlaintext())
             && !isReencrypted(keyset)
-        ? Optional.of(
-            of(
-                KeyAction.REENCRYPT,
-                "Encrypt existing rows",
-                "Replaces the plaintext that is left, in the background."))
+        ? Optional.of(ENCRYPT_ROWS)
         : Optional.empty();
   }
 

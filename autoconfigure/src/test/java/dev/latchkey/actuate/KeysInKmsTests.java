@@ -10,6 +10,7 @@ import dev.latchkey.actuate.internal.RotationHealthIndicator;
 import dev.latchkey.actuate.internal.RotationMetrics;
 import dev.latchkey.autoconfigure.RotatingKeyAutoConfiguration;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
+import dev.latchkey.internal.problem.ProblemList;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.SigningAlgorithm;
 import dev.latchkey.key.SigningKey;
@@ -113,7 +114,10 @@ class KeysInKmsTests {
               .isEqualTo(active.reference());
           assertThat(
                   new KeysetBox(
-                          "tokens", shown, new PageText(Instant.now(), "https://shop.example"))
+                          "tokens",
+                          shown,
+                          KeysetNotes.NONE,
+                          new PageText(Instant.now(), "https://shop.example"))
                       .draw(true)
                       .text())
               .contains("Private key: " + active, "Unused keys in the KMS: " + unused);
@@ -149,7 +153,8 @@ class KeysInKmsTests {
             rotation,
             mock(RotatingSecrets.class),
             mock(RotatingCertificates.class),
-            Optional::empty)
+            Optional::empty,
+            new ProblemList(List.of(rotation)))
         .health()
         .getDetails()
         .toString();

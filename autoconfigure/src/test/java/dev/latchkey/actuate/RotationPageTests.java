@@ -9,10 +9,15 @@ import dev.latchkey.actuate.RotationDescriptor.Lookup;
 import dev.latchkey.actuate.RotationDescriptor.Next;
 import dev.latchkey.actuate.RotationDescriptor.Operations;
 import dev.latchkey.actuate.RotationDescriptor.Store;
-import dev.latchkey.actuate.internal.text.Problem;
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.ProblemKind;
+import dev.latchkey.internal.problem.Subject;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.KeysetStatus.Reencryption;
+import dev.latchkey.key.rotation.internal.column.ColumnStatus;
+import dev.latchkey.key.rotation.internal.column.ColumnStatus.Count;
+import dev.latchkey.key.rotation.internal.column.ColumnStatus.Mode;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Duration;
@@ -20,10 +25,13 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class RotationPageTests {
+
+  private static final ProblemKind KIND = ProblemKind.warning("example");
 
   static final Instant NOW = Instant.parse("2026-11-24T22:58:32Z");
   private static final PageText TEXT = new PageText(NOW, "https://shop.example/actuator/rotation");
@@ -32,12 +40,14 @@ class RotationPageTests {
   private static final List<Problem> PROBLEMS =
       List.of(
           new Problem(
-              "payments",
+              Subject.secret("payments"),
+              KIND,
               "Secret payments: Vault at vault:8200 is unavailable: sealed. Unseal it: `vault operator unseal`.",
               List.of(),
               null),
           new Problem(
-              "receipts",
+              Subject.keyset("receipts"),
+              KIND,
               "Keyset receipts: key 3080677441 is compromised and still active. To replace it now, send",
               List.of(),
               "{\"action\": \"rotate\", \"force\": true}"));
@@ -62,10 +72,16 @@ class RotationPageTests {
   @Test
   void showsCommandsWholeAndKeepsABacktickWithoutAPartner() {
     Problem problem =
-        new Problem("orders", "rows of `a wait. Run", List.of("drop `a`", "erase"), null);
+        new Problem(
+            Subject.keyset("orders"),
+            KIND,
+            "rows of `a wait. Run",
+            List.of("drop `a`", "erase"),
+            null);
 
     assertThat(page(problem, example()))
-        .contains("<li>rows of `a wait. Run <code>drop `a`</code>, <code>erase</code></li>");
+        .contains(
+            "Keyset orders: rows of `a wait. Run <code>drop `a`</code>, <code>erase</code></li>");
   }
 
   @Test
@@ -154,6 +170,43 @@ class RotationPageTests {
   }
 
   @Test
+  void showsTheMostUrgentProblemFirst() {
+    List<Problem> problems =
+        List.of(
+            ProblemKind.info("step").problem("Continue."),
+            ProblemKind.critical("loss").problem("Act now."));
+
+    assertThat(RotationPage.of(example(), problems, name -> KeysetNotes.NONE, TEXT))
+        .containsSubsequence(
+            "status attention critical",
+            "critical: loss</span> Act now.",
+            "info: step</span> Continue.");
+  }
+
+  @Test
+  void showsTheModeThePlaintextRowsAndTheNextStepOfEachColumn() {
+    List<ColumnStatus> columns =
+        List.of(
+            new ColumnStatus("rows of a.<b>", Mode.WRITE, null, "Set `<accept>`.", null),
+            new ColumnStatus(
+                "rows of a.c", Mode.ACCEPT, new Count(12, NOW, false), "Encrypt them.", "{}"),
+            new ColumnStatus("rows of a.d", Mode.REFUSE, new Count(0, NOW, true), "Done.", null));
+
+    assertThat(pageWith(new KeysetNotes(columns, null, Set.of())))
+        .containsSubsequence(
+            "a.&lt;b&gt;", "WRITE", "not counted", "<code>&lt;accept&gt;</code>", "a.c")
+        .containsSubsequence(
+            "a.c", "ACCEPT", "<b>12</b> or more", "Encrypt them.", "rotation/orders", "a.d")
+        .containsSubsequence("a.d", "REFUSE", "<b>0</b></div>", "Done.")
+        .doesNotContain("by itself", "imported");
+  }
+
+  private static String pageWith(KeysetNotes orders) {
+    return RotationPage.of(
+        example(), List.of(), name -> name.equals("orders") ? orders : KeysetNotes.NONE, TEXT);
+  }
+
+  @Test
   void explainsTheTimeLines() {
     assertThat(page(example()))
         .containsSubsequence(
@@ -190,7 +243,11 @@ class RotationPageTests {
     String page =
         page(
             new Problem(
-                html, "Keyset %s: `%s` %s".formatted(html, html, html), List.of(html), html),
+                Subject.keyset(html),
+                KIND,
+                "Keyset %s: `%s` %s".formatted(html, html, html),
+                List.of(html),
+                html),
             new RotationDescriptor(
                 "attention",
                 List.of(html),
@@ -213,7 +270,7 @@ class RotationPageTests {
     }
     String page =
         page(
-            new Problem("keyset-500", "it is frozen", List.of(), null),
+            new Problem(Subject.keyset("keyset-500"), KIND, "it is frozen", List.of(), null),
             new RotationDescriptor(
                 "attention",
                 List.of("it is frozen"),
@@ -230,11 +287,15 @@ class RotationPageTests {
   }
 
   static String page(RotationDescriptor status) {
-    return RotationPage.of(status, status.attention().isEmpty() ? List.of() : PROBLEMS, TEXT);
+    return RotationPage.of(
+        status,
+        status.attention().isEmpty() ? List.of() : PROBLEMS,
+        name -> KeysetNotes.NONE,
+        TEXT);
   }
 
   private static String page(Problem problem, RotationDescriptor status) {
-    return RotationPage.of(status, List.of(problem), TEXT);
+    return RotationPage.of(status, List.of(problem), name -> KeysetNotes.NONE, TEXT);
   }
 
   static RotationDescriptor example() {

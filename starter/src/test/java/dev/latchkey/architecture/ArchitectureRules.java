@@ -115,12 +115,12 @@ record ArchitectureRules(String root) {
             "vault",
             "internal",
             "property");
-    house = room(house, "jwks", "key", "autoconfigure");
+    house = room(house, "jwks", "key", "autoconfigure", "internal");
     house = room(house, "jjwt", "key", "autoconfigure", "annotation");
     house = room(house, "security", "key", "autoconfigure", "annotation", "internal");
-    house = room(house, "fields", "key", "autoconfigure", "annotation", "reencryption");
-    house = room(house, "jpa", "key", "autoconfigure", "fields", "reencryption");
-    house = room(house, "datajdbc", "key", "autoconfigure", "fields", "reencryption");
+    house = room(house, "fields", "key", "autoconfigure", "annotation", "reencryption", "internal");
+    house = room(house, "jpa", "key", "autoconfigure", "fields", "reencryption", "internal");
+    house = room(house, "datajdbc", "key", "autoconfigure", "fields", "reencryption", "internal");
     house =
         room(
             house,

@@ -2,11 +2,14 @@ package dev.latchkey.actuate.internal;
 
 import dev.latchkey.actuate.RotatingCertificates;
 import dev.latchkey.actuate.RotationDescriptor;
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.ProblemList;
 import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.RotationStatus;
 import dev.latchkey.secret.SecretStatus;
 import dev.latchkey.secret.rotating.internal.RotatingSecrets;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -23,6 +26,10 @@ public final class RotationHealthIndicator extends AbstractHealthIndicator {
   /** Not a valid name of a keyset or a secret, unlike those of the other details. */
   private static final String STORE_PROBLEM = "storeProblem";
 
+  /** Not a valid name either, as {@code attention} would be. */
+  private static final String PROBLEMS = "requiresAttention";
+
+  private final ProblemList problems;
   private final RotationStatus rotation;
   private final RotatingSecrets secrets;
   private final RotatingCertificates certificates;
@@ -35,8 +42,10 @@ public final class RotationHealthIndicator extends AbstractHealthIndicator {
       RotationStatus rotation,
       RotatingSecrets secrets,
       RotatingCertificates certificates,
-      Supplier<Optional<String>> storeProblem) {
+      Supplier<Optional<String>> storeProblem,
+      ProblemList problems) {
     super("Health check of keysets and secrets failed");
+    this.problems = problems;
     this.rotation = rotation;
     this.secrets = secrets;
     this.certificates = certificates;
@@ -46,6 +55,10 @@ public final class RotationHealthIndicator extends AbstractHealthIndicator {
   @Override
   protected void doHealthCheck(Health.Builder builder) {
     builder.up();
+    List<Problem> current = problems.current();
+    if (!current.isEmpty()) {
+      builder.withDetail(PROBLEMS, current.stream().map(RotationHealthIndicator::detail).toList());
+    }
     storeProblem.get().ifPresent(problem -> builder.withDetail(STORE_PROBLEM, problem));
     rotation.keysets().forEach((name, status) -> builder.withDetail(name, detail(status)));
     secrets.status().forEach((name, status) -> builder.withDetail(name, detail(status)));
@@ -80,6 +93,14 @@ public final class RotationHealthIndicator extends AbstractHealthIndicator {
     if (status.problem() != null) {
       detail.put("problem", status.problem());
     }
+    return detail;
+  }
+
+  private static Map<String, Object> detail(Problem problem) {
+    Map<String, Object> detail = new LinkedHashMap<>();
+    detail.put("severity", problem.severity().text());
+    detail.put("kind", problem.kind().name());
+    detail.put("text", problem.asText());
     return detail;
   }
 }

@@ -7,6 +7,8 @@ import dev.latchkey.actuate.RotationDescriptor.Keyset;
 import dev.latchkey.actuate.RotationDescriptor.Lookup;
 import dev.latchkey.actuate.SecretDescriptor;
 import dev.latchkey.annotation.RotatingKey;
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.ProblemList;
 import dev.latchkey.key.KeyState;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -54,6 +56,7 @@ public final class StartupSummary implements ApplicationListener<ApplicationRead
           "vault", "Vault");
 
   private final Supplier<RotationDescriptor> status;
+  private final ProblemList problems;
   private final UnaryOperator<String> source;
   private final ObjectProvider<Endpoint> endpoint;
   private final ConfigurableListableBeanFactory beans;
@@ -64,10 +67,12 @@ public final class StartupSummary implements ApplicationListener<ApplicationRead
    */
   public StartupSummary(
       Supplier<RotationDescriptor> status,
+      ProblemList problems,
       UnaryOperator<String> source,
       ObjectProvider<Endpoint> endpoint,
       ConfigurableListableBeanFactory beans) {
     this.status = status;
+    this.problems = problems;
     this.source = source;
     this.endpoint = endpoint;
     this.beans = beans;
@@ -89,7 +94,7 @@ public final class StartupSummary implements ApplicationListener<ApplicationRead
     }
     Map<String, String> users = users();
     StringBuilder text = new StringBuilder("Latchkey: " + String.join(", ", places));
-    append(text, "attention", now.attention());
+    append(text, "attention", problems.current().stream().map(Problem::asText).toList());
     append(text, "keysets", table(now.keysets(), StartupSummary::describe, users));
     append(text, "secrets", table(now.secrets(), StartupSummary::describe, users));
     append(text, "tls", table(now.certificates(), StartupSummary::describe, Map.of()));

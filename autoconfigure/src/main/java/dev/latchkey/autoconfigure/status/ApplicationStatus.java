@@ -4,11 +4,11 @@ import dev.latchkey.actuate.RotatingCertificates;
 import dev.latchkey.autoconfigure.internal.BackendHolder;
 import dev.latchkey.env.internal.FollowedLookups;
 import dev.latchkey.env.internal.PropertyLookups;
-import dev.latchkey.key.rotation.RotationStatus;
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.ProblemKind;
+import dev.latchkey.internal.problem.ProblemSource;
+import dev.latchkey.internal.problem.Subject;
 import dev.latchkey.secret.LookupStatus;
-import dev.latchkey.secret.rotating.internal.RotatingSecrets;
-import dev.latchkey.store.Backend;
-import dev.latchkey.store.internal.ImportProblems;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,42 +18,38 @@ import org.springframework.beans.factory.ObjectProvider;
 /** The parts of an application's status that neither its keysets nor its secrets know. */
 final class ApplicationStatus {
 
+  private static final ProblemKind CERTIFICATE = ProblemKind.warning("certificate");
+
   private ApplicationStatus() {}
 
-  /** What an operator has to do for the store, or else for the source of a rotating secret. */
-  static Optional<String> problem(
-      RotationStatus rotation,
-      RotatingSecrets secrets,
-      RotatingCertificates certificates,
-      ObjectProvider<Backend> backend) {
-    Optional<String> problem =
-        rotation.store().isPresent() || !certificates.status().isEmpty()
-            ? backend.getObject().connections().problem().or(backend.getObject().secrets()::problem)
-            : Optional.empty();
-    return problem.or(
-        () ->
-            secrets.status().values().stream()
-                .map(secret -> secret.reference().prefix())
-                .distinct()
-                .flatMap(prefix -> secrets.source(prefix).problem().stream())
-                .findFirst());
+  /** The problems of certificates. An application's own implementation has them only as text. */
+  static ProblemSource problemsOf(RotatingCertificates certificates) {
+    if (certificates instanceof ProblemSource source) {
+      return source;
+    }
+    return () ->
+        certificates.status().entrySet().stream()
+            .flatMap(
+                each ->
+                    each.getValue().problems().stream()
+                        .map(CERTIFICATE::problem)
+                        .map(it -> it.about(Subject.certificate(each.getKey()))))
+            .toList();
   }
 
   static RotatingCertificates certificates(ObjectProvider<RotatingCertificates> bean) {
     return bean.getIfAvailable(() -> RotatingCertificates.NONE);
   }
 
-  /** What an operator has to do about what startup has looked up or imported. */
-  static Supplier<List<String>> startupProblems(
-      ObjectProvider<PropertyLookups> lookups,
-      ObjectProvider<BackendHolder> holder,
-      ObjectProvider<ImportProblems> imports) {
+  /** What an operator has to do about what startup has looked up. */
+  static ProblemSource lookupProblems(
+      ObjectProvider<PropertyLookups> lookups, ObjectProvider<BackendHolder> holder) {
     Optional<FollowedLookups> followed = followed(lookups);
     Supplier<List<LookupStatus>> lookedUp = lookups(lookups);
-    ImportProblems ofImports = imports.getIfAvailable(ImportProblems::new);
+
     BackendHolder sources = holder.getIfAvailable();
     return () -> {
-      List<String> problems = new ArrayList<>(ofImports.all());
+      List<Problem> problems = new ArrayList<>();
       if (sources != null) {
         sources.pinned().forEach(each -> problems.addAll(PinnedProblems.of(each, lookedUp)));
       }

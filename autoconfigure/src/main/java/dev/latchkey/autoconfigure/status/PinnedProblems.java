@@ -1,5 +1,7 @@
 package dev.latchkey.autoconfigure.status;
 
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.ProblemKind;
 import dev.latchkey.secret.LookupStatus;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.rotating.internal.PinnedSecretSource;
@@ -11,15 +13,17 @@ import java.util.regex.Pattern;
 /** Reports credentials in properties that stop working, since they are read only once. */
 final class PinnedProblems {
 
+  private static final ProblemKind LOOKUP_EXPIRING = ProblemKind.warning("lookup-expiring");
+
   /** Migrations have run by then. */
   private static final Pattern ONLY_AT_STARTUP =
       Pattern.compile("(?i)spring[._](flyway|liquibase)[._].*");
 
   private PinnedProblems() {}
 
-  static List<String> of(PinnedSecretSource source, Supplier<List<LookupStatus>> lookups) {
-    List<String> problems = new ArrayList<>();
-    source.problem().ifPresent(problems::add);
+  static List<Problem> of(PinnedSecretSource source, Supplier<List<LookupStatus>> lookups) {
+    List<Problem> problems = new ArrayList<>();
+    source.problem().map(StoreProblems.STORE::problem).ifPresent(problems::add);
     source
         .endings()
         .forEach(
@@ -27,7 +31,7 @@ final class PinnedProblems {
               List<String> properties = propertiesOf(path, lookups.get());
               if (properties.isEmpty()
                   || !properties.stream().allMatch(ONLY_AT_STARTUP.asMatchPredicate())) {
-                problems.add(text(path, properties, reason));
+                problems.add(LOOKUP_EXPIRING.problem(text(path, properties, reason)));
               }
             });
     return problems;

@@ -5,19 +5,19 @@ import dev.latchkey.actuate.RotationEndpoint;
 import dev.latchkey.actuate.RotationEndpointJmxExtension;
 import dev.latchkey.actuate.RotationEndpointWebExtension;
 import dev.latchkey.actuate.internal.RotationAudit;
-import dev.latchkey.autoconfigure.internal.BackendHolder;
 import dev.latchkey.autoconfigure.internal.ConfiguredPolicies;
 import dev.latchkey.autoconfigure.internal.StartupSummary;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import dev.latchkey.autoconfigure.secret.RotatingSecretAutoConfiguration;
 import dev.latchkey.env.internal.PropertyLookups;
 import dev.latchkey.internal.ApplicationTime;
+import dev.latchkey.internal.problem.ProblemList;
 import dev.latchkey.key.rotation.RotationStatus;
 import dev.latchkey.key.rotation.internal.RotationService;
+import dev.latchkey.key.rotation.internal.column.ColumnSource;
 import dev.latchkey.secret.rotating.internal.RotatingSecrets;
 import dev.latchkey.store.Backend;
 import dev.latchkey.store.StorePolicies;
-import dev.latchkey.store.internal.ImportProblems;
 import java.util.Map;
 import java.util.Objects;
 import org.springframework.beans.factory.ObjectProvider;
@@ -33,6 +33,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
@@ -43,6 +44,7 @@ import org.springframework.core.env.ConfigurableEnvironment;
 @AutoConfiguration(after = {KeysetAutoConfiguration.class, RotatingSecretAutoConfiguration.class})
 @ConditionalOnClass(ConditionalOnAvailableEndpoint.class)
 @ConditionalOnBean(name = {"latchkeyRotationService", "latchkeyRotatingSecrets"})
+@Import(ProblemsConfiguration.class)
 public final class RotationEndpointAutoConfiguration {
 
   @Bean
@@ -53,18 +55,16 @@ public final class RotationEndpointAutoConfiguration {
       RotatingSecrets secrets,
       ObjectProvider<RotatingCertificates> bundles,
       ObjectProvider<PropertyLookups> lookups,
-      ObjectProvider<Backend> backend,
-      ObjectProvider<BackendHolder> holder,
-      ObjectProvider<ImportProblems> imports,
+      ProblemList problems,
+      ObjectProvider<ColumnSource> columns,
       ApplicationEventPublisher events) {
-    RotatingCertificates certificates = ApplicationStatus.certificates(bundles);
     return new RotationEndpoint(
+        problems,
+        keyset -> columns.orderedStream().flatMap(each -> each.columns(keyset).stream()).toList(),
         rotation,
         secrets,
-        certificates,
+        ApplicationStatus.certificates(bundles),
         ApplicationStatus.lookups(lookups),
-        ApplicationStatus.startupProblems(lookups, holder, imports),
-        () -> ApplicationStatus.problem(rotation, secrets, certificates, backend),
         events);
   }
 

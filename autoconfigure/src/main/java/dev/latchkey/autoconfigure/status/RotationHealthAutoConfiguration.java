@@ -4,9 +4,9 @@ import dev.latchkey.actuate.RotatingCertificates;
 import dev.latchkey.actuate.internal.RotationHealthIndicator;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import dev.latchkey.autoconfigure.secret.RotatingSecretAutoConfiguration;
+import dev.latchkey.internal.problem.ProblemList;
 import dev.latchkey.key.rotation.RotationStatus;
 import dev.latchkey.secret.rotating.internal.RotatingSecrets;
-import dev.latchkey.store.Backend;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -15,6 +15,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 
 /**
  * Auto-configuration of the health indicator of keysets and secrets.
@@ -24,6 +25,7 @@ import org.springframework.context.annotation.Bean;
 @AutoConfiguration(after = {KeysetAutoConfiguration.class, RotatingSecretAutoConfiguration.class})
 @ConditionalOnClass({HealthIndicator.class, ConditionalOnEnabledHealthIndicator.class})
 @ConditionalOnBean(name = {"latchkeyRotationService", "latchkeyRotatingSecrets"})
+@Import(ProblemsConfiguration.class)
 public final class RotationHealthAutoConfiguration {
 
   @Bean
@@ -33,12 +35,9 @@ public final class RotationHealthAutoConfiguration {
       RotationStatus rotation,
       RotatingSecrets secrets,
       ObjectProvider<RotatingCertificates> bundles,
-      ObjectProvider<Backend> backend) {
+      StoreProblems store,
+      ProblemList problems) {
     RotatingCertificates certificates = ApplicationStatus.certificates(bundles);
-    return new RotationHealthIndicator(
-        rotation,
-        secrets,
-        certificates,
-        () -> ApplicationStatus.problem(rotation, secrets, certificates, backend));
+    return new RotationHealthIndicator(rotation, secrets, certificates, store::first, problems);
   }
 }

@@ -1,5 +1,6 @@
 package dev.latchkey.autoconfigure.status;
 
+import dev.latchkey.actuate.internal.AttentionMetrics;
 import dev.latchkey.actuate.internal.LookupMetrics;
 import dev.latchkey.actuate.internal.RotationMetrics;
 import dev.latchkey.actuate.internal.SecretMetrics;
@@ -8,6 +9,7 @@ import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import dev.latchkey.autoconfigure.secret.RotatingSecretAutoConfiguration;
 import dev.latchkey.env.internal.PropertyLookups;
 import dev.latchkey.internal.ApplicationTime;
+import dev.latchkey.internal.problem.ProblemList;
 import dev.latchkey.key.rotation.RotationStatus;
 import dev.latchkey.secret.rotating.internal.RotatingSecrets;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -17,6 +19,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 
 /**
  * Auto-configuration of the meters of keysets and secrets.
@@ -26,7 +29,13 @@ import org.springframework.context.annotation.Bean;
 @AutoConfiguration(after = {KeysetAutoConfiguration.class, RotatingSecretAutoConfiguration.class})
 @ConditionalOnClass(MeterBinder.class)
 @ConditionalOnBean(name = {"latchkeyRotationService", "latchkeyRotatingSecrets"})
+@Import(ProblemsConfiguration.class)
 public final class RotationMetricsAutoConfiguration {
+
+  @Bean
+  AttentionMetrics latchkeyAttentionMetrics(ProblemList problems) {
+    return new AttentionMetrics(problems);
+  }
 
   @Bean
   @ConditionalOnMissingBean

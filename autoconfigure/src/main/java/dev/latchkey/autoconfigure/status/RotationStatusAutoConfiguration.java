@@ -8,11 +8,12 @@ import dev.latchkey.autoconfigure.internal.StartupSummary;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import dev.latchkey.autoconfigure.secret.RotatingSecretAutoConfiguration;
 import dev.latchkey.env.internal.PropertyLookups;
+import dev.latchkey.internal.problem.ProblemList;
 import dev.latchkey.key.rotation.RotationStatus;
 import dev.latchkey.secret.LookupStatus;
 import dev.latchkey.secret.rotating.internal.RotatingSecrets;
-import dev.latchkey.store.Backend;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -22,6 +23,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProp
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 
 /**
  * Auto-configuration of the startup summary and of readiness.
@@ -30,6 +32,7 @@ import org.springframework.context.annotation.Bean;
  */
 @AutoConfiguration(after = {KeysetAutoConfiguration.class, RotatingSecretAutoConfiguration.class})
 @ConditionalOnBean(name = {"latchkeyRotationService", "latchkeyRotatingSecrets"})
+@Import(ProblemsConfiguration.class)
 public final class RotationStatusAutoConfiguration {
 
   @Bean
@@ -39,7 +42,7 @@ public final class RotationStatusAutoConfiguration {
       RotatingSecrets secrets,
       ObjectProvider<RotatingCertificates> bundles,
       ObjectProvider<PropertyLookups> lookups,
-      ObjectProvider<Backend> backend,
+      ProblemList problems,
       ObjectProvider<BackendHolder> holder,
       ObjectProvider<StartupSummary.Endpoint> endpoint,
       ConfigurableListableBeanFactory beans) {
@@ -52,7 +55,8 @@ public final class RotationStatusAutoConfiguration {
                 secrets.status(),
                 lookedUp.get(),
                 certificates.status(),
-                ApplicationStatus.problem(rotation, secrets, certificates, backend)),
+                Optional.empty()),
+        problems,
         prefix -> holder.getObject().sources().describe(prefix),
         endpoint,
         beans);

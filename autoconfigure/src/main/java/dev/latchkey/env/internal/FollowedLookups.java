@@ -7,6 +7,8 @@ import dev.latchkey.env.internal.imports.SecretConfigDataResource;
 import dev.latchkey.env.internal.text.SecretTexts;
 import dev.latchkey.internal.DaemonThreads;
 import dev.latchkey.internal.Parallel;
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.ProblemKind;
 import dev.latchkey.secret.AbsentSecretException;
 import dev.latchkey.secret.LookupStatus;
 import dev.latchkey.secret.SecretReference;
@@ -51,6 +53,9 @@ import org.springframework.util.function.SingletonSupplier;
  */
 public final class FollowedLookups {
 
+  private static final ProblemKind LOOKUP_STUCK = ProblemKind.warning("lookup-stuck");
+  private static final ProblemKind LOOKUP_OUTDATED = ProblemKind.warning("lookup-outdated");
+
   private static final Logger logger = LoggerFactory.getLogger(FollowedLookups.class);
 
   private static final int MAX_DOUBLINGS = 6;
@@ -71,6 +76,9 @@ public final class FollowedLookups {
       DaemonThreads.executor("latchkey-properties", 1);
 
   private volatile boolean running;
+
+  /** Whether a wait for the refresh in progress has timed out, so that scrapes do not repeat it. */
+  private volatile boolean refreshHangs;
 
   /** The next attempt with versions that beans have rejected. Guarded by {@link #refreshing}. */
   private @Nullable Future<?> retry;
@@ -318,7 +326,7 @@ public final class FollowedLookups {
    * What requires the attention of a person, each with its fix. Waits for a refresh in progress,
    * because its beans need no restart. If the refresh hangs, they are reported as outdated.
    */
-  public List<String> problems() {
+  public List<Problem> problems() {
     boolean isLocked = lockBetweenRefreshes();
     try {
       return currentProblems();
@@ -331,21 +339,25 @@ public final class FollowedLookups {
 
   private boolean lockBetweenRefreshes() {
     try {
-      return refreshing.tryLock(WAIT_FOR_REFRESH.toMillis(), TimeUnit.MILLISECONDS);
+      boolean isLocked =
+          refreshing.tryLock(refreshHangs ? 0 : WAIT_FOR_REFRESH.toMillis(), TimeUnit.MILLISECONDS);
+      refreshHangs = !isLocked;
+      return isLocked;
     } catch (InterruptedException ex) {
       Thread.currentThread().interrupt();
       return false;
     }
   }
 
-  private List<String> currentProblems() {
-    List<String> problems = new ArrayList<>();
+  private List<Problem> currentProblems() {
+    List<Problem> problems = new ArrayList<>();
     for (SecretReference path : paths.keySet()) {
       problem(path)
           .map(text -> "Lookup %s keeps its last value: %s".formatted(path, text))
+          .map(LOOKUP_STUCK::problem)
           .ifPresent(problems::add);
     }
-    outdated().forEach(each -> problems.add(each.text()));
+    outdated().forEach(each -> problems.add(LOOKUP_OUTDATED.problem(each.text())));
     return problems;
   }
 }

@@ -1,10 +1,15 @@
 package dev.latchkey.store.internal;
 
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.ProblemKind;
+import dev.latchkey.internal.problem.ProblemSource;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** The imports that startup had to leave out. They stay so until the configuration changes. */
-public final class ImportProblems {
+public final class ImportProblems implements ProblemSource {
+
+  private static final ProblemKind IMPORT_IGNORED = ProblemKind.warning("import-ignored");
 
   private final List<String> texts = new CopyOnWriteArrayList<>();
 
@@ -12,7 +17,8 @@ public final class ImportProblems {
     texts.add(problem);
   }
 
-  public List<String> all() {
-    return List.copyOf(texts);
+  @Override
+  public List<Problem> problems() {
+    return texts.stream().map(IMPORT_IGNORED::problem).toList();
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.actuate.RotatingCertificates;
 import dev.latchkey.follow.internal.Followers;
+import dev.latchkey.internal.problem.ProblemList;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.memory.internal.MemorySecretSource;
@@ -39,7 +40,8 @@ class RotationHealthIndicatorTests {
                   rotation,
                   secrets,
                   RotatingCertificates.NONE,
-                  () -> Optional.of("Replace the token"))
+                  () -> Optional.of("Replace the token"),
+                  new ProblemList(List.of(rotation, secrets)))
               .health();
 
       assertThat(health.getStatus()).isEqualTo(Status.UP);

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.autoconfigure.internal.ConfiguredPolicies;
+import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.secret.Lease;
 import dev.latchkey.secret.LookupStatus;
 import dev.latchkey.secret.SecretSource;
@@ -377,7 +378,7 @@ final class FollowedLookupsTests {
   }
 
   private List<String> problems() {
-    return lookups().followed().orElseThrow().problems();
+    return lookups().followed().orElseThrow().problems().stream().map(Problem::asText).toList();
   }
 
   /** Reads as a condition does, which does not count as a holder. */

@@ -2,6 +2,7 @@ package dev.latchkey.follow.internal;
 
 import dev.latchkey.internal.DaemonThreads;
 import java.time.Clock;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -18,6 +19,7 @@ public final class Followers implements AutoCloseable {
   private final Clock clock;
   private final ScheduledThreadPoolExecutor timer;
   private final ThreadPoolExecutor workers;
+  private final CompletableFuture<Boolean> inUse = new CompletableFuture<>();
   private int subjects;
 
   /** Starts no thread until the first step is due. */
@@ -39,7 +41,13 @@ public final class Followers implements AutoCloseable {
   /** Adds a subject. Its first step is due when {@link Following#start(Duration)} says so. */
   public Following follow(Followed subject) {
     resize(1);
+    inUse.complete(true);
     return new Following(subject, timer, workers, clock, () -> resize(-1));
+  }
+
+  /** Runs a task when the first subject is added, or now if there has been one. */
+  public void onceInUse(Runnable task) {
+    CompletableFuture<?> ignored = inUse.thenRun(task);
   }
 
   /** Runs short tasks for the subjects on the same threads. */

@@ -3,6 +3,7 @@ package dev.latchkey.key.internal;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetTemplate;
 import java.time.Duration;
+import java.util.Set;
 
 /**
  * What a keyset starts with if the store says that it never existed: new keys ({@link
@@ -20,4 +21,9 @@ public interface KeysetOrigin {
    * @throws dev.latchkey.LatchkeyException if the keyset cannot start
    */
   KeysetEditor start(KeysetId keyset, KeysetTemplate template, Duration propagation);
+
+  /** The IDs of the imported keys, as far as this startup has read them. */
+  default Set<Long> importedKeys() {
+    return Set.of();
+  }
 }

@@ -1,5 +1,7 @@
 package dev.latchkey.reencryption;
 
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.ProblemKind;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetMetadata;
@@ -13,6 +15,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides whether the data of a keyset needs another re-encryption, and who is to request it. */
 final class JobTriggers {
+
+  private static final ProblemKind REENCRYPTION_INCOMPLETE =
+      ProblemKind.warning("reencryption-incomplete");
+  private static final ProblemKind INDEX_OUTDATED = ProblemKind.warning("index-outdated");
 
   private static final String AFTER_ROTATION = "reencrypt=after-rotation";
   private static final String LATE_ROWS = AFTER_ROTATION + ", for remaining rows";
@@ -105,29 +111,33 @@ final class JobTriggers {
   }
 
   /** What an operator has to do, given the last re-encryption. */
-  Optional<String> attention(@Nullable JobState last) {
+  Optional<Problem> attention(@Nullable JobState last) {
     if (last != null && !last.progress().complete()) {
       return Optional.ofNullable(last.progress().problem())
           .filter(problem -> automatic || last.decryptsData())
           .map(
               problem ->
                   "the %s is interrupted, and resumes later: %s"
-                      .formatted(last.decryptsData() ? "decryption" : "re-encryption", problem));
+                      .formatted(last.decryptsData() ? "decryption" : "re-encryption", problem))
+          .map(REENCRYPTION_INCOMPLETE::problem);
     }
     if (last != null && !skipped(last).isEmpty()) {
       return Optional.of(
-          "the re-encryption is incomplete: %s.".formatted(JobState.lacks(skipped(last))));
+          REENCRYPTION_INCOMPLETE.problem(
+              "the re-encryption is incomplete: %s.".formatted(JobState.lacks(skipped(last)))));
     }
     if (last != null && last.progress().failed() > 0 && last.failing().isEmpty()) {
       return Optional.of( // of a version that stored no IDs
-          "%s rows could not be re-encrypted. Repair the rows that the log of %s names, and send {\"action\": \"reencrypt\"}."
-              .formatted(last.progress().failed(), last.instance()));
+          OpenFailures.ROWS_FAILED.problem(
+              "%s rows could not be re-encrypted. Repair the rows that the log of %s names, and send {\"action\": \"reencrypt\"}."
+                  .formatted(last.progress().failed(), last.instance())));
     }
 
     return !automatic && indexed && isNeeded(last)
         ? Optional.of(
-            "its index has not been computed again since key %s became active. Send {\"action\": \"reencrypt\"}."
-                .formatted(keyset.metadata().active().id()))
+            INDEX_OUTDATED.problem(
+                "its index has not been computed again since key %s became active. Send {\"action\": \"reencrypt\"}."
+                    .formatted(keyset.metadata().active().id())))
         : Optional.empty();
   }
 }

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.mapping;
 
 import dev.latchkey.internal.DaemonThreads;
+import dev.latchkey.internal.problem.ProblemKind;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
@@ -16,6 +17,8 @@ import org.slf4j.LoggerFactory;
 
 /** The rows that runs have left unchanged, until a run or a look at the row finds them fixed. */
 final class OpenFailures {
+
+  static final ProblemKind ROWS_FAILED = ProblemKind.warning("rows-failed");
 
   private static final Logger logger = LoggerFactory.getLogger(OpenFailures.class);
 

@@ -11,6 +11,8 @@ import dev.latchkey.follow.internal.Step;
 import dev.latchkey.internal.DaemonThreads;
 import dev.latchkey.internal.Durations;
 import dev.latchkey.internal.NewerFormatException;
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.ProblemKind;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.StoredDocument;
@@ -42,6 +44,8 @@ import tools.jackson.core.JacksonException;
  * two ever work at the same time, they only do some work twice.
  */
 final class ReencryptionJob implements DataReencryption, Followed {
+
+  private static final ProblemKind DECRYPTION_WAITING = ProblemKind.warning("decryption-waiting");
 
   private static final Logger logger = LoggerFactory.getLogger(ReencryptionJob.class);
 
@@ -225,22 +229,27 @@ final class ReencryptionJob implements DataReencryption, Followed {
   }
 
   @Override
-  public List<String> attention() {
+  public List<Problem> attention() {
     Stored known = stored;
     JobState job = known == null ? null : known.state();
-    List<String> texts = new ArrayList<>();
+    List<Problem> problems = new ArrayList<>();
     if (job != null && !job.progress().complete() && !canWorkOn(job)) {
-      texts.add(
-          ("the decryption of the %s needs an instance with Plaintext.WRITE. To cancel it, stop"
-                  + " such instances and send {\"action\": \"reencrypt\"}.")
-              .formatted(String.join(", ", job.decrypts())));
+      problems.add(
+          DECRYPTION_WAITING.problem(
+              ("the decryption of the %s needs an instance with Plaintext.WRITE. To cancel it, stop"
+                      + " such instances and send {\"action\": \"reencrypt\"}.")
+                  .formatted(String.join(", ", job.decrypts()))));
     } else if (looked) {
-      triggers.attention(job).ifPresent(texts::add);
+      triggers.attention(job).ifPresent(problems::add);
     }
     if (job != null) {
-      failures.of(job).forEach(column -> texts.add(OpenFailures.attention(column)));
+      failures
+          .of(job)
+          .forEach(
+              column ->
+                  problems.add(OpenFailures.ROWS_FAILED.problem(OpenFailures.attention(column))));
     }
-    return texts;
+    return problems;
   }
 
   @Override

@@ -11,6 +11,7 @@ import dev.latchkey.annotation.RotatingKey;
 import dev.latchkey.autoconfigure.RotatingKeyAutoConfiguration;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import dev.latchkey.follow.internal.Followers;
+import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.internal.CompanionDocuments;
@@ -343,7 +344,11 @@ class ReencryptionJobTests {
     ReencryptionJob encrypting = job(keyset, store);
     encrypting.step();
     assertThat(encrypting.status().instance()).isNull();
-    assertThat(encrypting.attention()).singleElement().asString().contains("Plaintext.WRITE");
+    assertThat(encrypting.attention())
+        .map(Problem::text)
+        .singleElement()
+        .asString()
+        .contains("Plaintext.WRITE");
 
     ReencryptionJob writing = job(keyset, new Decrypting(keyset), store);
     writing.step();

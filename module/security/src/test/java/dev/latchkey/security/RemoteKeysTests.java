@@ -400,12 +400,12 @@ class RemoteKeysTests {
     Issuer issuer =
         new Issuer(REMOTE, store, kms, Clock.offset(clock, Duration.ofHours(2))).opened();
     RotationService status = new RotationService(issuer.registry, List.of(issuer.owner), () -> "");
-    assertThat(status.withOnlyAClockProblem()).containsExactly("tokens");
+    assertThat(status.problems()).map(it -> it.kind().name()).containsExactly("wrong-clock");
     kms.down = true;
 
     assertThat(oracle.check(List.of(issuer))).isZero();
 
-    assertThat(status.withOnlyAClockProblem()).isEmpty();
+    assertThat(status.problems()).map(it -> it.kind().name()).contains("signing-failed");
   }
 
   @Test

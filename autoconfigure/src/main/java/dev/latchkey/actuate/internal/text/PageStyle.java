@@ -30,8 +30,9 @@ public final class PageStyle {
       .soft { font-size: .9rem; }
       .status { padding: .1rem .7rem; border: 2px solid; border-radius: 1rem; font-weight: 600; }
       .ok { color: var(--good); }
-      .attention { color: var(--bad); }
-      .problems li { margin: .5rem 0; padding: .5rem .75rem; border-left: 4px solid var(--bad); background: var(--box); }
+      .critical { --severity: var(--bad); } .warning { --severity: var(--warn); } .info { --severity: var(--wait); }
+      .attention, .problems .tag { color: var(--severity); }
+      .problems li { margin: .5rem 0; padding: .5rem .75rem; border-left: 4px solid var(--severity); background: var(--box); }
       code { padding: .1rem .3rem; border-radius: 4px; background: var(--box); font: .9em ui-monospace, monospace;
         user-select: all;
         -webkit-box-decoration-break: clone; box-decoration-break: clone; }
@@ -43,7 +44,7 @@ public final class PageStyle {
       summary { cursor: pointer; }
       .inside { padding: 0 .9rem .6rem; }
       .inside > p, .inside > div { margin: .25rem 0 .5rem; }
-      .key { display: grid; grid-template-columns: 17rem 1fr; gap: 0 1rem; padding: .45rem 0; border-top: 1px solid var(--line); }
+      .key, .column { display: grid; grid-template-columns: 17rem 1fr; gap: 0 1rem; padding: .45rem 0; border-top: 1px solid var(--line); }
       .tag { display: inline-block; padding: 0 .5rem; border: 1px solid; border-radius: 1rem; font-size: .85rem; }
       svg { display: block; width: 100%; height: .7rem; margin: .45rem 0 .2rem; border-radius: 3px; background: var(--line); }
       .pending { fill: var(--wait); } .tag.pending { color: var(--wait); }
@@ -61,7 +62,7 @@ public final class PageStyle {
       .action code { display: block; margin-top: .2rem; padding: .4rem .5rem; }
       .planned { opacity: .35; }
       .now { fill: var(--text); }
-      @media (max-width: 45rem) { .key { grid-template-columns: 1fr; } }
+      @media (max-width: 45rem) { .key, .column { grid-template-columns: 1fr; } }
       """;
 
   public static final String POLICY =

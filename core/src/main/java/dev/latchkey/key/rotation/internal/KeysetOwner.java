@@ -4,6 +4,9 @@ import com.google.crypto.tink.Parameters;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.WriteConflictException;
 import dev.latchkey.internal.NewerFormatException;
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.ProblemKind;
+import dev.latchkey.internal.problem.Subject;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.document.ErasureStep;
 import dev.latchkey.key.document.KeyEncryptionKeys;
@@ -28,6 +31,7 @@ import dev.latchkey.key.rotation.internal.plan.PromotionRule;
 import dev.latchkey.key.rotation.internal.remote.RemoteKeys;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -42,6 +46,8 @@ import org.jspecify.annotations.Nullable;
  * takes the steps that are due or requested. Whatever writes the keyset holds this object's lock.
  */
 public final class KeysetOwner implements Rotator {
+
+  private static final ProblemKind KEYSET_SIZE = ProblemKind.warning("keyset-size");
 
   private final KeysetDefinition definition;
   private final KeyEncryptionKeys keyEncryptionKeys;
@@ -442,7 +448,7 @@ public final class KeysetOwner implements Rotator {
         next,
         keyset.freshness(),
         frozen != null || !newer.isEmpty(),
-        withSigning(frozen != null ? restorer.withFailure(frozen.problem()) : problem(newer), next),
+        KeysetProblems.text(keyProblems(frozen, newer, next)),
         events.counts(),
         usage.counters().usage(),
         usage.total(held.metadata().active().id()),
@@ -450,24 +456,40 @@ public final class KeysetOwner implements Rotator {
         oldGenerations.commands(),
         rewrapper.wrapping(),
         data.reencryptionStatus(),
-        dataProblems(),
+        dataProblems().stream().map(Problem::asText).toList(),
         data.status(),
         data.lastCounts(),
         remoteKeys.status());
   }
 
+  @Override
+  public List<Problem> problems() {
+    KeysetStatus status = status();
+    return KeysetProblems.of(
+        status,
+        keyProblems(keyset.frozen(), newerFormats(), status.next()),
+        dataProblems(),
+        data.obstacleToRotating());
+  }
+
   /** Whatever else is wrong, it must not hide that the keyset does not sign. */
-  private @Nullable String withSigning(@Nullable String problem, NextStep next) {
-    List<String> signing =
-        remoteKeys.problems(next.action() == NextStep.Action.PROMOTE ? next.at() : null);
-    return signing.isEmpty()
-        ? problem
-        : Stream.concat(Stream.ofNullable(problem), signing.stream())
-            .collect(Collectors.joining("\n"));
+  private List<Problem> keyProblems(@Nullable Frozen frozen, List<String> newer, NextStep next) {
+    List<Problem> problems = new ArrayList<>();
+    if (frozen != null) {
+      problems.add(KeysetProblems.FROZEN.problem(restorer.withFailure(frozen.problem())));
+    } else {
+      problems.addAll(failures(newer));
+    }
+    if (problems.isEmpty()) {
+      warning().ifPresent(problems::add);
+    }
+    problems.addAll(
+        remoteKeys.problems(next.action() == NextStep.Action.PROMOTE ? next.at() : null));
+    return problems;
   }
 
   /** A failed decryption is shown until a count says more about its key. */
-  private List<String> dataProblems() {
+  private List<Problem> dataProblems() {
     Set<Long> counted = data.neededKeys();
     return Stream.of(
             data.attention().stream(),
@@ -477,8 +499,8 @@ public final class KeysetOwner implements Rotator {
                     each ->
                         !counted.contains(each.getKey())
                             && !stranded.hasUncountedData(each.getKey()))
-                .map(each -> each.getValue() + "."))
-        .flatMap(texts -> texts)
+                .map(each -> StrandedData.KEY_UNUSABLE.problem(each.getValue() + ".")))
+        .flatMap(problems -> problems)
         .toList();
   }
 
@@ -497,36 +519,27 @@ public final class KeysetOwner implements Rotator {
         .toList();
   }
 
-  /** Whether the problem in the status is a wrong clock, which other keysets have too. */
-  boolean hasOnlyAClockProblem() {
-    return trust.doubt() != null
-        && keyset.frozen() == null
-        && failures(newerFormats()).isEmpty()
-        && remoteKeys.problems(null).isEmpty();
-  }
-
-  private String failures(List<String> newerFormats) {
+  private List<Problem> failures(List<String> newerFormats) {
     return Stream.of(
             stranded.problems(keyset.metadata()).stream(),
-            Stream.ofNullable(rewrapper.problemBeside(events.problem())),
-            newerFormats.stream())
-        .flatMap(texts -> texts)
+            Stream.ofNullable(rewrapper.problemBeside(events.problem()))
+                .filter(text -> !newerFormats.contains(text))
+                .map(KeysetProblems.REFRESH_FAILED::problem),
+            newerFormats.stream().map(KeysetProblems.FROZEN::problem))
+        .flatMap(problems -> problems)
         .distinct()
-        .collect(Collectors.joining("\n"));
+        .toList();
   }
 
-  private @Nullable String problem(List<String> newerFormats) {
-    String failures = failures(newerFormats);
-    if (!failures.isEmpty()) {
-      return failures;
-    }
-    String doubt = trust.doubt();
-    String attention =
-        doubt == null
-            ? writer.size().warning()
-            : doubt
-                + ". No key is disabled or destroyed automatically while clocks differ, or for"
-                + " 24 hours after a clock has jumped";
-    return attention == null ? null : "Keyset %s: %s".formatted(name(), attention);
+  private Optional<Problem> warning() {
+    return Optional.ofNullable(trust.doubt())
+        .map(
+            doubt ->
+                KeysetProblems.WRONG_CLOCK.problem(
+                    doubt
+                        + ". No key is disabled or destroyed automatically while clocks differ,"
+                        + " or for 24 hours after a clock has jumped"))
+        .or(() -> Optional.ofNullable(writer.size().warning()).map(KEYSET_SIZE::problem))
+        .map(problem -> problem.about(Subject.keyset(name())));
   }
 }

@@ -2,6 +2,7 @@ package dev.latchkey.key.rotation.internal;
 
 import com.google.crypto.tink.Parameters;
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.key.document.KekVersion;
 import dev.latchkey.key.document.internal.KeysetLoader;
 import dev.latchkey.key.internal.KeysetSnapshot;
@@ -15,8 +16,11 @@ import dev.latchkey.key.rotation.KeysetStatus.Wrapping;
 import dev.latchkey.key.rotation.RotationEvent;
 import dev.latchkey.key.rotation.RotationRefusedException;
 import dev.latchkey.key.rotation.internal.FollowedKeyset.Frozen;
+import dev.latchkey.key.rotation.internal.data.StrandedData;
+import dev.latchkey.key.rotation.internal.remote.RemoteKeys;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -112,7 +116,7 @@ public final class KeysetReader implements Rotator {
         new NextStep(NextStep.Action.NONE, null, null, null),
         keyset.freshness(),
         frozen != null,
-        problem(frozen, held),
+        KeysetProblems.text(keyProblems(frozen, held)),
         events.counts(),
         counters.usage(),
         OptionalLong.empty(),
@@ -120,18 +124,35 @@ public final class KeysetReader implements Rotator {
         List.of(),
         wrappedBy == null ? null : new Wrapping(wrappedBy, null),
         null,
-        registry.rejections(name()).values().stream()
-            .map(text -> "%s, if %s sends it.".formatted(text, owner()))
-            .toList());
+        dataProblems().stream().map(Problem::asText).toList());
   }
 
-  private @Nullable String problem(@Nullable Frozen frozen, KeysetSnapshot held) {
-    String problem = frozen != null ? frozen.problem() : events.problem();
-    LatchkeyException signing = registry.signer(name()).failure();
-    if (signing == null || !held.remoteKeys().containsKey(held.metadata().active().id())) {
-      return problem;
+  @Override
+  public List<Problem> problems() {
+    return KeysetProblems.of(
+        status(), keyProblems(keyset.frozen(), keyset.inUse()), dataProblems());
+  }
+
+  private List<Problem> keyProblems(@Nullable Frozen frozen, KeysetSnapshot held) {
+    List<Problem> problems = new ArrayList<>();
+    String failure = events.problem();
+    if (frozen != null) {
+      problems.add(KeysetProblems.FROZEN.problem(frozen.problem()));
+    } else if (failure != null) {
+      problems.add(KeysetProblems.REFRESH_FAILED.problem(failure));
     }
-    return (problem == null ? "" : problem + "\n") + RotationEvents.text(signing);
+    LatchkeyException signing = registry.signer(name()).failure();
+    if (signing != null && held.remoteKeys().containsKey(held.metadata().active().id())) {
+      problems.add(RemoteKeys.SIGNING_FAILED.problem(RotationEvents.text(signing)));
+    }
+    return problems;
+  }
+
+  private List<Problem> dataProblems() {
+    return registry.rejections(name()).values().stream()
+        .map(text -> "%s, if %s sends it.".formatted(text, owner()))
+        .map(StrandedData.KEY_UNUSABLE::problem)
+        .toList();
   }
 
   private String owner() {

@@ -4,6 +4,8 @@ import com.google.crypto.tink.Parameters;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.internal.Parallel;
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.ProblemSource;
 import dev.latchkey.key.internal.TinkKeys;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.KeyReferences;
@@ -31,7 +33,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The rotators of all keysets of an application. */
-public final class RotationService implements RotationStatus {
+public final class RotationService implements RotationStatus, ProblemSource {
 
   /** How many callers may wait for refreshes at the same time. */
   private static final int MAX_WAITING = 8;
@@ -280,11 +282,9 @@ public final class RotationService implements RotationStatus {
     return find(name).map(Rotator::status);
   }
 
-  /** The names of the keysets whose only problem is a wrong clock. */
-  public List<String> withOnlyAClockProblem() {
-    return keysets().keySet().stream()
-        .filter(
-            name -> find(name).orElse(null) instanceof KeysetOwner it && it.hasOnlyAClockProblem())
-        .toList();
+  @Override
+  public List<Problem> problems() {
+    return KeysetProblems.withOneClock(
+        rotators.values().stream().flatMap(each -> each.problems().stream()).toList());
   }
 }

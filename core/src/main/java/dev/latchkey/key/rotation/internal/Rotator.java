@@ -1,8 +1,10 @@
 package dev.latchkey.key.rotation.internal;
 
+import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -54,4 +56,7 @@ public interface Rotator {
   Optional<String> perform(KeyAction action, @Nullable Long key, boolean force, String by);
 
   KeysetStatus status();
+
+  /** What requires a person. Does not access the store. */
+  List<Problem> problems();
 }

@@ -1,6 +1,7 @@
 package dev.latchkey.secret.rotating.internal;
 
 import dev.latchkey.internal.DurationText;
+import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.secret.RotatingSecret;
 import dev.latchkey.secret.SecretValue;
 import dev.latchkey.secret.StaleSecretException;
@@ -164,6 +165,10 @@ final class LiveSecret implements RotatingSecret, SecretNeeds.Holder, DeniedUser
       return refresh != null ? refresh : rejections;
     }
     return rejections + "\n" + refresh;
+  }
+
+  List<Problem> problems() {
+    return SecretProblems.of(name(), loginProblem(), events.problem(), isStale());
   }
 
   /** Which logins continue to be rejected, or null. */

@@ -5,6 +5,8 @@ import dev.latchkey.follow.internal.Followers;
 import dev.latchkey.follow.internal.Following;
 import dev.latchkey.internal.NearestName;
 import dev.latchkey.internal.Parallel;
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.ProblemSource;
 import dev.latchkey.secret.RotatingSecret;
 import dev.latchkey.secret.RotatingValue;
 import dev.latchkey.secret.SecretEvent;
@@ -37,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * property refers to. A secret is read when it is first used; {@link #openUsed} reads those that
  * are going to be.
  */
-public final class RotatingSecrets implements AutoCloseable {
+public final class RotatingSecrets implements ProblemSource, AutoCloseable {
 
   /** How long closing waits for all leases to be revoked. Those that are not expire later. */
   private static final Duration REVOCATION_TIMEOUT = Duration.ofSeconds(5);
@@ -246,6 +248,14 @@ public final class RotatingSecrets implements AutoCloseable {
         .filter(each -> each.name().equals(name) && each.isOpen())
         .findFirst()
         .map(each -> each.follower().status());
+  }
+
+  @Override
+  public List<Problem> problems() {
+    return all().stream()
+        .filter(OpenableSecret::isOpen)
+        .flatMap(each -> each.follower().problems().stream())
+        .toList();
   }
 
   /** The names of all secrets, read or not. */

@@ -5,6 +5,7 @@ import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.follow.internal.Followed;
 import dev.latchkey.follow.internal.Pacing;
 import dev.latchkey.follow.internal.Step;
+import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.secret.AbsentSecretException;
 import dev.latchkey.secret.LeaseExpiredException;
 import dev.latchkey.secret.SecretSource;
@@ -16,6 +17,7 @@ import dev.latchkey.secret.rotating.internal.LiveSecret.Confirmation;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -401,6 +403,10 @@ final class SecretFollower implements Followed {
         leases.term().map(this::leaseStatus).orElse(null),
         live.problem(),
         events.counts());
+  }
+
+  List<Problem> problems() {
+    return live.problems();
   }
 
   private SecretStatus.LeaseStatus leaseStatus(LeaseTerm term) {

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.latchkey.StoreUnavailableException;
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.ProblemKind;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.document.internal.ReferenceNames;
@@ -425,8 +427,8 @@ class KeysetDataTests {
     }
 
     @Override
-    public List<String> attention() {
-      return calls;
+    public List<Problem> attention() {
+      return calls.stream().map(ProblemKind.info("call")::problem).toList();
     }
   }
 }

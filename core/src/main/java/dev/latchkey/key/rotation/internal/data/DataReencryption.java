@@ -1,6 +1,7 @@
 package dev.latchkey.key.rotation.internal.data;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.rotation.KeysetStatus;
@@ -32,7 +33,7 @@ public interface DataReencryption {
   KeysetStatus.@Nullable Reencryption status();
 
   /** What an operator has to do about it. Does not access the store. */
-  default List<String> attention() {
+  default List<Problem> attention() {
     return List.of();
   }
 

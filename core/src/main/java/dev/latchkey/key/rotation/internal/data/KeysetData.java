@@ -2,6 +2,8 @@ package dev.latchkey.key.rotation.internal.data;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.ProblemKind;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetId;
@@ -39,6 +41,10 @@ import org.jspecify.annotations.Nullable;
  * the status access neither a database nor the store.
  */
 public final class KeysetData implements DataReencryption.Keyset {
+
+  private static final ProblemKind PLAINTEXT_WRITTEN = ProblemKind.info("plaintext-written");
+  private static final ProblemKind KEY_RESTORED = ProblemKind.warning("key-restored");
+  private static final ProblemKind COUNT_FAILED = ProblemKind.warning("count-failed");
 
   private final KeysetId keyset;
   private final Supplier<KeysetSnapshot> held;
@@ -280,19 +286,20 @@ public final class KeysetData implements DataReencryption.Keyset {
   }
 
   /** What an operator has to do about the data. */
-  public List<String> attention() {
-    List<String> texts = new ArrayList<>();
-    registered.attention().ifPresent(texts::add);
-    uniqueness.attention().ifPresent(texts::add);
+  public List<Problem> attention() {
+    List<Problem> problems = new ArrayList<>();
+    registered.attention().ifPresent(problems::add);
+    uniqueness.attention().ifPresent(problems::add);
     for (String name : writtenAsPlaintext()) {
-      texts.add(
-          ("the %s are written as plaintext. When all instances run with Plaintext.WRITE, continue"
-                  + " with Plaintext.ACCEPT, or send \"decrypt\" to stop encrypting them. If the"
-                  + " column is unique, first send \"reencrypt\" and make its index unique.")
-              .formatted(name));
+      problems.add(
+          PLAINTEXT_WRITTEN.problem(
+              ("the %s are written as plaintext. When all instances run with Plaintext.WRITE, continue"
+                      + " with Plaintext.ACCEPT, or send \"decrypt\" to stop encrypting them. If the"
+                      + " column is unique, first send \"reencrypt\" and make its index unique.")
+                  .formatted(name)));
     }
     for (KeyMetadata key : metadata().keys()) {
-      references.last(key.id()).flatMap(found -> attention(key, found)).ifPresent(texts::add);
+      references.last(key.id()).flatMap(found -> attention(key, found)).ifPresent(problems::add);
     }
     keptWithoutCount()
         .map(
@@ -301,23 +308,26 @@ public final class KeysetData implements DataReencryption.Keyset {
                         + " for it. Restart the instances that show it as DESTROYED, replace the"
                         + " data that was encrypted or signed with it, then send \"destroy\".")
                     .formatted(key))
-        .forEach(texts::add);
+        .map(KEY_RESTORED::problem)
+        .forEach(problems::add);
     DataReencryption job = reencryption;
     if (job != null) {
-      texts.addAll(job.attention());
+      problems.addAll(job.attention());
     }
-    return texts;
+    return problems;
   }
 
-  private static Optional<String> attention(KeyMetadata key, Found found) {
+  private static Optional<Problem> attention(KeyMetadata key, Found found) {
     if (key.destruction() != null) {
       return Optional.empty(); // shown as an open destruction
     }
     Block block = found.block();
     if (found.failed()) {
-      return Optional.of("%s. %s".formatted(block.reason(), block.fix()));
+      return Optional.of(COUNT_FAILED.problem("%s. %s".formatted(block.reason(), block.fix())));
     }
-    return StrandedData.advice(key).map(advice -> "%s, %s".formatted(block.reason(), advice));
+    return StrandedData.advice(key)
+        .map(advice -> "%s, %s".formatted(block.reason(), advice))
+        .map(StrandedData.KEY_UNUSABLE::problem);
   }
 
   @Override

@@ -5,6 +5,8 @@ import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.internal.Backoff;
 import dev.latchkey.internal.Durations;
 import dev.latchkey.internal.NewerFormatException;
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.ProblemKind;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.internal.ReferenceNames;
 import dev.latchkey.key.document.internal.ReferenceNames.Kind;
@@ -33,6 +35,8 @@ import tools.jackson.databind.json.JsonMapper;
  * the keyset has changed or something is missing, so that they cost no request at rest.
  */
 final class RegisteredData {
+
+  private static final ProblemKind DATA_UNKNOWN = ProblemKind.warning("data-unknown");
 
   private static final Logger logger = LoggerFactory.getLogger(RegisteredData.class);
 
@@ -204,10 +208,10 @@ final class RegisteredData {
   }
 
   /** What an operator should know. A refresh reports an outage. */
-  Optional<String> attention() {
+  Optional<Problem> attention() {
     return !complete || failure instanceof StoreUnavailableException
         ? Optional.empty()
-        : gap().map(RegisteredData::text);
+        : gap().map(RegisteredData::text).map(DATA_UNKNOWN::problem);
   }
 
   private static String text(Block gap) {

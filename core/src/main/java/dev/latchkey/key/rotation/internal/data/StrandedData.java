@@ -1,6 +1,8 @@
 package dev.latchkey.key.rotation.internal.data;
 
 import dev.latchkey.internal.Durations;
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.ProblemKind;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetMetadata;
@@ -23,6 +25,11 @@ import java.util.concurrent.ConcurrentHashMap;
  * again whenever there is a sign of such data, and for as long as some is found.
  */
 public final class StrandedData {
+
+  /** The kind of problem of data whose key does not decrypt on every instance. */
+  public static final ProblemKind KEY_UNUSABLE = ProblemKind.critical("key-unusable");
+
+  private static final ProblemKind KEY_ONLY_IN_MEMORY = ProblemKind.critical("key-only-in-memory");
 
   private static final Duration INTERVAL = Duration.ofMinutes(10);
 
@@ -155,7 +162,7 @@ public final class StrandedData {
   }
 
   /** What an operator has to do about such data, unless its key is destroyed. */
-  public List<String> attention(KeysetMetadata metadata) {
+  public List<Problem> attention(KeysetMetadata metadata) {
     return metadata.keys().stream()
         .filter(key -> !KeyLife.isKept(key))
         .flatMap(
@@ -163,6 +170,7 @@ public final class StrandedData {
                 uncountedNeed(key.id())
                     .flatMap(need -> advice(key).map(it -> need + ", " + it))
                     .stream())
+        .map(KEY_UNUSABLE::problem)
         .toList();
   }
 
@@ -175,7 +183,7 @@ public final class StrandedData {
   }
 
   /** Why a restart would lose data. */
-  public List<String> problems(KeysetMetadata metadata) {
+  public List<Problem> problems(KeysetMetadata metadata) {
     return overtaken.entrySet().stream()
         .filter(each -> isDestroyed(each.getKey(), metadata))
         .flatMap(each -> each.getValue().need().stream())
@@ -184,6 +192,7 @@ public final class StrandedData {
                 need
                     + ", which was destroyed while this instance still used it. DO NOT RESTART:"
                     + " only this instance has the key. The action 'restore' writes it back.")
+        .map(KEY_ONLY_IN_MEMORY::problem)
         .toList();
   }
 

@@ -2,6 +2,8 @@ package dev.latchkey.key.rotation.internal.data;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.ProblemKind;
 import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.document.internal.ReferenceNames.Kind;
 import dev.latchkey.key.rotation.internal.plan.Step.Block;
@@ -18,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * cannot be asked is treated like a unique one.
  */
 final class Uniqueness {
+
+  private static final ProblemKind UNIQUENESS_UNKNOWN = ProblemKind.warning("uniqueness-unknown");
 
   private static final String FORCE =
       "To rotate anyway, pause writes to the indexed columns, rotate with \"force\": true,"
@@ -123,11 +127,12 @@ final class Uniqueness {
   }
 
   /** What an operator should know: a unique index is not a fault, a failed query is. */
-  Optional<String> attention() {
+  Optional<Problem> attention() {
     return Optional.ofNullable(answer)
         .filter(it -> it.validity().isFailure())
         .map(Answer::block)
-        .map(it -> "does not rotate automatically: %s. %s".formatted(it.reason(), it.fix()));
+        .map(it -> "does not rotate automatically: %s. %s".formatted(it.reason(), it.fix()))
+        .map(UNIQUENESS_UNKNOWN::problem);
   }
 
   private static Block unique(String name) {

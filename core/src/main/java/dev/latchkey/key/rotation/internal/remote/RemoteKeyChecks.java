@@ -2,6 +2,8 @@ package dev.latchkey.key.rotation.internal.remote;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.Durations;
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.ProblemKind;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.SigningAlgorithm;
@@ -23,6 +25,10 @@ import org.slf4j.LoggerFactory;
 
 /** Compares a keyset with its KMS: which keys are lost or can be exported, and whether it signs. */
 final class RemoteKeyChecks {
+
+  static final ProblemKind SIGNING_FAILED = ProblemKind.critical("signing-failed");
+  private static final ProblemKind KMS_CHECK_FAILED = ProblemKind.warning("kms-check-failed");
+  private static final ProblemKind KEY_EXPORTABLE = ProblemKind.warning("key-exportable");
 
   private static final Logger logger = LoggerFactory.getLogger(RemoteKeyChecks.class);
 
@@ -70,7 +76,7 @@ final class RemoteKeyChecks {
     if (!unusable.containsKey(metadata.active().id())) {
       proveActive(metadata.active().id(), keys.get(metadata.active().id()));
     }
-    log(problems(held, null));
+    log(problems(held, null).stream().map(Problem::asText).toList());
   }
 
   private void proveActive(long id, @Nullable RemoteKey key) {
@@ -123,18 +129,29 @@ final class RemoteKeyChecks {
    *
    * @param promotion when the next key becomes active, if that is known
    */
-  List<String> problems(KeysetSnapshot held, @Nullable Instant promotion) {
+  List<Problem> problems(KeysetSnapshot held, @Nullable Instant promotion) {
     Inventory found = inventory;
     long active = held.metadata().active().id();
 
+    List<String> signing =
+        Stream.concat(
+                Stream.ofNullable(lost.get(active)).map(why -> lostKey(active, why, promotion)),
+                Stream.ofNullable(signer.failure()).map(RemoteKeyChecks::text))
+            .toList();
     return Stream.of(
-            Stream.ofNullable(lost.get(active)).map(why -> lostKey(active, why, promotion)),
-            Stream.concat(Stream.ofNullable(signer.failure()), found.failures().stream())
-                .map(ex -> ex.getMessage() + ". " + ex.action()),
-            found.exportable(held))
-        .flatMap(texts -> texts)
+            signing.stream().map(SIGNING_FAILED::problem),
+            found.failures().stream()
+                .map(RemoteKeyChecks::text)
+                .filter(text -> !signing.contains(text))
+                .map(KMS_CHECK_FAILED::problem),
+            found.exportable(held).map(KEY_EXPORTABLE::problem))
+        .flatMap(problems -> problems)
         .distinct()
         .toList();
+  }
+
+  private static String text(LatchkeyException ex) {
+    return ex.getMessage() + ". " + ex.action();
   }
 
   private static String lostKey(long id, String why, @Nullable Instant promotion) {

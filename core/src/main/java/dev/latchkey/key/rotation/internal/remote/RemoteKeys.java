@@ -1,6 +1,8 @@
 package dev.latchkey.key.rotation.internal.remote;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.ProblemKind;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetId;
@@ -36,6 +38,9 @@ import org.slf4j.LoggerFactory;
  * with only local keys, it sends no request. Callers that change anything hold the owner's lock.
  */
 public final class RemoteKeys {
+
+  /** The kind of problem of a keyset that cannot sign in its KMS. */
+  public static final ProblemKind SIGNING_FAILED = RemoteKeyChecks.SIGNING_FAILED;
 
   private static final Logger logger = LoggerFactory.getLogger(RemoteKeys.class);
 
@@ -199,7 +204,7 @@ public final class RemoteKeys {
    *
    * @param promotion when the next key becomes active, if that is the next step
    */
-  public List<String> problems(@Nullable Instant promotion) {
+  public List<Problem> problems(@Nullable Instant promotion) {
     return isLocal() ? List.of() : checks.problems(held.get(), promotion);
   }
 

@@ -10,6 +10,9 @@ import dev.latchkey.certificates.internal.issuing.CertificateRequest;
 import dev.latchkey.follow.internal.Followed;
 import dev.latchkey.follow.internal.Followers;
 import dev.latchkey.follow.internal.Following;
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.ProblemSource;
+import dev.latchkey.internal.problem.Subject;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
@@ -20,7 +23,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The bundles of an application. It keeps them current until it is closed. */
-public final class Certificates implements RotatingCertificates, AutoCloseable {
+public final class Certificates implements RotatingCertificates, ProblemSource, AutoCloseable {
 
   private final Map<String, ManagedBundle> bundles = new LinkedHashMap<>();
   private final Map<String, MountIssuers> mounts = new LinkedHashMap<>();
@@ -99,6 +102,16 @@ public final class Certificates implements RotatingCertificates, AutoCloseable {
     Map<String, CertificateDescriptor> status = new LinkedHashMap<>();
     bundles.forEach((name, each) -> status.put(name, each.status()));
     return status;
+  }
+
+  @Override
+  public List<Problem> problems() {
+    return bundles.entrySet().stream()
+        .flatMap(
+            each ->
+                each.getValue().problems().stream()
+                    .map(it -> it.about(Subject.certificate(each.getKey()))))
+        .toList();
   }
 
   /** The ends of the CAs on which a bundle depends. */

@@ -8,6 +8,8 @@ import dev.latchkey.certificates.CertificateEvent.TrustRefreshFailed;
 import dev.latchkey.certificates.internal.bundle.LiveBundle;
 import dev.latchkey.certificates.internal.issuing.Identity;
 import dev.latchkey.certificates.internal.issuing.X509;
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.ProblemKind;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -26,6 +28,15 @@ import org.slf4j.LoggerFactory;
 
 /** Puts the newest certificate and the newest issuers into one bundle, whichever changes. */
 final class ManagedBundle {
+
+  private static final ProblemKind CERTIFICATE_REJECTED =
+      ProblemKind.critical("certificate-rejected");
+  private static final ProblemKind RENEWAL_FAILED = ProblemKind.warning("renewal-failed");
+  private static final ProblemKind REFRESH_FAILED = ProblemKind.warning("refresh-failed");
+  private static final ProblemKind CERTIFICATE_AUTHORITY =
+      ProblemKind.warning("certificate-authority");
+  private static final ProblemKind CERTIFICATE_OUTDATED =
+      ProblemKind.warning("certificate-outdated");
 
   private static final Logger logger = LoggerFactory.getLogger(ManagedBundle.class);
 
@@ -134,12 +145,13 @@ final class ManagedBundle {
   }
 
   CertificateDescriptor status() {
+    List<String> problems = problems().stream().map(Problem::text).toList();
     List<String> trusts = trusted.stream().map(X509::describe).toList();
     Instant confirmed =
         mounts.stream().map(MountIssuers::confirmedAt).min(Comparator.naturalOrder()).orElseThrow();
     if (renewal == null) {
       return new CertificateDescriptor(
-          null, null, null, null, null, null, trusts, confirmed, problems());
+          null, null, null, null, null, null, trusts, confirmed, problems);
     }
     RenewalState state = renewal.state();
     Identity own = state.identity();
@@ -152,7 +164,7 @@ final class ManagedBundle {
         state.due().truncatedTo(ChronoUnit.SECONDS),
         trusts,
         confirmed,
-        problems(),
+        problems,
         own.cas().stream().findFirst().map(X509::describe).orElse(null));
   }
 
@@ -176,26 +188,31 @@ final class ManagedBundle {
     return warnings;
   }
 
-  private List<String> problems() {
-    List<String> problems = new ArrayList<>();
+  List<Problem> problems() {
+    List<Problem> problems = new ArrayList<>();
     if (renewal != null && renewal.hasExpired()) {
-      problems.add("expired at %s, and peers reject it.".formatted(renewal.identity().notAfter()));
+      problems.add(
+          CERTIFICATE_REJECTED.problem(
+              "expired at %s, and peers reject it.".formatted(renewal.identity().notAfter())));
     }
     Optional.ofNullable(renewal)
         .map(Renewal::problem)
-        .ifPresent(each -> problems.add("renewal failed: " + each));
+        .ifPresent(each -> problems.add(RENEWAL_FAILED.problem("renewal failed: " + each)));
     if (renewal != null && renewal.isOrphan()) {
       problems.add(
-          "its issuer is no longer trusted, and peers reject it. Make its role use a valid issuer.");
+          CERTIFICATE_REJECTED.problem(
+              "its issuer is no longer trusted, and peers reject it. Make its role use a valid issuer."));
     }
     mounts.stream()
         .map(MountIssuers::problem)
         .filter(Objects::nonNull)
-        .forEach(each -> problems.add("its trusted issuers may be outdated: " + each));
-    problems.addAll(warnings());
+        .map(each -> REFRESH_FAILED.problem("its trusted issuers may be outdated: " + each))
+        .forEach(problems::add);
+    warnings().stream().map(CERTIFICATE_AUTHORITY::problem).forEach(problems::add);
     if (bundle.hasFailedHandler()) {
       problems.add(
-          "an update handler failed, so its consumer may use an earlier certificate. The log names the handler.");
+          CERTIFICATE_OUTDATED.problem(
+              "an update handler failed, so its consumer may use an earlier certificate. The log names the handler."));
     }
     return problems;
   }

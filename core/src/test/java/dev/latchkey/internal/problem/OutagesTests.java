@@ -1,4 +1,4 @@
-package dev.latchkey.actuate.internal.text;
+package dev.latchkey.internal.problem;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -49,12 +49,13 @@ class OutagesTests {
         List.of(
             problem("a", outage),
             problem("b", outage + "\nDO NOT RESTART."),
-            new Problem("c", outage, List.of("vault operator unseal"), null));
+            problem("c", outage).withCommands(List.of("vault operator unseal")),
+            ProblemKind.critical("signing-failed").problem("Cannot sign: " + outage));
 
     assertThat(Outages.merged(problems)).isEqualTo(problems);
   }
 
   private static Problem problem(String name, String text) {
-    return new Problem(name, text, List.of(), null);
+    return ProblemKind.warning("refresh-failed").problem(text).about(Subject.keyset(name));
   }
 }

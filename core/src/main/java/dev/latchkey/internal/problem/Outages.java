@@ -1,4 +1,4 @@
-package dev.latchkey.actuate.internal.text;
+package dev.latchkey.internal.problem;
 
 import dev.latchkey.internal.Outage;
 import java.util.ArrayList;
@@ -8,16 +8,22 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Reports a server that is unavailable once, however much depends on it. */
-public final class Outages {
+final class Outages {
 
   private Outages() {}
 
-  /** Replaces problems that are the same outage by one, in the place of the first. */
-  public static List<Problem> merged(List<Problem> problems) {
+  /**
+   * Replaces problems that are the same outage by one, in the place of the first. A critical
+   * problem says what fails because of the outage, and stays.
+   */
+  static List<Problem> merged(List<Problem> problems) {
     Map<Object, List<Problem>> groups = new LinkedHashMap<>();
     for (Problem each : problems) {
       Outage outage =
-          each.commands().isEmpty() && each.text().lines().count() == 1
+          each.severity() == Severity.WARNING
+                  && each.request() == null
+                  && each.commands().isEmpty()
+                  && each.text().lines().count() == 1
               ? Outage.in(each.text()).orElse(null)
               : null;
       groups.computeIfAbsent(outage != null ? outage : each, key -> new ArrayList<>()).add(each);
@@ -40,6 +46,6 @@ public final class Outages {
             ? outage.text()
             : "%s Until then, these are not refreshed: %s."
                 .formatted(outage.text(), String.join(", ", names));
-    return new Problem(null, text, List.of(), null);
+    return group.get(0).kind().problem(text);
   }
 }

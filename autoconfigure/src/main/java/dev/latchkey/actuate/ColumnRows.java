@@ -1,0 +1,52 @@
+package dev.latchkey.actuate;
+
+import dev.latchkey.key.rotation.internal.column.ColumnStatus;
+import dev.latchkey.key.rotation.internal.column.ColumnStatus.Count;
+import dev.latchkey.key.rotation.internal.column.ColumnStatus.Mode;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The columns of a keyset on the page, each with its mode, its plaintext rows and its next step.
+ */
+record ColumnRows(String keyset, PageText text) {
+
+  Markup draw(List<ColumnStatus> columns) {
+    return columns.isEmpty()
+        ? Markup.NONE
+        : Markup.of("<ul>\n%s</ul>", Markup.join(columns.stream().map(this::column).toList()));
+  }
+
+  private Markup column(ColumnStatus column) {
+    String request = column.request();
+    return Markup.of(
+        """
+        <li class="column"><div>%s <span class="tag %s">%s</span>%s</div>
+        <div>%s%s</div></li>
+        """,
+        column.data(),
+        column.mode() == Mode.REFUSE ? "active" : "plaintext",
+        switch (column.mode()) {
+          case WRITE -> "WRITE: writes plaintext";
+          case ACCEPT -> "ACCEPT: still accepts plaintext";
+          case REFUSE -> "REFUSE: refuses plaintext";
+        },
+        plaintext(column.plaintext()),
+        PageText.withCode(column.nextStep()),
+        request == null
+            ? Markup.NONE
+            : Markup.of("<div class=\"action\">%s</div>", text.request(keyset, request)));
+  }
+
+  private Markup plaintext(@Nullable Count count) {
+    if (count == null) {
+      return Markup.of("<div class=\"soft\">Plaintext rows not counted on this instance</div>");
+    }
+    return Markup.of(
+        "<div>Plaintext rows: <b>%s</b>%s</div><div class=\"soft\">counted %s%s</div>",
+        count.rows(),
+        count.complete() ? "" : " or more",
+        text.time(count.countedAt()),
+        count.complete() ? "" : ", not in all rows");
+  }
+}

@@ -1,0 +1,35 @@
+package dev.latchkey.actuate;
+
+import dev.latchkey.key.internal.ImportedKeys;
+import dev.latchkey.key.rotation.internal.KeysetOwner;
+import dev.latchkey.key.rotation.internal.Rotator;
+import dev.latchkey.key.rotation.internal.column.ColumnSource;
+import dev.latchkey.key.rotation.internal.column.ColumnStatus;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the page says about a keyset beyond its status.
+ *
+ * @param obstacle why the keyset does not rotate by itself, and how to rotate it; or null
+ * @param imported the IDs of the keys that are known to be imported
+ */
+record KeysetNotes(List<ColumnStatus> columns, @Nullable String obstacle, Set<Long> imported) {
+
+  static final KeysetNotes NONE = new KeysetNotes(List.of(), null, Set.of());
+
+  static KeysetNotes of(Rotator keyset, ColumnSource source) {
+    List<ColumnStatus> columns = source.columns(keyset.name());
+    if (!(keyset instanceof KeysetOwner owner)) {
+      return new KeysetNotes(columns, null, Set.of());
+    }
+    Set<Long> imported = new HashSet<>(ImportedKeys.in(owner.data().metadata()));
+    imported.addAll(owner.definition().origin().importedKeys());
+    return new KeysetNotes(
+        columns,
+        owner.data().obstacleToRotating().map(it -> it.reason() + ". " + it.fix()).orElse(null),
+        imported);
+  }
+}

@@ -1,0 +1,67 @@
+package dev.latchkey.autoconfigure.status;
+
+import dev.latchkey.actuate.RotatingCertificates;
+import dev.latchkey.autoconfigure.internal.BackendHolder;
+import dev.latchkey.autoconfigure.internal.RefreshProperties;
+import dev.latchkey.env.internal.PropertyLookups;
+import dev.latchkey.follow.internal.Followers;
+import dev.latchkey.internal.problem.ProblemList;
+import dev.latchkey.internal.problem.ProblemSource;
+import dev.latchkey.key.rotation.internal.RotationService;
+import dev.latchkey.secret.rotating.internal.RotatingSecrets;
+import dev.latchkey.store.Backend;
+import java.util.List;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** The list of problems, and its log. Needs neither the actuator nor Micrometer. */
+@Configuration(proxyBeanMethods = false)
+final class ProblemsConfiguration {
+
+  @Bean
+  StoreProblems latchkeyStoreProblems(
+      RotationService rotation,
+      RotatingSecrets secrets,
+      ObjectProvider<RotatingCertificates> certificates,
+      ObjectProvider<Backend> backend) {
+    return new StoreProblems(
+        rotation, secrets, ApplicationStatus.certificates(certificates), backend);
+  }
+
+  @Bean
+  ProblemList latchkeyProblems(
+      StoreProblems latchkeyStoreProblems,
+      RotationService rotation,
+      RotatingSecrets secrets,
+      ObjectProvider<RotatingCertificates> certificates,
+      ObjectProvider<PropertyLookups> lookups,
+      ObjectProvider<BackendHolder> holder) {
+    return new ProblemList(
+        List.of(
+            latchkeyStoreProblems,
+            rotation,
+            secrets,
+            ApplicationStatus.problemsOf(ApplicationStatus.certificates(certificates)),
+            ApplicationStatus.lookupProblems(lookups, holder)));
+  }
+
+  /** Finds the sources once, so that a scrape creates no bean, and a source may use any bean. */
+  @Bean
+  SmartInitializingSingleton latchkeyProblemSources(
+      ProblemList latchkeyProblems, ListableBeanFactory beans) {
+    return () ->
+        beans
+            .getBeansOfType(ProblemSource.class, false, false)
+            .values()
+            .forEach(latchkeyProblems::add);
+  }
+
+  @Bean
+  ProblemWatch latchkeyProblemWatch(
+      ProblemList latchkeyProblems, Followers latchkeyFollowers, RefreshProperties refresh) {
+    return new ProblemWatch(latchkeyProblems, latchkeyFollowers, refresh.interval());
+  }
+}

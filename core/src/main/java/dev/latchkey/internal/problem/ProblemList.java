@@ -1,0 +1,83 @@
+package dev.latchkey.internal.problem;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.function.Consumer;
+
+/**
+ * The problems of an application. The endpoint, the page, health, the log and the meter only
+ * present this list.
+ */
+public final class ProblemList {
+
+  private static final ProblemKind CHECK_FAILED = ProblemKind.warning("check-failed");
+  private static final ProblemKind DO_NOT_RESTART = ProblemKind.critical("do-not-restart");
+
+  private final Set<ProblemSource> sources;
+  private final List<Consumer<List<Problem>>> listeners = new CopyOnWriteArrayList<>();
+
+  public ProblemList(Collection<? extends ProblemSource> sources) {
+    this.sources = new CopyOnWriteArraySet<>(sources);
+  }
+
+  /** Adds a source, unless the list has it. */
+  public void add(ProblemSource source) {
+    sources.add(source);
+  }
+
+  /** Passes each result of {@link #current()} to a listener, on the caller's thread. */
+  public void onRead(Consumer<List<Problem>> listener) {
+    listeners.add(listener);
+  }
+
+  /** The problems of all sources, in their order. Sends no query and no request. */
+  public List<Problem> current() {
+    List<Problem> problems = peek();
+    listeners.forEach(each -> each.accept(problems));
+    return problems;
+  }
+
+  /** The same as {@link #current()}, without calling the listeners. */
+  public List<Problem> peek() {
+    return Outages.merged(
+        sources.stream()
+            .flatMap(source -> problemsOf(source).stream())
+            .map(ProblemList::criticalIfRestartLosesKeys)
+            .distinct()
+            .toList());
+  }
+
+  /** A source that fails hides no other source. Its exception's text may contain anything. */
+  private static List<Problem> problemsOf(ProblemSource source) {
+    try {
+      return source.problems();
+    } catch (RuntimeException ex) {
+      StackTraceElement[] stack = ex.getStackTrace();
+      return List.of(
+          CHECK_FAILED.problem(
+              ("A check failed with %s in %s, so this list may be incomplete. Correct that code, or"
+                      + " report the failure if the code is Latchkey's.")
+                  .formatted(
+                      ex.getClass().getName(),
+                      stack.length > 0 ? stack[0] : source.getClass().getName())));
+    }
+  }
+
+  /**
+   * A store or KMS, which may be the application's own, can say only in the text of a failure that
+   * the keys in memory are the last copy.
+   */
+  private static Problem criticalIfRestartLosesKeys(Problem problem) {
+    return problem.severity() != Severity.CRITICAL && problem.text().contains("DO NOT RESTART")
+        ? new Problem(
+            problem.subject(),
+            DO_NOT_RESTART,
+            problem.text(),
+            problem.commands(),
+            problem.request())
+        : problem;
+  }
+}

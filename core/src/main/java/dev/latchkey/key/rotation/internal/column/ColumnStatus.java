@@ -1,0 +1,31 @@
+package dev.latchkey.key.rotation.internal.column;
+
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How far a column is on its way from plaintext to ciphertext.
+ *
+ * @param data the name of the column in the keyset's data, such as {@code rows of customer.iban}
+ * @param plaintext the last count of its plaintext rows, or null if this instance has none
+ * @param nextStep what to do next, or that nothing is left to do, in whole sentences; may have code
+ *     between backticks
+ * @param request the body of the request to the keyset that takes the step, or null
+ */
+public record ColumnStatus(
+    String data, Mode mode, @Nullable Count plaintext, String nextStep, @Nullable String request) {
+
+  /** What the application does with plaintext, named as in the annotation. */
+  public enum Mode {
+    WRITE,
+    ACCEPT,
+    REFUSE
+  }
+
+  /**
+   * A count of rows.
+   *
+   * @param complete whether all rows were read; otherwise, there may be more
+   */
+  public record Count(long rows, Instant countedAt, boolean complete) {}
+}

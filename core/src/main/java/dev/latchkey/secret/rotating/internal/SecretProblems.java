@@ -1,0 +1,42 @@
+package dev.latchkey.secret.rotating.internal;
+
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.ProblemKind;
+import dev.latchkey.internal.problem.Subject;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Lists the problems of a rotating secret. */
+public final class SecretProblems {
+
+  private static final ProblemKind REJECTED = ProblemKind.critical("credentials-rejected");
+  private static final ProblemKind REFRESH_FAILED = ProblemKind.warning("refresh-failed");
+  private static final ProblemKind STALE = ProblemKind.critical("secret-stale");
+
+  private SecretProblems() {}
+
+  /**
+   * All problems of a secret, each with the secret as its subject.
+   *
+   * @param rejections which logins or statements a server rejects, or null
+   * @param failure why the last refresh failed, or null
+   */
+  public static List<Problem> of(
+      String name, @Nullable String rejections, @Nullable String failure, boolean stale) {
+    List<Problem> problems = new ArrayList<>();
+    if (rejections != null) {
+      problems.add(REJECTED.problem(rejections));
+    }
+    if (failure != null) {
+      problems.add(REFRESH_FAILED.problem(failure));
+    }
+    if (stale) {
+      problems.add(
+          STALE
+              .problem("stale, and no longer served. To read it now, send")
+              .withRequest("{\"action\": \"rotate\"}"));
+    }
+    return problems.stream().map(each -> each.about(Subject.secret(name))).toList();
+  }
+}
