@@ -28,17 +28,17 @@ public final class Calls {
                     .addProfiler(GCProfiler.class)
                     .build())
             .run();
-    System.out.println("\n| | op/s, or 99th percentile in ns | ratio | B/op |\n|---|---|---|---|");
+    System.out.println("\n| | op/s, or 99th percentile in ns | relative time | B/op |\n|---|---|---|---|");
     for (RunResult each : results) {
       double first =
           results.stream()
               .filter(other -> kind(other).equals(kind(each)))
-              .mapToDouble(Calls::figure)
+              .mapToDouble(Calls::time)
               .findFirst()
               .orElseThrow();
       System.out.printf(
           "| %s %s | %,.0f | %.3f | %.1f |%n",
-          kind(each), compared(each), figure(each), figure(each) / first, allocated(each));
+          kind(each), compared(each), figure(each), time(each) / first, allocated(each));
     }
   }
 
@@ -56,6 +56,10 @@ public final class Calls {
   private static String compared(RunResult result) {
     String through = result.getParams().getParam("through");
     return through != null ? through : result.getParams().getParam("keys") + " key(s)";
+  }
+
+  private static double time(RunResult result) {
+    return result.getParams().getMode() == Mode.Throughput ? 1 / figure(result) : figure(result);
   }
 
   private static double figure(RunResult result) {

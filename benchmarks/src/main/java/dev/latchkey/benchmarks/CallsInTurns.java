@@ -44,7 +44,7 @@ public final class CallsInTurns {
         "Threads: %d, Conscrypt: %s%n%n",
         turns.threads, ConscryptUtil.providerWithReflectionOrNull() == null ? "no" : "yes");
     System.out.println(
-        "| Call | Injected over Tink | Rotating over Tink | Injected, calls/s |\n|---|---|---|---|");
+        "| Call | Time relative to Tink | The same, rotating | Calls/s |\n|---|---|---|---|");
     try {
       for (int size : List.of(16, 256, 4096, 65536)) {
         turns.measure(size);
@@ -83,8 +83,8 @@ public final class CallsInTurns {
         Locale.ROOT,
         "| %s | %.3f | %.3f | %,.0f |%n",
         name,
-        median(rates, each -> each[1] / each[0]),
-        median(rates, each -> each[2] / each[0]),
+        median(rates, each -> each[0] / each[1]),
+        median(rates, each -> each[0] / each[2]),
         median(rates, each -> each[1] * 1e9));
   }
 

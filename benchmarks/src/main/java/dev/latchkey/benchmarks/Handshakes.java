@@ -52,7 +52,7 @@ public final class Handshakes {
               live.createSslContext(),
               fromManagers(live));
       System.out.println(
-          "| Protocol | Context over static | Managers over static | Static, handshakes/s |\n|---|---|---|---|");
+          "| Protocol | Relative time, context | Relative time, managers | Static, handshakes/s |\n|---|---|---|---|");
       for (String protocol : List.of("TLSv1.2", "TLSv1.3")) {
         new Handshakes().compare(protocol, variants, rounds);
       }
@@ -83,8 +83,8 @@ public final class Handshakes {
         Locale.ROOT,
         "| %s | %.3f | %.3f | %,.0f |%n",
         protocol,
-        median(rates, each -> each[1] / each[0]),
-        median(rates, each -> each[2] / each[0]),
+        median(rates, each -> each[0] / each[1]),
+        median(rates, each -> each[0] / each[2]),
         median(rates, each -> each[0]));
   }
 

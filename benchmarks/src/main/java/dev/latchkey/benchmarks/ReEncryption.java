@@ -85,11 +85,11 @@ public final class ReEncryption {
     }
     System.out.printf(
         Locale.ROOT,
-        "%,d rows: by hand %,.0f rows/s, Latchkey %,.0f rows/s, ratio %.2f%n",
+        "%,d rows: by hand %,.0f rows/s, Latchkey %,.0f rows/s, relative time %.2f%n",
         rows,
         median(byHand),
         median(ours),
-        median(ours) / median(byHand));
+        median(byHand) / median(ours));
     memory();
   }
 
