@@ -28,7 +28,8 @@ public final class Calls {
                     .addProfiler(GCProfiler.class)
                     .build())
             .run();
-    System.out.println("\n| | op/s, or 99th percentile in ns | relative time | B/op |\n|---|---|---|---|");
+    System.out.println(
+        "\n| | op/s, or 99th percentile in ns | relative time | B/op |\n|---|---|---|---|");
     for (RunResult each : results) {
       double first =
           results.stream()
