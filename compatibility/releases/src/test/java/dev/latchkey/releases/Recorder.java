@@ -6,9 +6,11 @@ import dev.latchkey.releases.certificates.CertificateRecording;
 import dev.latchkey.releases.fields.FieldRecording;
 import dev.latchkey.releases.keysets.KeysetRecording;
 import dev.latchkey.releases.keysets.ShiftedVault;
+import dev.latchkey.releases.members.MemberRecording;
 import dev.latchkey.releases.stores.Store;
 import dev.latchkey.releases.tenants.TenantRecording;
 import dev.latchkey.releases.tenants.UnfinishedTableRecording;
+import dev.latchkey.releases.tokens.TokenKeysRecording;
 import dev.latchkey.test.internal.process.JavaProcess;
 import dev.latchkey.test.internal.software.Software;
 import java.io.IOException;
@@ -34,7 +36,7 @@ class Recorder {
 
   private static final String KINDS =
       "embedded,vault,jdbc,jdbc-aws,jdbc-pkcs11,jdbc-tink,jdbc-restored,fields,tenants,"
-          + "unfinished-tables,development-ca";
+          + "unfinished-tables,development-ca,members,tokens-embedded,tokens-vault";
 
   private final String release = Objects.requireNonNull(System.getProperty("release"), "-Drelease");
 
@@ -67,6 +69,9 @@ class Recorder {
         case "unfinished-tables" ->
             run(UnfinishedTableRecording.class, "all", recording, store, Map.of());
         case "development-ca" -> run(CertificateRecording.class, "all", recording, store, Map.of());
+        case "members" -> run(MemberRecording.class, "all", recording, store, Map.of());
+        case "tokens-embedded", "tokens-vault" ->
+            run(TokenKeysRecording.class, "all", recording, store, Map.of());
         default -> {
           run(KeysetRecording.class, "begin", recording, store, clockSetBack());
           run(KeysetRecording.class, "end", recording, store, Map.of());

@@ -21,8 +21,9 @@ import org.junit.jupiter.api.Timeout;
 import tools.jackson.databind.JsonNode;
 
 /**
- * This build moves a keyset into Transit while the release in {@code -Dcheckout}, which does not
- * know such keys, owns it and follows its public half. {@code .ci/rolling-upgrade} runs it.
+ * This build moves a keyset into Transit while the release in {@code -Dcheckout.before-kms}, which
+ * does not know such keys, owns it and follows its public half. {@code .ci/rolling-upgrade} runs
+ * it.
  */
 @Timeout(value = 5, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class MoveIntoKms {
@@ -40,7 +41,9 @@ class MoveIntoKms {
   void releaseRefusesTheKeysetAndStillFollowsItsPublicHalf() throws Exception {
     String release =
         ReleaseClassPath.of(
-            Path.of(Objects.requireNonNull(System.getProperty("checkout"), "-Dcheckout")));
+            Path.of(
+                Objects.requireNonNull(
+                    System.getProperty("checkout.before-kms"), "-Dcheckout.before-kms")));
     try (BaoServer server = BaoServer.start();
         Instance owner = instance("released-owner", release);
         Instance reader = instance("released-reader", release);

@@ -15,9 +15,10 @@ public interface Store extends AutoCloseable {
    */
   static Store of(String kind, String release, Path work) throws IOException {
     return switch (kind) {
-      case "embedded", "key-states", "development-ca" -> new EmbeddedStore(work);
+      case "embedded", "key-states", "development-ca", "tokens-embedded" -> new EmbeddedStore(work);
       case "vault" -> new VaultStore(release);
-      case "jdbc", "jdbc-restored", "fields", "tenants", "unfinished-tables" ->
+      case "tokens-vault" -> new VaultStore("tokens-" + release);
+      case "jdbc", "jdbc-restored", "fields", "tenants", "unfinished-tables", "members" ->
           new DatabaseStore(work);
       case "jdbc-aws" -> new AwsStore(new DatabaseStore(work));
       case "jdbc-pkcs11" -> new HsmStore(new DatabaseStore(work));

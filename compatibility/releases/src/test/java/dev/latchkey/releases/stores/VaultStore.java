@@ -87,8 +87,16 @@ final class VaultStore implements Store {
     content
         .get("keys")
         .forEachEntry(
-            (name, backup) -> server.post(transit + "/restore/" + name, Map.of("backup", backup)));
+            (name, backup) ->
+                server.post(transit + "/restore/" + name, Map.of("backup", notExportable(backup))));
     content.get("documents").forEachEntry(this::write);
+  }
+
+  /** Takes back the settings that the backup needed: Latchkey refuses to sign with such a key. */
+  private static byte[] notExportable(JsonNode backup) {
+    JsonNode key = JsonMapper.shared().readTree(backup.binaryValue());
+    key.withObject("/policy").put("exportable", false).put("allow_plaintext_backup", false);
+    return JsonMapper.shared().writeValueAsBytes(key);
   }
 
   private void write(String name, JsonNode versions) {

@@ -1,0 +1,76 @@
+package dev.latchkey.releases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.latchkey.actuate.RotationEndpoint;
+import dev.latchkey.releases.members.Member;
+import dev.latchkey.releases.members.MemberApplication;
+import dev.latchkey.releases.stores.Store;
+import jakarta.persistence.EntityManagerFactory;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.SQLIntegrityConstraintViolationException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/** Opens the hidden index columns, failed rows and interrupted decryptions of each release. */
+class StoredMembersTests {
+
+  static List<Recording> recordings() throws IOException {
+    return Recording.of("members");
+  }
+
+  @ParameterizedTest
+  @MethodSource("recordings")
+  void searchesTheRowsNamesTheFailedOneAndResumesTheDecryption(
+      Recording recording, @TempDir Path work) throws Exception {
+    Map<String, Object> properties = new HashMap<>(MemberApplication.PLAIN_PHONES);
+    properties.putAll(Recording.RESUME_JOBS_SOON);
+    try (Store store = recording.load(work);
+        ConfigurableApplicationContext application =
+            MemberApplication.start(properties, store.arguments())) {
+      EntityManagerFactory factory = application.getBean(EntityManagerFactory.class);
+      assertThat(ids(factory, "email", "ANN@example.com")).containsExactly(1L);
+      assertThat(ids(factory, "phone", "555-0101")).containsExactly(1L);
+      assertThatThrownBy(
+              () ->
+                  factory.runInTransaction(
+                      entities -> entities.persist(new Member(2, "ann@example.com", "555-0103"))))
+          .hasRootCauseInstanceOf(SQLIntegrityConstraintViolationException.class);
+
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .untilAsserted(
+              () -> {
+                assertThat(application.getBean(RotationEndpoint.class).rotation().attention())
+                    .anySatisfy(
+                        text ->
+                            assertThat(text)
+                                .contains("member.email", "" + MemberApplication.DAMAGED));
+                assertThat(
+                        application
+                            .getBean(JdbcTemplate.class)
+                            .queryForList("select phone from member order by id", String.class))
+                    .containsExactly("555-0101", "555-0102");
+              });
+    }
+  }
+
+  private static List<Long> ids(EntityManagerFactory factory, String attribute, String value) {
+    return factory.callInTransaction(
+        entities ->
+            entities
+                .createQuery("select id from Member where %s = ?1".formatted(attribute), Long.class)
+                .setParameter(1, value)
+                .getResultList());
+  }
+}

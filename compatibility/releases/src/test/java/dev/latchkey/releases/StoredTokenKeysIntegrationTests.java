@@ -1,0 +1,50 @@
+package dev.latchkey.releases;
+
+import static dev.latchkey.releases.tokens.TokenKeysApplication.sign;
+import static dev.latchkey.releases.tokens.TokenKeysApplication.verify;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.latchkey.actuate.RotationEndpoint;
+import dev.latchkey.releases.keysets.KeysetApplication;
+import dev.latchkey.releases.stores.Store;
+import dev.latchkey.releases.tokens.TokenKeysApplication;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.context.ConfigurableApplicationContext;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Opens the imported token keys of each release, and its keysets whose keys stay in a KMS. */
+class StoredTokenKeysIntegrationTests {
+
+  static List<Recording> recordings() throws IOException {
+    return Recording.of("tokens-embedded|tokens-vault");
+  }
+
+  @ParameterizedTest
+  @MethodSource("recordings")
+  void signsWithTheStoredKeysAndAcceptsTheirTokensAfterARotation(
+      Recording recording, @TempDir Path work) throws Exception {
+    JsonNode tokens = JsonMapper.shared().readTree(recording.file("tokens.json"));
+    try (Store store = recording.load(work);
+        ConfigurableApplicationContext application =
+            TokenKeysApplication.start(Map.of(), store.arguments())) {
+      assertThat(KeysetApplication.status(application, "remote").at("/signing/privateKeys"))
+          .hasSize(2);
+      for (String keyset : TokenKeysApplication.KEYSETS) {
+        String before = sign(application, keyset);
+        application.getBean(RotationEndpoint.class).perform(keyset, "rotate", null, true);
+
+        for (String token :
+            List.of(tokens.get(keyset).asString(), before, sign(application, keyset))) {
+          assertThat(verify(application, keyset, token)).isEqualTo(keyset);
+        }
+      }
+    }
+  }
+}
