@@ -529,6 +529,7 @@
         <module>compatibility/reactive</module>
         <module>compatibility/releases</module>
         <module>compatibility/together</module>
+        <module>proof/advice</module>
         <module>proof/fuzzing</module>
         <module>proof/manual</module>
         <module>proof/model</module>

@@ -115,6 +115,12 @@
     </dependency>
     <dependency>
       <groupId>dev.latchkey</groupId>
+      <artifactId>latchkey-proof-advice</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+    </dependency>
+    <dependency>
+      <groupId>dev.latchkey</groupId>
       <artifactId>latchkey-proof-fuzzing</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
