@@ -5,7 +5,7 @@ import dev.latchkey.command.internal.file.Setting.Form;
 import dev.latchkey.command.internal.file.TextFile;
 import dev.latchkey.command.internal.rule.SecretRules;
 import dev.latchkey.command.internal.scan.Hit;
-import dev.latchkey.command.internal.scan.Printable;
+import dev.latchkey.internal.Printable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,7 +75,7 @@ public final class Baseline {
     Files.writeString(
         file,
         hits.stream()
-            .map(each -> Printable.of(each.file() + " " + property(each)) + "\n")
+            .map(each -> Printable.inJavaNotation(each.file() + " " + property(each)) + "\n")
             .collect(Collectors.joining("", HEADER, "")));
   }
 
@@ -111,7 +111,8 @@ public final class Baseline {
    */
   private static String comparable(String line) {
     String text =
-        Printable.of(line.replace("\uFEFF", "").replace("\u00EF\u00BB\u00BF", "").strip())
+        Printable.inJavaNotation(
+                line.replace("\uFEFF", "").replace("\u00EF\u00BB\u00BF", "").strip())
             .replace('\\', '/');
     int property = text.lastIndexOf(' ') + 1;
     return text.substring(0, property) + SecretRules.withoutSecrets(text.substring(property));

@@ -1,7 +1,7 @@
 package dev.latchkey.command.audit.internal;
 
 import dev.latchkey.command.internal.scan.Finding;
-import dev.latchkey.command.internal.scan.Printable;
+import dev.latchkey.internal.Printable;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -56,16 +56,16 @@ record Row(List<Finding> findings) {
   }
 
   String location() {
-    return Printable.of(first().file()) + ":" + first().line();
+    return Printable.inJavaNotation(first().file()) + ":" + first().line();
   }
 
   String property() {
-    return Printable.of(first().property())
+    return Printable.inJavaNotation(first().property())
         + (findings.size() == 1 ? "" : " and %s more".formatted(findings.size() - 1));
   }
 
   String why() {
-    return Printable.of(first().why())
+    return Printable.inJavaNotation(first().why())
         + (isCommitted(first()) ? "; committed to Git" : "")
         + otherLines();
   }

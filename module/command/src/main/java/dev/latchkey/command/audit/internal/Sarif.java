@@ -3,7 +3,7 @@ package dev.latchkey.command.audit.internal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.latchkey.command.internal.scan.Finding;
-import dev.latchkey.command.internal.scan.Printable;
+import dev.latchkey.internal.Printable;
 import java.io.File;
 import java.net.URLEncoder;
 import java.nio.file.Files;
@@ -64,7 +64,7 @@ final class Sarif {
 
   private void add(ArrayNode results, Finding finding, String level, String message) {
     ObjectNode result = results.addObject().put("ruleId", RULE).put("level", level);
-    result.putObject("message").put("text", Printable.of(finding.property() + message));
+    result.putObject("message").put("text", Printable.inJavaNotation(finding.property() + message));
     result
         .putObject("partialFingerprints")
         .put("property/v1", finding.file() + ":" + finding.property())

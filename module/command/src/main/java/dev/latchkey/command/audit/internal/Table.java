@@ -2,7 +2,7 @@ package dev.latchkey.command.audit.internal;
 
 import dev.latchkey.command.internal.scan.Coverage;
 import dev.latchkey.command.internal.scan.Finding;
-import dev.latchkey.command.internal.scan.Printable;
+import dev.latchkey.internal.Printable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -57,13 +57,13 @@ public final class Table {
     notes.forEach(
         (file, note) -> {
           if (!summedUp.contains(file)) {
-            lines.add("%s is %s".formatted(Printable.of(file), note));
+            lines.add("%s is %s".formatted(Printable.inJavaNotation(file), note));
           }
         });
     if (!summedUp.isEmpty()) {
       lines.add(
           "%s and %s more files are not valid YAML or JSON, and were read line by line"
-              .formatted(Printable.of(invalid.get(0)), invalid.size() - 1));
+              .formatted(Printable.inJavaNotation(invalid.get(0)), invalid.size() - 1));
     }
     return lines;
   }

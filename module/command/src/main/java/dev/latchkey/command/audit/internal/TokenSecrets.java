@@ -1,7 +1,7 @@
 package dev.latchkey.command.audit.internal;
 
 import dev.latchkey.command.internal.scan.Finding;
-import dev.latchkey.command.internal.scan.Printable;
+import dev.latchkey.internal.Printable;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -36,7 +36,7 @@ public final class TokenSecrets {
   }
 
   private static String ofProperty(Finding finding) {
-    String name = Printable.of(finding.property());
+    String name = Printable.inJavaNotation(finding.property());
     return paragraph(name, "property:" + (Row.isOfSpring(finding.file()) ? name : "NAME"));
   }
 

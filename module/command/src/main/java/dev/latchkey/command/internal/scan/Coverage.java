@@ -1,6 +1,7 @@
 package dev.latchkey.command.internal.scan;
 
 import dev.latchkey.command.internal.file.FileKind;
+import dev.latchkey.internal.Printable;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -47,7 +48,7 @@ public record Coverage(
         .formatted(
             count(files, "file"),
             files == 0 ? "" : ": " + kinds,
-            unread.isEmpty() ? "nothing" : Printable.of(String.join(", ", unread)));
+            unread.isEmpty() ? "nothing" : Printable.inJavaNotation(String.join(", ", unread)));
   }
 
   private static String label(FileKind kind) {

@@ -4,6 +4,7 @@ import dev.latchkey.command.internal.file.Lines;
 import dev.latchkey.command.internal.file.Setting;
 import dev.latchkey.command.internal.file.TextFile;
 import dev.latchkey.command.internal.rule.PlaintextSecret;
+import dev.latchkey.internal.Printable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +49,6 @@ public record Hit(
 
   @Override
   public String toString() {
-    return Printable.of("%s:%s %s".formatted(file, setting.line(), setting.name()));
+    return Printable.inJavaNotation("%s:%s %s".formatted(file, setting.line(), setting.name()));
   }
 }
