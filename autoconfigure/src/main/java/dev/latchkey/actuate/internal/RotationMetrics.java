@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code latchkey.rotations}: number of rotations, by {@code outcome} ({@code success} on any
  *       instance, {@code failure} on this instance)
  *   <li>{@code latchkey.reencryption}: rows of the last re-encryption that was requested, by {@code
- *       state} ({@code done} or {@code remaining}), as all instances know them
+ *       state} ({@code done}, {@code failed} or {@code remaining}), as all instances know them
  *   <li>{@code latchkey.next.step}: time until the next step is due; negative if it is overdue
  *   <li>{@code latchkey.stale}, {@code latchkey.frozen}: 1 if the keyset is
  *   <li>{@code latchkey.usage}: share of its usage limit that the active key has reached
@@ -98,8 +98,9 @@ public final class RotationMetrics implements MeterBinder {
         "latchkey.destructions.waiting",
         "Destructions of keys that wait for an operator",
         status -> status.openDestructions().size());
-    reencryption(meters, "done", Reencryption::read);
-    reencryption(meters, "remaining", Reencryption::remaining);
+    reencryption(meters, "done", rows -> Math.max(0, rows.read() - rows.failed()));
+    reencryption(meters, "failed", Reencryption.Rows::failed);
+    reencryption(meters, "remaining", Reencryption.Rows::remaining);
     meters.count("latchkey.refreshes", it -> it.counts().refreshes(), "outcome", "success");
     meters.count("latchkey.refreshes", it -> it.counts().failures(), "outcome", "failure");
     meters.count("latchkey.rotations", it -> it.counts().rotations(), "outcome", "success");
@@ -141,13 +142,25 @@ public final class RotationMetrics implements MeterBinder {
   private static void reencryption(
       StatusMeters<KeysetStatus> meters,
       String state,
-      Function<Reencryption, @Nullable Long> rows) {
+      Function<Reencryption.Rows, @Nullable Long> rows) {
     meters.number(
         "latchkey.reencryption",
         "Rows of the last re-encryption that was requested",
-        status -> Optional.ofNullable(status.reencryption()).map(rows).orElse(0L),
+        status ->
+            Optional.ofNullable(status.reencryption())
+                .map(RotationMetrics::inRows)
+                .map(rows)
+                .orElse(0L),
         "state",
         state);
+  }
+
+  /** A run of an earlier version has counted only values. */
+  private static Reencryption.Rows inRows(Reencryption run) {
+    return run.rows() != null
+        ? run.rows()
+        : new Reencryption.Rows(
+            run.read(), run.reencrypted(), run.failed(), run.remaining(), run.perSecond());
   }
 
   private static long sum(KeysetStatus status, ToLongFunction<KeyUsage> count) {
