@@ -118,7 +118,16 @@ record ArchitectureRules(String root) {
     house = room(house, "jwks", "key", "autoconfigure", "internal");
     house = room(house, "jjwt", "key", "autoconfigure", "annotation");
     house = room(house, "security", "key", "autoconfigure", "annotation", "internal");
-    house = room(house, "fields", "key", "autoconfigure", "annotation", "reencryption", "internal");
+    house =
+        room(
+            house,
+            "fields",
+            "follow",
+            "key",
+            "autoconfigure",
+            "annotation",
+            "reencryption",
+            "internal");
     house = room(house, "jpa", "key", "autoconfigure", "fields", "reencryption", "internal");
     house = room(house, "datajdbc", "key", "autoconfigure", "fields", "reencryption", "internal");
     house =

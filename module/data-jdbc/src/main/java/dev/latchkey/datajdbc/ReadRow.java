@@ -28,7 +28,7 @@ record ReadRow(RowDocument row, RelationalPersistentEntity<?> entity) {
       RelationalPersistentProperty key = entity.getIdProperty();
       Object id =
           key == null || key.isEntity() ? null : row.get(key.getColumnName().getReference());
-      row.put(name, UnreadableRow.read(stored, id, () -> decrypt(stored, column)));
+      row.put(name, UnreadableRow.read(column.cipher(), stored, id, () -> decrypt(stored, column)));
     }
   }
 

@@ -1,5 +1,7 @@
 package dev.latchkey.fields;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.latchkey.fields.annotation.Plaintext;
 import dev.latchkey.fields.value.internal.ColumnCiphers;
 import dev.latchkey.fields.value.internal.StoredForm;
@@ -72,7 +74,7 @@ public final class EncryptedColumn<T> {
    *     is bound
    */
   public T fromBytes(byte[] stored) {
-    return cipher.read(stored, StoredForm.BYTES);
+    return read(stored, StoredForm.BYTES);
   }
 
   /**
@@ -91,7 +93,16 @@ public final class EncryptedColumn<T> {
    * @throws IllegalStateException as {@link #fromBytes}
    */
   public T fromText(String stored) {
-    return cipher.fromText(stored);
+    return read(stored.getBytes(UTF_8), StoredForm.TEXT);
+  }
+
+  private T read(byte[] stored, StoredForm form) {
+    try {
+      return cipher.read(stored, form);
+    } catch (IllegalStateException | IllegalArgumentException ex) {
+      cipher.reportFailedRead(stored, form, String.valueOf(ex.getMessage()));
+      throw ex;
+    }
   }
 
   /** What ciphertexts are bound to, for their re-encryption. */

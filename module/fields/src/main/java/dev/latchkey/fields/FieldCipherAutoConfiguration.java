@@ -1,12 +1,16 @@
 package dev.latchkey.fields;
 
+import dev.latchkey.autoconfigure.internal.RefreshProperties;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
+import dev.latchkey.fields.count.internal.KnownRows;
 import dev.latchkey.fields.internal.WriteChecks;
 import dev.latchkey.fields.value.internal.ColumnCiphers;
 import dev.latchkey.fields.value.internal.PlaintextPolicy;
+import dev.latchkey.follow.internal.Followers;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import java.time.Clock;
 import java.util.concurrent.atomic.LongAdder;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -48,6 +52,16 @@ public final class FieldCipherAutoConfiguration {
   @Bean
   ConfiguredModesCheck latchkeyConfiguredModesCheck(ColumnCiphers ciphers) {
     return new ConfiguredModesCheck(ciphers.plaintext());
+  }
+
+  @Bean
+  KnownRows latchkeyKnownRows(
+      ColumnCiphers ciphers,
+      Followers followers,
+      FieldProperties properties,
+      RefreshProperties refresh) {
+    return new KnownRows(
+        ciphers, followers, properties.countInterval(), refresh.interval(), Clock.systemUTC());
   }
 
   @Bean

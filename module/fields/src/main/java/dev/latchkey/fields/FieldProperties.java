@@ -1,6 +1,8 @@
 package dev.latchkey.fields;
 
 import dev.latchkey.fields.annotation.Plaintext;
+import dev.latchkey.internal.Durations;
+import java.time.Duration;
 import java.util.Map;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -16,9 +18,18 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     the annotation.
  * @param readBack Whether saved rows are read back before the commit if the database may have
  *     changed their ciphertexts, for example in a trigger that Latchkey cannot see.
+ * @param countInterval Least time between two counts of a column's rows in the background, which
+ *     find plaintext, unusable keys and missing indexes. Large tables are counted less often. Set
+ *     to 0 to turn these counts off on this instance.
  */
 @ConfigurationProperties("latchkey.fields")
 record FieldProperties(
     @DefaultValue("false") boolean acceptPlaintext,
     @DefaultValue Map<String, Plaintext> plaintext,
-    @DefaultValue("true") boolean readBack) {}
+    @DefaultValue("true") boolean readBack,
+    @DefaultValue("10m") Duration countInterval) {
+
+  FieldProperties {
+    Durations.requireNotNegative("latchkey.fields.count-interval", countInterval);
+  }
+}

@@ -1,9 +1,9 @@
 package dev.latchkey.fields;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.fields.count.internal.IndexReencryptor;
 import dev.latchkey.fields.value.internal.StoredForm;
 import dev.latchkey.key.internal.KeyIds;
-import dev.latchkey.key.live.Reencryptor;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
@@ -13,7 +13,7 @@ import java.util.OptionalLong;
  * Replaces stored values of a blind index. They cannot be decrypted: the right values, with the
  * active key and with the spare, are computed from the row and passed on as its associated data.
  */
-record StoredIndexes(String keyset, KeysetRegistry keysets) implements Reencryptor {
+record StoredIndexes(String keyset, KeysetRegistry keysets) implements IndexReencryptor {
 
   /** The new value of a row whose plaintext cannot be read. */
   static final byte[] UNKNOWN = {};

@@ -5,6 +5,7 @@ import dev.latchkey.fields.BlindIndexes;
 import dev.latchkey.fields.FieldCipherAutoConfiguration;
 import dev.latchkey.fields.FieldCiphers;
 import dev.latchkey.fields.check.internal.KnownColumns;
+import dev.latchkey.fields.count.internal.KnownRows;
 import dev.latchkey.fields.internal.EncryptedTypes;
 import dev.latchkey.fields.internal.WriteChecks;
 import dev.latchkey.fields.value.internal.ColumnCiphers;
@@ -16,7 +17,6 @@ import dev.latchkey.key.rotation.RotationEvent;
 import dev.latchkey.reencryption.ReencryptionRegistry;
 import dev.latchkey.reencryption.ReencryptionSource;
 import dev.latchkey.reencryption.internal.TenantRoutes;
-import dev.latchkey.reencryption.internal.UnfinishedRows;
 import jakarta.persistence.EntityManagerFactory;
 import java.util.List;
 import org.hibernate.cfg.QuerySettings;
@@ -50,7 +50,7 @@ public final class EncryptedEntitiesAutoConfiguration {
   EncryptedEntitiesAutoConfiguration(
       ListableBeanFactory beans,
       ObjectProvider<ReencryptionRegistry> registry,
-      ObjectProvider<UnfinishedRows> unfinished,
+      KnownRows rows,
       WriteChecks checks) {
     this.factories =
         new EncryptedFactories(
@@ -60,7 +60,7 @@ public final class EncryptedEntitiesAutoConfiguration {
                     .values()
                     .forEach(EntityManagerFactory::getProperties),
             new KnownColumns(late -> registry.ifAvailable(it -> it.register(late)), () -> checks),
-            (table, column) -> unfinished.stream().mapToLong(each -> each.in(table, column)).sum());
+            rows);
   }
 
   /** Each session factory gets its own, since it has its own entities. */

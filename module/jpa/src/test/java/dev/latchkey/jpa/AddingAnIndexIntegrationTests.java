@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.annotation.BlindIndex;
 import dev.latchkey.fields.annotation.Encrypted;
+import dev.latchkey.fields.count.internal.KnownRows;
 import dev.latchkey.jpa.Database.Schema;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
@@ -79,7 +80,8 @@ class AddingAnIndexIntegrationTests {
     run(
         version(schema, keys, Indexed.class),
         application -> {
-          assertThat(output).contains("rows of account.email have no index yet");
+          assertThat(application.context().getBean(KnownRows.class).problems())
+              .anyMatch(it -> it.text().contains("(ID 1, ID 2) have no index yet"));
           assertThat(refusal(() -> search("a@x", application)).action())
               .contains("POST /actuator/rotation/index", "reencrypt");
 

@@ -5,6 +5,7 @@ import static dev.latchkey.jpa.Application.run;
 import static dev.latchkey.jpa.Application.version;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.latchkey.fields.annotation.BlindIndex;
 import dev.latchkey.fields.annotation.Encrypted;
 import dev.latchkey.jpa.Database.Schema;
 import dev.latchkey.reencryption.Tenants;
@@ -191,6 +192,33 @@ class CountingTests {
 
           try (Session session = as("B", application.factory())) {
             assertThat(session.find(Invoice.class, 1L).iban).isEqualTo("DE02");
+          }
+        });
+  }
+
+  @Entity(name = "invoice")
+  static class IndexedInvoice {
+    @Id Long id;
+
+    @Encrypted(value = "customers", index = @BlindIndex(keyset = "index"))
+    String iban;
+  }
+
+  @Test
+  void refusesOnlyTheSearchesOfAnUndeclaredTenantWhoseRowsLackTheirIndex() {
+    run(version(other, keys, Invoice.class), application -> application.save(new Invoice()));
+    Stream.of(main, other)
+        .forEach(it -> it.execute("alter table invoice add iban_index varbinary(21)"));
+    run(
+        version(main, keys, IndexedInvoice.class)
+            .withBean(HibernatePropertiesCustomizer.class, () -> all -> all.putAll(databases())),
+        application -> {
+          String search = "select id from invoice where iban = 'DE02'";
+          try (Session sound = as("A", application.factory());
+              Session unindexed = as("B", application.factory())) {
+            assertThat(refusal(() -> unindexed.createQuery(search, Long.class).list()))
+                .hasMessageContaining("no index yet");
+            assertThat(sound.createQuery(search, Long.class).list()).isEmpty();
           }
         });
   }

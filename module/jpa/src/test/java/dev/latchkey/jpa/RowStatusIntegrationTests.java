@@ -13,7 +13,6 @@ import dev.latchkey.jdbc.JdbcStoreAutoConfiguration;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.KeysetStatus.Reencryption;
-import dev.latchkey.reencryption.internal.UnfinishedRows;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import java.nio.file.Path;
@@ -76,8 +75,6 @@ class RowStatusIntegrationTests {
     run(
         accepting.withPropertyValues("latchkey.refresh.interval=1s"),
         application -> {
-          UnfinishedRows unfinished = application.context().getBean(UnfinishedRows.class);
-          assertThat(unfinished.in("account", "hash")).isOne();
           assertThat(String.join("\n", status(application, "customers").dataProblems()))
               .contains(
                   "2 of the rows of account.mail", "ID 7: value too long", "ID 9: Cannot decrypt")
@@ -89,7 +86,6 @@ class RowStatusIntegrationTests {
           schema.execute("delete from account where id = 9");
 
           await().until(() -> status(application, "customers").dataProblems().isEmpty());
-          assertThat(unfinished.in("account", "hash")).isZero();
         });
   }
 

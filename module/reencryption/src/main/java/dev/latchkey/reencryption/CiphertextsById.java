@@ -1,6 +1,7 @@
 package dev.latchkey.reencryption;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.reencryption.internal.sql.RowIdText;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Spliterators;
@@ -29,7 +30,7 @@ record CiphertextsById<I>(String what, Ids<I> ids, Reader<I> reader, Writer<I> w
   }
 
   private @Nullable Ciphertext<I> read(I id) {
-    return attempt(() -> reader.read(id), "%s of the %s cannot be read", id, what);
+    return attempt(() -> reader.read(id), "%s of the %s cannot be read", RowIdText.of(id), what);
   }
 
   private boolean write(Replacement<I> replacement) {
@@ -37,7 +38,7 @@ record CiphertextsById<I>(String what, Ids<I> ids, Reader<I> reader, Writer<I> w
     return attempt(
         () -> writer.write(old.id(), old.bytes(), replacement.bytes()),
         "%s of the %s cannot be written",
-        old.id(),
+        RowIdText.of(old.id()),
         what);
   }
 

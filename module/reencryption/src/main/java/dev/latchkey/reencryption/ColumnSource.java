@@ -1,7 +1,9 @@
 package dev.latchkey.reencryption;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.key.live.Reencryptor;
 import dev.latchkey.reencryption.internal.Route;
+import dev.latchkey.reencryption.internal.count.RegisteredColumn;
 import dev.latchkey.reencryption.internal.sql.CiphertextEncoding;
 import dev.latchkey.reencryption.internal.sql.Column;
 import dev.latchkey.reencryption.internal.sql.ColumnWriter;
@@ -14,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -31,11 +34,7 @@ record ColumnSource<I>(
 
   @Override
   public String what() {
-    return what(sql.table(), sql.column());
-  }
-
-  static String what(String table, String column) {
-    return "rows of %s.%s".formatted(table, column);
+    return "rows of %s.%s".formatted(sql.table(), sql.column());
   }
 
   @Override
@@ -94,6 +93,17 @@ record ColumnSource<I>(
       return all; // there may be no connection to ask
     }
     return all.stream().filter(each -> !each.column().isViewOfAnother()).toList();
+  }
+
+  RegisteredColumn registered(String name, Reencryptor reencryptor, LongSupplier failedRows) {
+    Column<I> direct = new Column<>(sql, encoding, Route.to(dataSource));
+    return new RegisteredColumn(name, reencryptor, direct, associatedData, this::parts, failedRows);
+  }
+
+  private List<RegisteredColumn.Part> parts() {
+    return rows().stream()
+        .map(each -> new RegisteredColumn.Part(each.column(), () -> each.hidden("counted")))
+        .toList();
   }
 
   List<Rows.OfColumn<I>> allRows() {

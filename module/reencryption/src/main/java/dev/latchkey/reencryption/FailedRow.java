@@ -1,5 +1,6 @@
 package dev.latchkey.reencryption;
 
+import dev.latchkey.internal.Printable;
 import java.util.Objects;
 
 /**
@@ -13,7 +14,7 @@ record FailedRow(Position place, String id, String reason) {
 
   FailedRow {
     Objects.requireNonNull(place);
-    Objects.requireNonNull(id);
+    id = Printable.name(id); // an earlier version stored it as it is
     Objects.requireNonNull(reason);
   }
 }

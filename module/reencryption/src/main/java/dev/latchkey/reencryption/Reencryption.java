@@ -5,6 +5,7 @@ import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.live.Reencryptor;
 import dev.latchkey.key.rotation.KeyReferences;
 import dev.latchkey.reencryption.internal.RoutedReencryptor;
+import dev.latchkey.reencryption.internal.count.RegisteredColumn;
 import dev.latchkey.reencryption.internal.sql.StoredRow;
 import dev.latchkey.rotation.KeyCensus;
 import java.nio.ByteBuffer;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -206,6 +208,13 @@ public final class Reencryption<I> implements KeyReferences, KeyCensus {
 
   boolean isColumn() {
     return source.isColumn();
+  }
+
+  /** This data for a module that counts more than its references; empty if it is not a column. */
+  Optional<RegisteredColumn> asColumn(String name, LongSupplier failedRows) {
+    return source instanceof ColumnSource<I> column
+        ? Optional.of(column.registered(name, reencryptor, failedRows))
+        : Optional.empty();
   }
 
   boolean acceptsPlaintext() {

@@ -6,7 +6,7 @@ import dev.latchkey.autoconfigure.key.internal.EveryBean;
 import dev.latchkey.follow.internal.Followers;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.reencryption.internal.TenantRoutes;
-import dev.latchkey.reencryption.internal.UnfinishedRows;
+import dev.latchkey.reencryption.internal.count.ColumnCounter;
 import dev.latchkey.store.Backend;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,7 +40,8 @@ public final class ReencryptionAutoConfiguration {
       RefreshProperties refresh,
       ObjectProvider<Backend> backend,
       ListableBeanFactory beans,
-      ObjectProvider<Tenants> tenants) {
+      ObjectProvider<Tenants> tenants,
+      ObjectProvider<ColumnCounter> counters) {
     return new ReencryptionJobs(
         rotation,
         followers,
@@ -50,7 +51,8 @@ public final class ReencryptionAutoConfiguration {
         () ->
             EveryBean.of(ReencryptionSource.class, beans).values().stream()
                 .flatMap(source -> source.reencryptions().stream())
-                .map(each -> each.withDefaultTenants(tenants::getIfAvailable)));
+                .map(each -> each.withDefaultTenants(tenants::getIfAvailable)),
+        counters.stream().toList());
   }
 
   @Bean
@@ -65,11 +67,6 @@ public final class ReencryptionAutoConfiguration {
       Tenants declared = tenants.getIfAvailable();
       return declared == null ? List.of() : declared.ofEachTenant(database);
     };
-  }
-
-  @Bean
-  UnfinishedRows latchkeyUnfinishedRows(ReencryptionJobs jobs) {
-    return jobs::failedIn;
   }
 
   private static Map<String, Reencryption<?>> declared(ListableBeanFactory beans) {

@@ -30,9 +30,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -62,6 +64,8 @@ final class ReencryptionJob implements DataReencryption, Followed {
   private final List<Reencryption<?>> data;
   private final OpenFailures failures;
 
+  private final LateWriters writers;
+
   private final KeysetStore keysets;
   private final KeysetStore documents;
   private final Duration interval;
@@ -70,6 +74,8 @@ final class ReencryptionJob implements DataReencryption, Followed {
   private volatile @Nullable Following following;
   private volatile @Nullable Stored stored;
   private volatile boolean looked;
+
+  private volatile Consumer<Set<String>> afterRun = names -> {};
   private volatile @Nullable ReencryptionWork work;
   private @Nullable Thread worker;
   private @Nullable Instant loggedAt;
@@ -94,11 +100,17 @@ final class ReencryptionJob implements DataReencryption, Followed {
     this.triggers = triggers;
     this.data = data;
     this.failures = new OpenFailures(data);
+    this.writers = new LateWriters(keys);
     this.keysets = keysets;
     this.documents = new CompanionDocuments(keysets, ReencryptionDocument.KIND);
     this.interval = interval;
     this.heartbeat = Collections.min(List.of(interval, LONGEST_HEARTBEAT));
     this.clock = clock;
+  }
+
+  /** Sets what receives the names of the visited data when a run on any instance has ended. */
+  void onEnd(Consumer<Set<String>> listener) {
+    afterRun = listener;
   }
 
   synchronized void follow(Followers followers) {
@@ -222,10 +234,14 @@ final class ReencryptionJob implements DataReencryption, Followed {
     JobState state =
         progress == null || progress.complete() ? known.state() : known.state().with(progress);
     JobState.Scope scope = state.scope();
-    return state.status(
-        triggers.skipped(state),
-        (!state.decryptsData() && triggers.precedesRotation(state))
-            || (scope != null && encryptsAnyOf(scope.plain())));
+    return writers
+        .reasonToWait(state)
+        .map(reason -> state.with(state.progress().interrupted(reason)))
+        .orElse(state)
+        .status(
+            triggers.skipped(state),
+            (!state.decryptsData() && triggers.precedesRotation(state))
+                || (scope != null && encryptsAnyOf(scope.plain())));
   }
 
   @Override
@@ -243,6 +259,7 @@ final class ReencryptionJob implements DataReencryption, Followed {
       triggers.attention(job).ifPresent(problems::add);
     }
     if (job != null) {
+      writers.attention(job).ifPresent(problems::add);
       failures
           .of(job)
           .forEach(
@@ -314,7 +331,9 @@ final class ReencryptionJob implements DataReencryption, Followed {
     }
     JobState last = found.state();
     if (!last.progress().complete()) {
-      return last.isClaimable(found.age()) && canWorkOn(last)
+      return last.isClaimable(found.age())
+              && canWorkOn(last)
+              && writers.reasonToWait(last).isEmpty()
           ? Optional.of(last)
           : Optional.empty();
     }
@@ -356,9 +375,10 @@ final class ReencryptionJob implements DataReencryption, Followed {
 
   private String digest() {
     String modes = plain().isEmpty() ? "" : " " + plain();
-    return UUID.nameUUIDFromBytes(
-            (names() + " " + new TreeSet<>(keys.ownData()) + modes).getBytes(UTF_8))
-        .toString();
+    return writers.marked(
+        UUID.nameUUIDFromBytes(
+                (names() + " " + new TreeSet<>(keys.ownData()) + modes).getBytes(UTF_8))
+            .toString());
   }
 
   private List<String> names() {
@@ -383,7 +403,7 @@ final class ReencryptionJob implements DataReencryption, Followed {
     ReencryptionWork next =
         new ReencryptionWork(
             state.decryptsData() ? decrypting(state.decrypts()) : data, state.progress());
-    Thread thread = DaemonThreads.named("latchkey-reencrypt").newThread(() -> run(next));
+    Thread thread = DaemonThreads.named("latchkey-reencrypt").newThread(() -> run(state, next));
     work = next;
     worker = thread;
     thread.start();
@@ -396,7 +416,8 @@ final class ReencryptionJob implements DataReencryption, Followed {
         .toList();
   }
 
-  private void run(ReencryptionWork next) {
+  private void run(JobState state, ReencryptionWork next) {
+    writers.examine(state, data);
     next.run();
     Following engine = following;
     if (engine != null) {
@@ -445,7 +466,10 @@ final class ReencryptionJob implements DataReencryption, Followed {
     }
     return triggers.precedesRotation(state)
         ? state.claimedBy(null, heartbeat).beginning(scope(null))
-        : state.with(progress).lacking(keys.missingData());
+        : writers
+            .heldBack(state, progress)
+            .map(state.claimedBy(null, heartbeat)::with)
+            .orElseGet(() -> state.with(progress).lacking(keys.missingData()));
   }
 
   private void log(JobProgress progress, boolean ended) {
@@ -516,10 +540,18 @@ final class ReencryptionJob implements DataReencryption, Followed {
       keys.reencrypted();
       if (looked) {
         keys.rowsRead();
+        afterRun.accept(visited(next.state()));
       }
     }
     stored = next;
     looked = true;
+  }
+
+  /** An earlier version stored no columns. */
+  private Set<String> visited(JobState job) {
+    List<DataProgress> columns = job.progress().columns();
+    return Set.copyOf(
+        columns.isEmpty() ? names() : columns.stream().map(DataProgress::name).toList());
   }
 
   private boolean isNewEnd(Stored next) {

@@ -7,13 +7,17 @@ import dev.latchkey.key.rotation.internal.KeysetDefinition;
 import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.key.rotation.internal.data.DataReencryption;
+import dev.latchkey.key.rotation.internal.data.OnePassCount;
 import dev.latchkey.key.rotation.internal.data.ReferenceSource;
+import dev.latchkey.reencryption.internal.count.ColumnCounter;
+import dev.latchkey.reencryption.internal.count.RegisteredColumn;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
@@ -34,6 +38,8 @@ final class ReencryptionJobs implements SmartInitializingSingleton, SmartLifecyc
   private final Supplier<KeysetStore> store;
   private final Supplier<Map<String, Reencryption<?>>> beans;
   private final Supplier<Stream<Reencryption<?>>> found;
+  private final List<ColumnCounter> counters;
+
   private final List<ReencryptionJob> jobs = new CopyOnWriteArrayList<>();
   private final Map<String, List<Reencryption<?>>> byKeyset = new HashMap<>();
   private volatile boolean running;
@@ -43,6 +49,7 @@ final class ReencryptionJobs implements SmartInitializingSingleton, SmartLifecyc
    * @param store stores the keysets, and the progress next to them
    * @param beans data that is declared as beans, by their names
    * @param found further data
+   * @param counters count the columns whose format they know
    */
   ReencryptionJobs(
       RotationService rotation,
@@ -50,7 +57,9 @@ final class ReencryptionJobs implements SmartInitializingSingleton, SmartLifecyc
       Duration interval,
       Supplier<KeysetStore> store,
       Supplier<Map<String, Reencryption<?>>> beans,
-      Supplier<Stream<Reencryption<?>>> found) {
+      Supplier<Stream<Reencryption<?>>> found,
+      List<ColumnCounter> counters) {
+    this.counters = counters;
     this.rotation = rotation;
     this.followers = followers;
     this.interval = interval;
@@ -90,8 +99,7 @@ final class ReencryptionJobs implements SmartInitializingSingleton, SmartLifecyc
   }
 
   /** An index belongs to the runs of two keysets. */
-  long failedIn(String table, String column) {
-    String name = ColumnSource.what(table, column);
+  private long failedIn(String name) {
     return jobs.stream().mapToLong(job -> job.failedIn(name)).max().orElse(0);
   }
 
@@ -105,7 +113,14 @@ final class ReencryptionJobs implements SmartInitializingSingleton, SmartLifecyc
             data::hasUniqueConstraint,
             data.acceptsPlaintext(),
             data.writesPlaintext(),
-            data.isColumn()));
+            data.isColumn(),
+            data.asColumn(ReferenceSource.name(data, bean), () -> failedIn(data.what()))
+                .flatMap(this::offer)
+                .orElse(null)));
+  }
+
+  private Optional<OnePassCount> offer(RegisteredColumn column) {
+    return counters.stream().flatMap(each -> each.add(column).stream()).findFirst();
   }
 
   /** Data that is only named by {@link Reencryption#after} needs its keys, too. */
@@ -128,6 +143,8 @@ final class ReencryptionJobs implements SmartInitializingSingleton, SmartLifecyc
     ReencryptionJob job =
         new ReencryptionJob(
             keyset.id(), keys, triggers, data, store.get(), interval, Clock.systemUTC());
+
+    job.onEnd(names -> counters.forEach(each -> each.runEnded(names)));
     owner.data().reencryptWith(job);
     jobs.add(job);
     if (running) {

@@ -7,9 +7,9 @@ import dev.latchkey.reencryption.internal.RoutedReencryptor;
 import dev.latchkey.reencryption.internal.sql.Column;
 import dev.latchkey.reencryption.internal.sql.ColumnWriter;
 import dev.latchkey.reencryption.internal.sql.Pages;
+import dev.latchkey.reencryption.internal.sql.RowIdText;
 import dev.latchkey.reencryption.internal.sql.StoredRow;
 import dev.latchkey.reencryption.internal.sql.StoredRow.Change;
-import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
@@ -82,14 +82,7 @@ interface Rows<I> {
 
   /** The same as text. */
   default String text(I id) {
-    return print(printable(id));
-  }
-
-  private static String print(Object id) {
-    if (id instanceof List<?> parts) {
-      return parts.stream().map(Rows::print).toList().toString();
-    }
-    return id instanceof byte[] bytes ? "0x" + HexFormat.of().formatHex(bytes) : String.valueOf(id);
+    return RowIdText.of(printable(id));
   }
 
   /** The rows of a column. */

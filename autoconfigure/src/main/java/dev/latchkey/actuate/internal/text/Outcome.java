@@ -32,9 +32,7 @@ public final class Outcome {
               .formatted(
                   subject == null ? "All keys of keyset %s are".formatted(keyset) : key + " is",
                   active,
-                  after.metadata().active().compromised()
-                      ? "active until every instance knows its replacement"
-                      : "active");
+                  after.metadata().active().compromised() ? untilReplaced(after) : "active");
       case SCHEDULE_DESTROY -> key + " is scheduled for destruction, and no longer usable.";
       case CANCEL_DESTROY -> key + " is no longer scheduled for destruction.";
       case DESTROY ->
@@ -58,5 +56,12 @@ public final class Outcome {
               .formatted(keyset);
       case RESTORE -> "The store holds the keys of keyset %s again.".formatted(keyset);
     };
+  }
+
+  /** A key on whose outputs an index relies is not replaced automatically. */
+  private static String untilReplaced(KeysetStatus keyset) {
+    return keyset.next().action() == KeysetStatus.NextStep.Action.PROMOTE
+        ? "active until every instance knows its replacement"
+        : "still active: attention says how to replace it";
   }
 }

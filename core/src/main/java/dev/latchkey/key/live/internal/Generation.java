@@ -15,6 +15,8 @@ final class Generation {
   private final KeyIndex.Key active;
   private final KeyIndex keys;
 
+  private final UsageCounters.Counter unnamed;
+
   /**
    * @param primitives Tink's primitives, in the order of the slots
    * @param spareId the key that is promoted next, or {@link KeyIds#NONE}
@@ -25,6 +27,7 @@ final class Generation {
     this.spareId = spareId;
     this.active = KeyIndex.Key.of(keyset.getPrimary(), usage);
     this.keys = new KeyIndex(keyset, usage);
+    this.unnamed = usage.unnamed();
   }
 
   Object primitive(int slot) {
@@ -63,11 +66,9 @@ final class Generation {
     active.counter().countProtected();
   }
 
-  /** Counts a successful use of the key with this id, if the generation holds it. */
+  /** Counts a successful use of the key with this id, or else of a key without an id. */
   void countProcessed(long keyId) {
     KeyIndex.Key key = find(keyId);
-    if (key != null) {
-      key.counter().countProcessed();
-    }
+    (key != null ? key.counter() : unnamed).countProcessed();
   }
 }

@@ -16,7 +16,19 @@ public final class UsageCounters {
 
   private final Map<Long, Counter> counters = new ConcurrentHashMap<>();
 
+  private final Counter unnamed = new Counter();
+
   UsageCounters() {}
+
+  /** The counter of data that does not name its key, as that of an imported key may not. */
+  Counter unnamed() {
+    return unnamed;
+  }
+
+  /** The uses of all keys whose output carries no ID, which cannot be told apart. */
+  public KeyUsage withoutKeyId() {
+    return unnamed.usage();
+  }
 
   Counter counter(long keyId) {
     return counters.computeIfAbsent(keyId, id -> new Counter());
@@ -25,6 +37,7 @@ public final class UsageCounters {
   /** Records {@code now} as the last use of every key that was used since the previous call. */
   public void recordLastUses(Instant now) {
     counters.values().forEach(counter -> counter.recordLastUse(now));
+    unnamed.recordLastUse(now);
   }
 
   /** How often a key encrypted, computed or signed. */

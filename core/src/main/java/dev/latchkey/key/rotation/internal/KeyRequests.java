@@ -1,19 +1,14 @@
 package dev.latchkey.key.rotation.internal;
 
 import dev.latchkey.WriteConflictException;
-import dev.latchkey.internal.DurationText;
 import dev.latchkey.key.KeyState;
-import dev.latchkey.key.KeyUsage;
-import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.internal.data.Inquiry;
 import dev.latchkey.key.rotation.internal.data.KeysetData;
+import dev.latchkey.key.rotation.internal.data.RecentUses;
 import dev.latchkey.key.rotation.internal.data.Verdict;
 import dev.latchkey.key.rotation.internal.plan.RotationPlanner;
 import dev.latchkey.key.rotation.internal.plan.Step;
-import java.time.Clock;
-import java.time.Duration;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 import java.util.Optional;
@@ -21,20 +16,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Performs what an operator requests for the keys of one keyset, or refuses it.
- *
- * @param recentUse how long after its last use a key is not disabled or scheduled without force
- */
+/** Performs what an operator requests for the keys of one keyset, or refuses it. */
 record KeyRequests(
     FollowedKeyset keyset,
     KeysetSteps steps,
     KeysetData data,
     KeyDestroyer destroyer,
-    KeysetRegistry registry,
-    Duration recentUse,
-    RotationEvents events,
-    Clock clock) {
+    RecentUses uses,
+    RotationEvents events) {
 
   /** How often one request is tried if other instances write at the same time. */
   private static final int ATTEMPTS = 5;
@@ -71,7 +60,7 @@ record KeyRequests(
       RotationPlanner planner = steps.planner(keyset.held().reading().readAt());
       Step step =
           planner.requested(
-              action, key, force, id -> inquiry.mayEnd(id).objection(), this::usedRecently);
+              action, key, force, id -> inquiry.mayEnd(id).objection(), uses::objection);
       Step.Block block =
           step.promotes() ? data.obstacleToRotating().orElse(step.block()) : step.block();
       if (block != null && !(force && block.overridable())) {
@@ -88,7 +77,7 @@ record KeyRequests(
           events.performed(action, key, force);
         }
         return Optional.ofNullable(block)
-            .map(it -> "Keyset %s: %s".formatted(name(), it.risk()))
+            .map(it -> "Keyset %s: %s%s".formatted(name(), it.risk(), alsoUnique(action)))
             .or(() -> risk(action, key, planner));
       } catch (WriteConflictException ex) {
         if (attempt == ATTEMPTS) {
@@ -102,27 +91,12 @@ record KeyRequests(
     }
   }
 
-  /**
-   * What this instance decrypted or verified with a key, if it did so recently. No count of
-   * references finds what is stored elsewhere, such as a cookie.
-   */
-  private Optional<Step.Block> usedRecently(long key) {
-    Instant now = clock.instant();
-    registry.usage(name()).recordLastUses(now);
-    Instant last = used(key).lastProcessed();
-    return last == null || !last.isAfter(now.minus(recentUse))
-        ? Optional.empty()
-        : Optional.of(
-            new Step.Block(
-                uses(key),
-                ("Replace the data or tokens that still need the key, and wait until the"
-                        + " key has been unused for %s. With \"force\": true, the key stops"
-                        + " working anyway, and operations that need it fail until you undo the"
-                        + " action.")
-                    .formatted(DurationText.of(recentUse)),
-                last.plus(recentUse),
-                "operations that still need key %s fail until you undo this action: %s"
-                    .formatted(key, uses(key))));
+  /** A forced compromise also promotes a key, although it is not a rotation. */
+  private String alsoUnique(KeyAction action) {
+    return data.obstacleToRotating()
+        .filter(it -> action == KeyAction.COMPROMISE)
+        .map(it -> ". Also, " + it.risk())
+        .orElse("");
   }
 
   /** What an operator should know who ended the use of a key: others may still need it. */
@@ -147,7 +121,7 @@ record KeyRequests(
 
   private Optional<String> otherUses(long key) {
     boolean counted = data.isCounted();
-    if (counted && isKnownToBeUnused(key)) {
+    if (counted && uses.isKnownToBeUnused(key)) {
       return Optional.empty();
     }
     String found =
@@ -155,27 +129,7 @@ record KeyRequests(
             ? "no references to key %s were found, but".formatted(key)
             : "references to key %s are not counted, and".formatted(key);
     return Optional.of(
-        "Keyset %s: %s other instances may use it; %s".formatted(name(), found, uses(key)));
-  }
-
-  private boolean isKnownToBeUnused(long key) {
-    return registry.countsUsesOf(name(), key) && used(key).lastProcessed() == null;
-  }
-
-  private String uses(long key) {
-    if (!registry.countsUsesOf(name(), key)) {
-      return "its uses on this instance are not counted, since its output carries no key ID";
-    }
-    KeyUsage used = used(key);
-    return used.lastProcessed() == null
-        ? "this instance has not decrypted or verified with it since startup"
-        : "this instance has decrypted or verified %s times with key %s, the last time at about %s"
-            .formatted(
-                used.processedCount(), key, used.lastProcessed().truncatedTo(ChronoUnit.SECONDS));
-  }
-
-  private KeyUsage used(long key) {
-    return registry.usage(name()).usage().getOrDefault(key, KeyUsage.NONE);
+        "Keyset %s: %s other instances may use it; %s".formatted(name(), found, uses.text(key)));
   }
 
   private String name() {

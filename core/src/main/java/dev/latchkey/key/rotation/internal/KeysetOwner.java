@@ -22,8 +22,10 @@ import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.KeysetStatus.NextStep;
 import dev.latchkey.key.rotation.RotationEvent;
 import dev.latchkey.key.rotation.internal.FollowedKeyset.Frozen;
+import dev.latchkey.key.rotation.internal.data.CompromisedKeys;
 import dev.latchkey.key.rotation.internal.data.Inquiry;
 import dev.latchkey.key.rotation.internal.data.KeysetData;
+import dev.latchkey.key.rotation.internal.data.RecentUses;
 import dev.latchkey.key.rotation.internal.data.StrandedData;
 import dev.latchkey.key.rotation.internal.data.UncountedWrites;
 import dev.latchkey.key.rotation.internal.plan.ClockTrust;
@@ -132,8 +134,14 @@ public final class KeysetOwner implements Rotator {
             definition.template().family(),
             () -> keyset.held().snapshot(),
             documents,
+            () -> rule.olderKeyInUseUntil(keyset.metadata(), keyset.storeTime()),
             clock);
-    data.onRowsRead(() -> registry.indexesComputed(definition.id().name()));
+    RecentUses uses = new RecentUses(definition.id().name(), registry, recentUse, clock);
+    data.onRowsRead(
+        () -> {
+          registry.indexesComputed(definition.id().name());
+          uses.rowsMoved();
+        });
     destroyer = new KeyDestroyer(keyset, writer, erasure, remoteKeys, events, clock);
     oldGenerations = new OldGenerations(keyset, writer, erasure);
     rewrapper = new Rewrapper(keyset, writer, repository, keyEncryptionKeys, events, clock);
@@ -147,7 +155,7 @@ public final class KeysetOwner implements Rotator {
     steps =
         new KeysetSteps(
             definition, keyset, writer, rule, publicHalf, usage, data, remoteKeys, trust, events);
-    requests = new KeyRequests(keyset, steps, data, destroyer, registry, recentUse, events, clock);
+    requests = new KeyRequests(keyset, steps, data, destroyer, uses, events);
   }
 
   @Override
@@ -386,7 +394,7 @@ public final class KeysetOwner implements Rotator {
       rewrapper.rewrappedByOperator();
     }
     besideRequest(publicHalf::follow);
-    if (action == KeyAction.ROTATE) {
+    if (mayPromote) {
       data.countSoon();
     }
     if (action == KeyAction.COMPROMISE) {
@@ -469,7 +477,7 @@ public final class KeysetOwner implements Rotator {
         status,
         keyProblems(keyset.frozen(), newerFormats(), status.next()),
         dataProblems(),
-        data.obstacleToRotating());
+        data.precautionForRotating());
   }
 
   /** Whatever else is wrong, it must not hide that the keyset does not sign. */
@@ -488,11 +496,19 @@ public final class KeysetOwner implements Rotator {
     return problems;
   }
 
+  /** Without data to decrypt or to search, a compromised key that was replaced needs nothing. */
+  private List<Problem> compromisedKeys() {
+    return registry.encrypts(name()) || data.isReencrypted()
+        ? CompromisedKeys.problems(keyset.inUse(), data)
+        : List.of();
+  }
+
   /** A failed decryption is shown until a count says more about its key. */
   private List<Problem> dataProblems() {
     Set<Long> counted = data.neededKeys();
     return Stream.of(
             data.attention().stream(),
+            compromisedKeys().stream(),
             stranded.attention(keyset.metadata()).stream(),
             registry.rejections(name()).entrySet().stream()
                 .filter(

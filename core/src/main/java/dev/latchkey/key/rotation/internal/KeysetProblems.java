@@ -9,7 +9,6 @@ import dev.latchkey.key.KeyUsage;
 import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.KeysetStatus.Freshness;
 import dev.latchkey.key.rotation.KeysetStatus.OpenDestruction;
-import dev.latchkey.key.rotation.internal.plan.Step.Block;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -46,9 +45,11 @@ public final class KeysetProblems {
 
   /** The same for a keyset that may have an obstacle to its rotation, such as a unique index. */
   static List<Problem> of(
-      KeysetStatus keyset, List<Problem> ofKeys, List<Problem> ofData, Optional<Block> obstacle) {
-    String precaution =
-        obstacle.map(it -> "Caution: %s. %s ".formatted(it.reason(), it.fix())).orElse("");
+      KeysetStatus keyset,
+      List<Problem> ofKeys,
+      List<Problem> ofData,
+      Optional<String> beforeRotating) {
+    String precaution = beforeRotating.map(it -> it + " ").orElse("");
     List<Problem> problems = new ArrayList<>(ofKeys);
     Stream.of(
             stale(keyset),

@@ -148,6 +148,42 @@ class KeyActionTests {
   }
 
   @Test
+  void objectsOnlyToUsesSinceARunHasMovedTheRows() throws GeneralSecurityException {
+    Instance orders = rotated("AES256_GCM", false);
+    long old = orders.id(0);
+    Aead aead = orders.registry.primitive("orders", Aead.class);
+    aead.decrypt(orders.protectedByFirst, NONE);
+    orders.rotator.data().rowsRead();
+
+    assertThat(orders.perform(KeyAction.DISABLE, old).orElseThrow()).contains("verified 1 times");
+
+    orders.perform(KeyAction.ENABLE, old);
+    aead.decrypt(orders.protectedByFirst, NONE);
+    assertThatExceptionOfType(RotationRefusedException.class)
+        .isThrownBy(() -> orders.perform(KeyAction.SCHEDULE_DESTROY, old));
+  }
+
+  @Test
+  void schedulesADisabledKeyWithoutForce() throws GeneralSecurityException {
+    Instance orders = rotated("AES256_GCM", false);
+    orders.registry.primitive("orders", Aead.class).decrypt(orders.protectedByFirst, NONE);
+    orders.rotator.perform(KeyAction.DISABLE, orders.id(0), true, "alice");
+
+    orders.perform(KeyAction.SCHEDULE_DESTROY, orders.id(0));
+
+    assertThat(orders.states()).startsWith(KeyState.DESTROY_SCHEDULED);
+  }
+
+  @Test
+  void namesTheRecentUseOfAKeyWithoutAnIdAndDoesNotRefuse() throws GeneralSecurityException {
+    Instance orders = rotated("AES256_GCM_RAW", false);
+    orders.registry.primitive("orders", Aead.class).decrypt(orders.protectedByFirst, NONE);
+
+    assertThat(orders.perform(KeyAction.DISABLE, orders.id(0)).orElseThrow())
+        .contains("verified 1 times", "key " + orders.id(0), "fail until you undo this action");
+  }
+
+  @Test
   void namesTheRiskWhenReferencesToAKeyAreNotCounted() throws GeneralSecurityException {
     Instance orders = rotated("AES256_GCM", false);
     long old = orders.id(0);

@@ -351,7 +351,7 @@ class KeysetDataTests {
   }
 
   private static ReferenceSource column(Rows rows) {
-    return new ReferenceSource(rows, null, true, () -> false, false, false, true);
+    return new ReferenceSource(rows, null, true, () -> false, false, false, true, null);
   }
 
   private void register(String name) {

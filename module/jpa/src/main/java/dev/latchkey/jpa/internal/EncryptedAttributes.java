@@ -58,7 +58,7 @@ public final class EncryptedAttributes implements EncryptedTypes {
     this.ciphers = ciphers;
     this.indexes = indexes;
     this.factories = factories;
-    this.unindexed = new UnindexedRows(factories.unfinished());
+    this.unindexed = new UnindexedRows(factories.rows());
   }
 
   @Override
@@ -124,9 +124,8 @@ public final class EncryptedAttributes implements EncryptedTypes {
   }
 
   /** Notes the columns from which entities are read. */
-  void readFrom(List<MappedColumn> readable, boolean isPerTenant) {
+  void readFrom(List<MappedColumn> readable) {
     names = new ColumnNames(readable);
-    unindexed.watch(readable, isPerTenant);
   }
 
   public ColumnNames names() {

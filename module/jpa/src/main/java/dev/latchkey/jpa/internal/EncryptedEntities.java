@@ -93,8 +93,8 @@ public final class EncryptedEntities implements Integrator {
       List<String> names = encrypted(entity.getPropertyClosure()).map(String::valueOf).toList();
       attributes.bulk().add(entity.getEntityName(), names, watched.writtenBy(entity));
     }
-    attributes.readFrom(mapped.readable(), FactoryDataSource.isPerTenant(factory));
-    IndexChecks indexes = new IndexChecks(mapped.indexed(), attributes.unindexed());
+    attributes.readFrom(mapped.readable());
+    IndexChecks indexes = new IndexChecks(mapped.indexed());
     EncryptedFactory encrypted =
         new EncryptedFactory(factory, mapped.stored(), mapped.readable(), watched.all(), indexes);
     encrypted.checkAbsentKeysets();
@@ -108,7 +108,7 @@ public final class EncryptedEntities implements Integrator {
           @Override
           public void sessionFactoryCreated(SessionFactory created) {
             rows.check(factory);
-            attributes.factories().add(encrypted);
+            attributes.factories().add(encrypted, attributes.unindexed());
           }
         });
   }

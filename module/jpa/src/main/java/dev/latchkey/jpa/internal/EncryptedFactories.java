@@ -1,12 +1,14 @@
 package dev.latchkey.jpa.internal;
 
 import dev.latchkey.fields.check.internal.KnownColumns;
+import dev.latchkey.fields.count.internal.KnownRows;
 import dev.latchkey.fields.internal.WriteChecks;
+import dev.latchkey.jpa.index.internal.UnindexedRows;
 import dev.latchkey.reencryption.Reencryption;
 import dev.latchkey.reencryption.internal.TenantRoutes;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.ToLongBiFunction;
+import javax.sql.DataSource;
 
 /**
  * The session factories that encrypt attributes. Each adds itself, so that whatever encrypts is
@@ -17,32 +19,32 @@ public final class EncryptedFactories {
   private final List<EncryptedFactory> factories = new CopyOnWriteArrayList<>();
   private final Runnable awaitBeans;
   private final KnownColumns columns;
-  private final ToLongBiFunction<String, String> unfinished;
+  private final KnownRows rows;
 
   /**
    * Creates an empty list.
    *
    * @param awaitBeans creates the factories that are lazy, and awaits those in the background
-   * @param unfinished how many rows of a table and column the last complete run had to leave
    */
-  public EncryptedFactories(
-      Runnable awaitBeans, KnownColumns columns, ToLongBiFunction<String, String> unfinished) {
+  public EncryptedFactories(Runnable awaitBeans, KnownColumns columns, KnownRows rows) {
     this.awaitBeans = awaitBeans;
     this.columns = columns;
-    this.unfinished = unfinished;
+    this.rows = rows;
   }
 
-  ToLongBiFunction<String, String> unfinished() {
-    return unfinished;
+  KnownRows rows() {
+    return rows;
   }
 
   WriteChecks checks() {
     return columns.checks();
   }
 
-  void add(EncryptedFactory factory) {
+  void add(EncryptedFactory factory, UnindexedRows searches) {
+    DataSource database = FactoryDataSource.of(factory.factory());
+    searches.watch(factory.stored(), database, FactoryDataSource.isPerTenant(factory.factory()));
     factories.add(factory);
-    columns.add(factory.stored(), FactoryDataSource.of(factory.factory()));
+    columns.add(factory.stored(), database);
   }
 
   /** What re-encrypts the columns of all factories. */

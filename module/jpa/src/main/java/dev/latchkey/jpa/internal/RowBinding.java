@@ -257,7 +257,10 @@ final class RowBinding implements PreInsertEventListener, PreUpdateEventListener
       @Nullable Object id,
       @Nullable Object[] state) {
     return UnreadableRow.read(
-        read.stored(), id, () -> openAsStored(bound, read, persister, id, state));
+        bound.attribute.declared().cipher(),
+        read.stored(),
+        id,
+        () -> openAsStored(bound, read, persister, id, state));
   }
 
   private static Object openAsStored(

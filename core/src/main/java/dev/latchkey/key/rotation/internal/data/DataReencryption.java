@@ -5,7 +5,9 @@ import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.rotation.KeysetStatus;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -72,6 +74,14 @@ public interface DataReencryption {
      * @throws dev.latchkey.StoreUnavailableException if the store does not answer
      */
     void readData();
+
+    /**
+     * Until when another instance may compute an index with an older key. Empty if that time is
+     * over, or if nothing relies on equal outputs of the keyset.
+     */
+    default Optional<Instant> olderOutputsUntil() {
+      return Optional.empty();
+    }
 
     /** Called when an instance has completed a re-encryption, so that keys are counted again. */
     void reencrypted();

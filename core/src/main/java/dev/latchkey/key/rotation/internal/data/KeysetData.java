@@ -23,6 +23,7 @@ import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.internal.data.References.Found;
 import dev.latchkey.key.rotation.internal.plan.Step.Block;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +54,7 @@ public final class KeysetData implements DataReencryption.Keyset {
   private final RegisteredData registered;
   private final Uniqueness uniqueness;
   private final Inquiries inquiries;
+  private final Supplier<Optional<Instant>> olderKeyInUseUntil;
   private volatile @Nullable DataReencryption reencryption;
   private volatile Runnable counter = () -> {};
 
@@ -62,13 +64,16 @@ public final class KeysetData implements DataReencryption.Keyset {
    * Creates it without any data.
    *
    * @param held the keys in use
+   * @param olderKeyInUseUntil until when an instance may not have noticed the last promotion
    */
   public KeysetData(
       KeysetId keyset,
       PrimitiveFamily family,
       Supplier<KeysetSnapshot> held,
       OwnedDocuments documents,
+      Supplier<Optional<Instant>> olderKeyInUseUntil,
       Clock clock) {
+    this.olderKeyInUseUntil = olderKeyInUseUntil;
     this.keyset = keyset;
     this.held = held;
     this.keyEncryptionKeys = documents.keyEncryptionKeys();
@@ -112,6 +117,16 @@ public final class KeysetData implements DataReencryption.Keyset {
     return uniqueness.obstacle();
   }
 
+  /** What an operator has to do around a forced rotation, in whole sentences. */
+  public Optional<String> precautionForRotating() {
+    return uniqueness.precaution();
+  }
+
+  @Override
+  public Optional<Instant> olderOutputsUntil() {
+    return uniqueness.matters() ? olderKeyInUseUntil.get() : Optional.empty();
+  }
+
   /** Whether anything counts all references to the keyset, so that a count of 0 is evidence. */
   public boolean isCounted() {
     return references.areCounted();
@@ -129,7 +144,7 @@ public final class KeysetData implements DataReencryption.Keyset {
 
   /** The last count of each key that this instance has counted, by key ID. */
   public Map<Long, KeysetStatus.References> lastCounts() {
-    return references.counts();
+    return references.counts(keysWithData());
   }
 
   /** Sets what {@link #countSoon()} does: it calls {@link #count()} on another thread. */
@@ -155,9 +170,14 @@ public final class KeysetData implements DataReencryption.Keyset {
   }
 
   private void count(Predicate<ReferenceSource> isCounted) {
-    metadata().keys().stream()
+    references.countForDisplay(keysWithData(), isCounted);
+  }
+
+  private List<Long> keysWithData() {
+    return metadata().keys().stream()
         .filter(key -> key.state() != KeyState.PENDING && key.state() != KeyState.DESTROYED)
-        .forEach(key -> references.countForDisplay(key.id(), isCounted));
+        .map(KeyMetadata::id)
+        .toList();
   }
 
   /** Keeps keys in use from now on as long as the source counts references to them. */

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param acceptsPlaintext whether values that are not encrypted are read from it
  * @param writesPlaintext whether new values are stored in it without encryption
  * @param isColumn whether a database counts it, so that a count for the status alone is affordable
+ * @param onePass counts all keys at once; null if each key needs a count of its own
  */
 public record ReferenceSource(
     KeyReferences counter,
@@ -22,7 +23,8 @@ public record ReferenceSource(
     @Nullable BooleanSupplier unique,
     boolean acceptsPlaintext,
     boolean writesPlaintext,
-    boolean isColumn) {
+    boolean isColumn,
+    @Nullable OnePassCount onePass) {
 
   /** Data that is not a column, and holds no plaintext. */
   public ReferenceSource(
@@ -30,11 +32,16 @@ public record ReferenceSource(
       @Nullable String bean,
       boolean listed,
       @Nullable BooleanSupplier unique) {
-    this(counter, bean, listed, unique, false, false, false);
+    this(counter, bean, listed, unique, false, false, false, null);
   }
 
   /** The same after every restart. The bean tells lambdas apart, which all say "references". */
   public String name() {
+    return name(counter, bean);
+  }
+
+  /** The name of a source with this counter and bean. */
+  public static String name(KeyReferences counter, @Nullable String bean) {
     return bean == null ? counter.what() : "%s (bean %s)".formatted(counter.what(), bean);
   }
 }

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -104,7 +105,7 @@ final class References {
     some.ifPresentOrElse(it -> found.put(key, it), () -> found.remove(key));
     if (some.isPresent() || !counted.isEmpty()) {
       boolean isComplete = !remaining.hasNext() && some.filter(Found::failed).isEmpty();
-      counts.put(key, count(counted, isComplete));
+      counts.put(key, count(counted, isComplete, clock.instant()));
     }
     return some;
   }
@@ -150,28 +151,51 @@ final class References {
   }
 
   /** Counts some sources for the status alone: no step waits for it, or learns anything from it. */
-  void countForDisplay(long key, Predicate<ReferenceSource> isCounted) {
-    Map<String, Long> counted = new HashMap<>();
-    Collection<ReferenceSource> all = listed.values();
-    List<ReferenceSource> columns = all.stream().filter(isCounted).toList();
-    if (columns.isEmpty()) {
-      return;
+  void countForDisplay(List<Long> keys, Predicate<ReferenceSource> isCounted) {
+    List<ReferenceSource> columns = listed.values().stream().filter(isCounted).toList();
+    if (!columns.isEmpty()) {
+      Map<ReferenceSource, OnePassCount.Totals> passes = passes(columns, OnePassCount::countNow);
+      keys.forEach(key -> counts.put(key, shown(key, columns, passes, clock.instant())));
     }
-    boolean isComplete = columns.size() == all.size();
+  }
+
+  private static Map<ReferenceSource, OnePassCount.Totals> passes(
+      Collection<ReferenceSource> sources,
+      Function<OnePassCount, Optional<OnePassCount.Totals>> pass) {
+    Map<ReferenceSource, OnePassCount.Totals> totals = new HashMap<>();
+    for (ReferenceSource each : sources) {
+      Optional.ofNullable(each.onePass()).flatMap(pass).ifPresent(it -> totals.put(each, it));
+    }
+    return totals;
+  }
+
+  /** The references to a key in some sources. Counts only those without the result of a pass. */
+  private KeysetStatus.References shown(
+      long key,
+      Collection<ReferenceSource> columns,
+      Map<ReferenceSource, OnePassCount.Totals> passes,
+      Instant at) {
+    Map<String, Long> counted = new HashMap<>();
+    boolean isComplete = columns.size() == listed.size();
     for (ReferenceSource source : columns) {
+      OnePassCount.Totals totals = passes.get(source);
       try {
-        counted.merge(source.name(), source.counter().count(keyset, key), Long::sum);
+        counted.merge(
+            source.name(),
+            totals != null ? totals.of(key) : source.counter().count(keyset, key),
+            Long::sum);
       } catch (RuntimeException ex) {
         logger.debug("Keyset {}: {}", keyset.name(), failure(source.name(), ex).reason());
         isComplete = false;
       }
     }
-    counts.put(key, count(counted, isComplete));
+    return count(counted, isComplete, at);
   }
 
-  private KeysetStatus.References count(Map<String, Long> counted, boolean isComplete) {
+  private static KeysetStatus.References count(
+      Map<String, Long> counted, boolean isComplete, Instant at) {
     long sum = counted.values().stream().mapToLong(Long::longValue).sum();
-    return new KeysetStatus.References(sum, clock.instant(), isComplete, counted);
+    return new KeysetStatus.References(sum, at, isComplete, counted);
   }
 
   /** Only our own messages are known to contain no value. */
@@ -194,9 +218,23 @@ final class References {
     return Optional.ofNullable(found.get(key)).filter(it -> it.validity().holdsAt(clock.instant()));
   }
 
-  /** The last count of each key that was counted. */
-  Map<Long, KeysetStatus.References> counts() {
-    return Map.copyOf(counts);
+  /** The last count of each key, on request or in the background. Sends no query. */
+  Map<Long, KeysetStatus.References> counts(List<Long> keys) {
+    Map<Long, KeysetStatus.References> last = new HashMap<>(counts);
+    Map<ReferenceSource, OnePassCount.Totals> passes = passes(listed.values(), OnePassCount::last);
+    if (!passes.isEmpty()) {
+      Instant at = Collections.min(passes.values().stream().map(OnePassCount.Totals::at).toList());
+      for (long key : keys) {
+        last.merge(
+            key,
+            shown(key, passes.keySet(), passes, at),
+            (before, next) ->
+                at.isAfter(before.countedAt()) && (next.complete() || next.count() > 0)
+                    ? next
+                    : before);
+      }
+    }
+    return last;
   }
 
   /** The keys that recently had references, or could not be counted. */

@@ -23,12 +23,19 @@ final class Uniqueness {
 
   private static final ProblemKind UNIQUENESS_UNKNOWN = ProblemKind.warning("uniqueness-unknown");
 
+  private static final String RESUME =
+      "resume them only when \"reencrypt\" is complete with the new key and no row has failed."
+          + " The run waits until all instances have followed, and checks the rows again";
+
   private static final String FORCE =
-      "To rotate anyway, pause writes to the indexed columns, rotate with \"force\": true,"
-          + " and resume them when \"reencrypt\" is complete.";
+      "To rotate anyway, pause writes to the indexed columns, rotate with \"force\": true, and "
+          + RESUME
+          + ".";
 
   private static final String RISK =
-      "until \"reencrypt\" is complete, a unique index accepts duplicates of the values in older rows";
+      "until \"reencrypt\" is complete, a unique index accepts duplicates of the values in older"
+          + " rows. Keep writes paused, and "
+          + RESUME;
 
   private final PrimitiveFamily family;
   private final References references;
@@ -100,6 +107,15 @@ final class Uniqueness {
         .or(this::elsewhere)
         .or(this::unlisted)
         .map(block -> new Block(block.reason(), (block.fix() + " " + FORCE).strip(), null, RISK));
+  }
+
+  /** What a forced rotation needs. A constraint may be newer than the last query. */
+  Optional<String> precaution() {
+    String pause = "pause writes to the indexed columns first, and " + RESUME + ".";
+    if (obstacle().isPresent()) {
+      return Optional.of("A unique index accepts duplicates after a rotation, so " + pause);
+    }
+    return hasColumns() ? Optional.of("If an index is unique, " + pause) : Optional.empty();
   }
 
   /**

@@ -3,6 +3,7 @@ package dev.latchkey.key.rotation.internal.plan;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetId;
+import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.internal.PolledKeysetStore;
 import dev.latchkey.key.rotation.internal.plan.Step.Block;
@@ -96,6 +97,17 @@ public record PromotionRule(
     }
     return Optional.ofNullable(key.times().getOrDefault(KeyState.RETIRED, active.since()))
         .filter(replaced -> storeNow.isBefore(replaced.plus(emergencyPropagation)));
+  }
+
+  /** Until when an instance may not have noticed the last promotion; empty if that time is over. */
+  public Optional<Instant> olderKeyInUseUntil(KeysetMetadata keys, Instant storeNow) {
+    boolean hasRotated =
+        keys.keys().stream()
+            .anyMatch(key -> key.state() != KeyState.ACTIVE && key.state() != KeyState.PENDING);
+    return Optional.ofNullable(keys.active().since())
+        .filter(since -> maxStaleness != null && hasRotated)
+        .map(since -> since.plus(emergencyPropagation))
+        .filter(storeNow::isBefore);
   }
 
   /** When every instance that serves requests has followed what was written at a time. */

@@ -3,12 +3,14 @@ package dev.latchkey.fields.table.internal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.latchkey.fields.value.internal.StoredForm;
+import dev.latchkey.fields.value.internal.ValueCipher;
+import dev.latchkey.internal.Printable;
 import dev.latchkey.key.internal.KeyIds;
-import java.util.HexFormat;
+import dev.latchkey.reencryption.internal.sql.RowIdText;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Adds to the error for a value that cannot be read how to find its row. */
+/** Reports a value that cannot be read as a problem, and adds to the error how to find its row. */
 public final class UnreadableRow {
 
   /** The bytes of a key prefix and of a part of the random nonce, which reveal no plaintext. */
@@ -21,15 +23,17 @@ public final class UnreadableRow {
    *
    * @param id the ID of its row; if null, the error shows how its ciphertext begins
    */
-  public static <T> T read(Object stored, @Nullable Object id, Supplier<T> reader) {
+  public static <T> T read(
+      ValueCipher<?> column, Object stored, @Nullable Object id, Supplier<T> reader) {
     try {
       return reader.get();
     } catch (IllegalStateException | IllegalArgumentException ex) {
-      String row = id == null ? byCiphertext(stored) : "has the ID " + text(id);
+      String row = id == null ? byCiphertext(stored) : "has the ID " + RowIdText.of(id);
+      String message = ex.getMessage() + (row == null ? "" : ". Its row " + row);
+      report(column, stored, message);
       if (row == null) {
         throw ex;
       }
-      String message = "%s. Its row %s".formatted(ex.getMessage(), row);
       throw ex instanceof IllegalStateException
           ? new IllegalStateException(message, ex.getCause())
           : new IllegalArgumentException(message, ex.getCause());
@@ -42,11 +46,16 @@ public final class UnreadableRow {
     return stored instanceof String text
             && text.length() > length
             && StoredForm.TEXT.keyId(text.getBytes(UTF_8)) != KeyIds.NONE
-        ? "is the one whose column begins with '%s'".formatted(text.substring(0, length))
+        ? "is the one whose column begins with '%s'"
+            .formatted(Printable.name(text.substring(0, length)))
         : null;
   }
 
-  private static String text(Object id) {
-    return id instanceof byte[] bytes ? "0x" + HexFormat.of().formatHex(bytes) : id.toString();
+  private static void report(ValueCipher<?> column, Object stored, String message) {
+    if (stored instanceof byte[] bytes) {
+      column.reportFailedRead(bytes, StoredForm.of(bytes, StoredForm.TEXT), message);
+    } else {
+      column.reportFailedRead(stored.toString().getBytes(UTF_8), StoredForm.TEXT, message);
+    }
   }
 }

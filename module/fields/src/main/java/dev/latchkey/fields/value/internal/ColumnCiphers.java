@@ -6,15 +6,20 @@ import dev.latchkey.fields.internal.FieldCodec;
 import dev.latchkey.fields.internal.InexactValues;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import java.lang.reflect.Type;
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 
 /** Creates the ciphers of an application's columns. */
 public record ColumnCiphers(
-    KeysetRegistry keysets, PlaintextPolicy plaintext, ColumnUses uses, InexactValues inexact) {
+    KeysetRegistry keysets,
+    PlaintextPolicy plaintext,
+    ColumnUses uses,
+    InexactValues inexact,
+    FailedReads failedReads) {
 
   public ColumnCiphers(KeysetRegistry keysets, PlaintextPolicy plaintext, ColumnUses uses) {
-    this(keysets, plaintext, uses, new InexactValues());
+    this(keysets, plaintext, uses, new InexactValues(), new FailedReads(Clock.systemUTC()));
   }
 
   /**
@@ -31,7 +36,7 @@ public record ColumnCiphers(
    * @throws dev.latchkey.LatchkeyException if the keyset cannot encrypt columns
    */
   public ColumnKeys keys(String keyset) {
-    return new ColumnKeys(keysets, keyset);
+    return new ColumnKeys(keysets, keyset, failedReads);
   }
 
   /**

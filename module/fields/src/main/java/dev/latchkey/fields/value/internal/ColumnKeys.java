@@ -23,6 +23,8 @@ public final class ColumnKeys {
   private final Aead aead;
   private final Aead uncounted;
   private final Reencryptor ids;
+
+  private final FailedReads failedReads;
   private final Map<Long, Integer> overheads = new ConcurrentHashMap<>();
 
   /**
@@ -31,7 +33,8 @@ public final class ColumnKeys {
    * @throws dev.latchkey.LatchkeyException if there is no such keyset, if it has no {@code Aead},
    *     or if its ciphertexts carry no key ID
    */
-  ColumnKeys(KeysetRegistry keysets, String keyset) {
+  ColumnKeys(KeysetRegistry keysets, String keyset, FailedReads failedReads) {
+    this.failedReads = failedReads;
     this.keysets = keysets;
     this.aead = keysets.primitive(keyset, Aead.class);
     this.ids = keysets.reencryptor(keyset);
@@ -50,6 +53,10 @@ public final class ColumnKeys {
   /** All keysets of the application. */
   public KeysetRegistry registry() {
     return keysets;
+  }
+
+  FailedReads failedReads() {
+    return failedReads;
   }
 
   Reencryptor ids() {

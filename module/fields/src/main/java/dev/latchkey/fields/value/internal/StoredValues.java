@@ -86,6 +86,16 @@ public record StoredValues(
     return column.in(contexts);
   }
 
+  /** The cipher of the column, apart from any row. */
+  public ValueCipher<?> cipher() {
+    return inRow.apply(new byte[0]);
+  }
+
+  /** Whether it counts the keyset with which values are written, and not a former one. */
+  public boolean isOfWrittenKeyset() {
+    return cipher().contexts().get(0).keys().keyset().equals(keyset());
+  }
+
   /** Re-encrypts a column with them. */
   public <I> Reencryption<I> in(JdbcColumn<I> column) {
     return Reencryption.of(
@@ -99,15 +109,14 @@ public record StoredValues(
 
   @Override
   public boolean writesPlaintext() {
-    return inRow.apply(new byte[0]).writesPlaintext();
+    return cipher().writesPlaintext();
   }
 
   @Override
   public StoredValues decrypting() {
     if (!writesPlaintext()) {
       throw new LatchkeyException(
-          "%s cannot be decrypted: it is not written as plaintext"
-              .formatted(inRow.apply(new byte[0])),
+          "%s cannot be decrypted: it is not written as plaintext".formatted(cipher()),
           "Deploy the column with Plaintext.WRITE on all instances first.");
     }
     return new StoredValues(keys, form, inRow, beforeReplacing, true);
@@ -115,7 +124,7 @@ public record StoredValues(
 
   @Override
   public boolean acceptsPlaintext() {
-    return inRow.apply(new byte[0]).acceptsPlaintext();
+    return cipher().acceptsPlaintext();
   }
 
   @Override

@@ -205,6 +205,21 @@ public record ValueCipher<T>(
     return form.isCiphertext(stored) && !namesKey(form.prefix(stored));
   }
 
+  /** Lets the list of problems show that the application could not read a value. */
+  public void reportFailedRead(byte[] stored, StoredForm form, String message) {
+    if (isUse) {
+      ColumnKeys keys = contexts.get(0).keys();
+      keys.failedReads().add(keys.keyset(), name, whyUnreadable(stored, form), message);
+    }
+  }
+
+  private FailedReads.Cause whyUnreadable(byte[] stored, StoredForm form) {
+    if (isPlaintext(stored, form)) {
+      return acceptsPlaintext() ? FailedReads.Cause.CONTENT : FailedReads.Cause.PLAINTEXT;
+    }
+    return hasEnabledKey(stored, form) ? FailedReads.Cause.CONTENT : FailedReads.Cause.KEY;
+  }
+
   /** Whether a ciphertext decrypts, whatever its plaintext is. */
   public boolean opens(byte[] stored, StoredForm form) {
     try {

@@ -83,7 +83,7 @@ public abstract class ColumnConverter<T, S> implements AttributeConverter<T, S> 
 
     @Override
     T decrypt(ValueCipher<T> column, String stored) {
-      return UnreadableRow.read(stored, null, () -> column.fromText(stored));
+      return UnreadableRow.read(column, stored, null, () -> column.fromText(stored));
     }
   }
 
@@ -96,7 +96,7 @@ public abstract class ColumnConverter<T, S> implements AttributeConverter<T, S> 
 
     @Override
     T decrypt(ValueCipher<T> column, byte[] stored) {
-      return column.read(stored, StoredForm.BYTES);
+      return UnreadableRow.read(column, stored, null, () -> column.read(stored, StoredForm.BYTES));
     }
   }
 }

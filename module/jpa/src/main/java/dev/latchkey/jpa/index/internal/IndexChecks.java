@@ -52,11 +52,9 @@ public final class IndexChecks {
   }
 
   private final List<Indexed> columns;
-  private final UnindexedRows unindexed;
 
-  public IndexChecks(List<Indexed> columns, UnindexedRows unindexed) {
+  public IndexChecks(List<Indexed> columns) {
     this.columns = columns;
-    this.unindexed = unindexed;
   }
 
   /** The error with the statements that add the columns of indexes; null if none is missing. */
@@ -91,16 +89,9 @@ public final class IndexChecks {
 
   /** Warns of what makes searches and constraints differ from those of the plain column. */
   public void warn(DataSource database) {
-    each(database, this::warnOfRows);
+
     each(database, IndexChecks::warnOfCollation);
     each(database, IndexChecks::warnOfDuplicates);
-  }
-
-  private void warnOfRows(Indexed indexed, Connection connection) throws SQLException {
-    LatchkeyException refusal = unindexed.check(indexed.column.declared(), connection);
-    if (refusal != null) {
-      logger.warn("{}. {}", refusal.getMessage(), refusal.action());
-    }
   }
 
   private static void warnOfCollation(Indexed indexed, Connection connection) throws SQLException {

@@ -1,6 +1,7 @@
 package dev.latchkey.reencryption.internal.sql;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.Printable;
 import dev.latchkey.reencryption.internal.Route;
 import dev.latchkey.reencryption.internal.catalog.BlindSpot;
 import dev.latchkey.reencryption.internal.catalog.CatalogEntry;
@@ -22,11 +23,14 @@ public record Column<I>(JdbcColumnSql<I> sql, CiphertextEncoding encoding, Route
   public String what() {
     String tenant = route.tenant();
     return "rows of %s.%s%s"
-        .formatted(sql.table(), sql.column(), tenant == null ? "" : " of tenant " + tenant);
+        .formatted(
+            sql.table(),
+            sql.column(),
+            tenant == null ? "" : " of tenant " + Printable.name(tenant));
   }
 
   /** The same column, as another route shows it. */
-  Column<I> on(Route other) {
+  public Column<I> on(Route other) {
     return new Column<>(sql, encoding, other);
   }
 

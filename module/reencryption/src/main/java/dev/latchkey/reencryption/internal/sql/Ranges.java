@@ -10,14 +10,15 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts a table with one statement, or range by range of its IDs if the database cancels that
- * statement. The ranges shrink until the database allows them.
+ * Goes once through a table, with one statement or range by range of its IDs. If the database
+ * cancels a statement, the ranges shrink until it allows them.
  */
-final class Ranges<I> {
+public final class Ranges<I> {
 
   private static final int MOST_ROWS = 100_000;
 
@@ -34,41 +35,84 @@ final class Ranges<I> {
    */
   private record Range<I>(Filter rows, @Nullable I end) {}
 
+  private enum Stage {
+    WHOLE_TABLE,
+    ROWS_WITHOUT_ID,
+    RANGES,
+    ENDED
+  }
+
+  private Stage stage;
+
+  private int size;
+
+  private @Nullable I done;
+
+  /** Tries the whole table first. */
   Ranges(Column<I> column) {
+    this(column, Stage.WHOLE_TABLE, MOST_ROWS);
+  }
+
+  private Ranges(Column<I> column, Stage first, int size) {
     this.column = column;
     this.id = column.sql().id();
+    this.stage = first;
+    this.size = size;
+  }
+
+  /**
+   * Ranges from the beginning, unless the table has no key, so that each range would read it all.
+   */
+  public static <I> Ranges<I> ofAtMost(int rows, Column<I> column) {
+    return new Ranges<>(
+        column,
+        column.sql().id().names().contains(column.sql().source())
+            ? Stage.WHOLE_TABLE
+            : Stage.ROWS_WITHOUT_ID,
+        rows);
   }
 
   /** Adds up a count for filters that together select each row once. */
   long sum(ToLongFunction<Filter> count) {
-    try {
-      return count.applyAsLong(Filter.ALL);
-    } catch (LatchkeyException ex) {
-      if (!RowErrors.isTimeout(ex)) {
-        throw ex;
+    long sum = 0;
+    while (!hasEnded()) {
+      sum += next(count::applyAsLong).orElse(0L);
+    }
+    return sum;
+  }
+
+  public boolean hasEnded() {
+    return stage == Stage.ENDED;
+  }
+
+  /** Counts the next rows. Empty if the database has canceled that: the next call takes fewer. */
+  public <T> Optional<T> next(Function<Filter, T> count) {
+    if (stage == Stage.ROWS_WITHOUT_ID) {
+      stage = Stage.RANGES;
+      if (column.counted(column::mayLackId)) {
+        return Optional.of(count.apply(Filter.of(id.missing())));
       }
     }
-    long sum = column.counted(column::mayLackId) ? count.applyAsLong(Filter.of(id.missing())) : 0;
-    int size = MOST_ROWS;
-    I done = null;
-    while (true) {
-      try {
-        Range<I> range = next(done, size);
-        sum += count.applyAsLong(range.rows);
-        if (range.end == null) {
-          return sum;
-        }
-        done = range.end;
-      } catch (LatchkeyException ex) {
+    try {
+      Range<I> range = stage == Stage.WHOLE_TABLE ? new Range<>(Filter.ALL, null) : nextRange();
+      T counted = count.apply(range.rows);
+      done = range.end;
+      stage = done == null ? Stage.ENDED : Stage.RANGES;
+      return Optional.of(counted);
+    } catch (LatchkeyException ex) {
+      if (stage == Stage.WHOLE_TABLE) {
+        stage = Stage.ROWS_WITHOUT_ID;
+      } else {
         size /= 4;
-        if (!RowErrors.isTimeout(ex) || size < FEWEST_ROWS) {
-          throw ex;
-        }
       }
+      if (!RowErrors.isTimeout(ex) || size < FEWEST_ROWS) {
+        throw ex;
+      }
+      return Optional.empty();
     }
   }
 
-  private Range<I> next(@Nullable I done, int size) {
+  private Range<I> nextRange() {
     return column.counted(
         connection -> {
           Dialect dialect = Dialects.of(connection);

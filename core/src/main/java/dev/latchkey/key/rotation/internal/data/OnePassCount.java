@@ -1,0 +1,27 @@
+package dev.latchkey.key.rotation.internal.data;
+
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+
+/** Counts the references to all keys of a keyset in one pass, for the status. No key ends by it. */
+public interface OnePassCount {
+
+  /**
+   * The references by key ID, without the keys that have none.
+   *
+   * @param at when the pass began
+   */
+  record Totals(Map<Long, Long> byKey, Instant at) {
+
+    long of(long key) {
+      return byKey.getOrDefault(key, 0L);
+    }
+  }
+
+  /** Counts on this thread. Empty if only a count for each key finds all references. */
+  Optional<Totals> countNow();
+
+  /** The last such result, unless a run or a rotation has outdated it. Sends no query. */
+  Optional<Totals> last();
+}

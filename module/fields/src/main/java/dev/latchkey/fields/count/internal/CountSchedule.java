@@ -1,0 +1,157 @@
+package dev.latchkey.fields.count.internal;
+
+import dev.latchkey.follow.internal.Followed;
+import dev.latchkey.follow.internal.Step;
+import dev.latchkey.internal.Backoff;
+import dev.latchkey.internal.Durations;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts one column after another in the background, on one connection at a time. Its pauses grow
+ * with the time that the database needs, so that a large table takes longer instead of costing
+ * more.
+ */
+final class CountSchedule implements Followed {
+
+  /** How often it looks, without a query, whether a count is due. */
+  private static final Duration TICK = Duration.ofSeconds(1);
+
+  /** How long it may work without a pause, which is enough for small tables. */
+  private static final Duration BURST = Duration.ofSeconds(1);
+
+  /** Beyond that, a pass uses its connection for one twentieth of the time. */
+  private static final int PAUSE_PER_WORK = 19;
+
+  /** Over time, regular passes use it for a thousandth. */
+  private static final int REST_PER_WORK = 1_000;
+
+  /** While something is wrong, they use it for a hundredth. */
+  private static final int REST_PER_WORK_WITH_FINDINGS = 100;
+
+  /** The last pass of a column. */
+  private record Done(Instant at, Duration work) {}
+
+  /** The pass in progress. */
+  private record Running(ColumnCount column, Pass pass, Duration work) {}
+
+  private final List<ColumnCount> columns;
+
+  private final Predicate<ColumnCount> isSuspect;
+
+  private final Duration interval;
+
+  private final Duration soonest;
+
+  private final Clock clock;
+
+  private final Map<ColumnCount, Done> done = new HashMap<>();
+
+  private final CompletableFuture<@Nullable Void> firstPause = new CompletableFuture<>();
+
+  private @Nullable Running running;
+
+  private Duration busy = Duration.ZERO;
+
+  /**
+   * Creates a schedule in which every column is due.
+   *
+   * @param columns may grow
+   * @param isSuspect whether a column should be counted again soon
+   * @param soonest the least time between two passes of such a column
+   */
+  CountSchedule(
+      List<ColumnCount> columns,
+      Predicate<ColumnCount> isSuspect,
+      Duration interval,
+      Duration soonest,
+      Clock clock) {
+    this.columns = columns;
+    this.isSuspect = isSuspect;
+    this.interval = interval;
+    this.soonest = soonest;
+    this.clock = clock;
+  }
+
+  static Duration pauseAfter(Duration work) {
+    return work.multipliedBy(PAUSE_PER_WORK);
+  }
+
+  /** Done when all columns are counted, or when the rest needs pauses. */
+  CompletableFuture<@Nullable Void> firstPause() {
+    return firstPause;
+  }
+
+  @Override
+  public String description() {
+    return "Count of encrypted columns";
+  }
+
+  @Override
+  public Step step() {
+    Running now = running != null ? running : beginNext();
+    if (now == null) {
+      busy = Duration.ZERO;
+      return pause(TICK);
+    }
+    Instant start = clock.instant();
+    boolean hasEnded = now.column.advance(now.pass);
+    Instant end = clock.instant();
+    Duration work = end.isAfter(start) ? Duration.between(start, end) : Duration.ZERO;
+    // the wait for a database that is down is not work
+    Duration spent =
+        now.pass.result().tally().equals(Tally.EMPTY) && now.pass.result().failure() != null
+            ? Duration.ZERO
+            : now.work.plus(work);
+    running = hasEnded ? null : new Running(now.column, now.pass, spent);
+    if (hasEnded) {
+      done.put(now.column, new Done(end, spent));
+    }
+    busy = busy.plus(work);
+    return busy.compareTo(BURST) < 0 ? new Step(Duration.ZERO, true) : pause(pauseAfter(work));
+  }
+
+  private Step pause(Duration time) {
+    firstPause.complete(null);
+    return new Step(time, false);
+  }
+
+  private @Nullable Running beginNext() {
+    Duration work = done.values().stream().map(Done::work).reduce(Duration.ZERO, Duration::plus);
+    return columns.stream()
+        .filter(column -> isDue(column, work))
+        .min(Comparator.comparing(this::lastCounted))
+        .map(column -> new Running(column, column.begin(), Duration.ZERO))
+        .orElse(null);
+  }
+
+  private Instant lastCounted(ColumnCount column) {
+    Done last = done.get(column);
+    return last == null ? Instant.MIN : last.at;
+  }
+
+  /** The rest depends on the work for all columns, so that the bound holds for their sum. */
+  private boolean isDue(ColumnCount column, Duration work) {
+    Done last = done.get(column);
+    if (last == null || column.isOutdated()) {
+      return true;
+    }
+    int failures = column.failures();
+    List<Duration> rests =
+        failures > 0 || isSuspect.test(column)
+            ? List.of(
+                Backoff.doubled(soonest, Math.max(0, failures - 1), interval),
+                work.multipliedBy(REST_PER_WORK_WITH_FINDINGS))
+            : List.of(interval, work.multipliedBy(REST_PER_WORK));
+    return !Durations.isWithin(Collections.max(rests), last.at, clock.instant());
+  }
+}

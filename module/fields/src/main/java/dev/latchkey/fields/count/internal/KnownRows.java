@@ -1,0 +1,235 @@
+package dev.latchkey.fields.count.internal;
+
+import dev.latchkey.fields.value.internal.ColumnCiphers;
+import dev.latchkey.fields.value.internal.FailedReads;
+import dev.latchkey.fields.value.internal.StoredValues;
+import dev.latchkey.fields.value.internal.ValueCipher;
+import dev.latchkey.follow.internal.Followers;
+import dev.latchkey.follow.internal.Following;
+import dev.latchkey.internal.DaemonThreads;
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.ProblemSource;
+import dev.latchkey.key.live.internal.KeysetRegistry;
+import dev.latchkey.key.rotation.internal.column.ColumnSource;
+import dev.latchkey.key.rotation.internal.column.ColumnStatus;
+import dev.latchkey.key.rotation.internal.data.OnePassCount;
+import dev.latchkey.reencryption.internal.count.ColumnCounter;
+import dev.latchkey.reencryption.internal.count.RegisteredColumn;
+import dev.latchkey.reencryption.internal.sql.Column;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.SmartLifecycle;
+
+/**
+ * What this instance knows about the rows of all encrypted fields. The list of problems, the page
+ * and searches ask here, and none of them sends a query.
+ */
+public final class KnownRows implements ColumnCounter, ProblemSource, ColumnSource, SmartLifecycle {
+
+  /** How long startup waits for small tables to be counted, and shutdown for a statement. */
+  private static final Duration LONGEST_WAIT = Duration.ofSeconds(2);
+
+  private final KeysetRegistry registry;
+
+  private final FailedReads reads;
+
+  private final Followers followers;
+
+  private final Clock clock;
+
+  private final List<ColumnCount> columns = new CopyOnWriteArrayList<>();
+
+  private final List<IndexCoverage> indexes = new CopyOnWriteArrayList<>();
+
+  private final Executor probes = DaemonThreads.executor("latchkey-indexes", 1);
+
+  private final @Nullable CountSchedule schedule;
+
+  private @Nullable Following following;
+
+  private volatile boolean running;
+
+  /**
+   * Creates it without columns.
+   *
+   * @param interval the least time between two regular counts; zero to count only on request
+   * @param soonest the same while something is wrong
+   */
+  public KnownRows(
+      ColumnCiphers ciphers,
+      Followers followers,
+      Duration interval,
+      Duration soonest,
+      Clock clock) {
+    this.registry = ciphers.keysets();
+    this.reads = ciphers.failedReads();
+    this.followers = followers;
+    this.clock = clock;
+    this.schedule =
+        interval.isZero()
+            ? null
+            : new CountSchedule(columns, this::isSuspect, interval, soonest, clock);
+  }
+
+  @Override
+  public Optional<OnePassCount> add(RegisteredColumn column) {
+    ColumnCount count;
+    if (column.reencryptor() instanceof StoredValues values && values.isOfWrittenKeyset()) {
+      count = ColumnCount.ofValues(column, values.cipher(), registry, clock);
+    } else if (column.reencryptor() instanceof IndexReencryptor
+        && column.direct().sql().isComputed()) {
+      IndexCoverage coverage = new IndexCoverage(column, registry, probes, clock);
+      indexes.add(coverage);
+      count = ColumnCount.ofIndexes(coverage, clock);
+      if (running) {
+        probe(coverage);
+      }
+    } else {
+      return Optional.empty();
+    }
+    columns.add(count);
+    follow();
+    return Optional.of(count);
+  }
+
+  /** A run opens every value, and lists those that fail. */
+  @Override
+  public void runEnded(Set<String> rewritten) {
+    for (ColumnCount each : columns) {
+      if (rewritten.contains(each.column().what())) {
+        each.rewritten();
+        reads.forget(read -> concerns(read, each));
+      }
+    }
+  }
+
+  /**
+   * Whether ciphertexts of a column are known to lack their index, and are more than strays.
+   *
+   * @param tenant whose own tables are searched; null if that is unknown
+   */
+  public boolean blocksSearches(
+      DataSource database, String table, String column, @Nullable String tenant) {
+    for (IndexCoverage each : indexes) {
+      if (each.index().belongsTo(database, table, column) && each.blocksSearches(tenant)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  @Override
+  public List<Problem> problems() {
+    return Stream.of(
+            columns.stream().flatMap(RowProblems::of),
+            indexes.stream().flatMap(RowProblems::of),
+            unexplainedReads().map(RowProblems::of))
+        .flatMap(each -> each)
+        .distinct()
+        .toList();
+  }
+
+  private Stream<FailedReads.Failure> unexplainedReads() {
+    return reads.recent().stream()
+        .filter(
+            read ->
+                columns.stream()
+                    .noneMatch(each -> concerns(read, each) && supersedes(each.known(), read)));
+  }
+
+  /** A count says more than a failed read if it has found such rows, or has looked since. */
+  private static boolean supersedes(Pass.@Nullable Result count, FailedReads.Failure read) {
+    if (count == null || read.cause() == FailedReads.Cause.CONTENT) {
+      return false;
+    }
+    Tally tally = count.tally();
+    return (read.cause() == FailedReads.Cause.KEY ? tally.unusable() : tally.plaintext()).exist()
+        || (count.isComplete() && count.beganAt().isAfter(read.at()));
+  }
+
+  private static boolean concerns(FailedReads.Failure read, ColumnCount column) {
+    ValueCipher<?> cipher = column.cipher();
+    return cipher != null && cipher.name().equalsIgnoreCase(read.column());
+  }
+
+  private boolean isSuspect(ColumnCount column) {
+    return column.hasFindings()
+        || unexplainedReads()
+            .anyMatch(read -> read.cause() != FailedReads.Cause.CONTENT && concerns(read, column));
+  }
+
+  @Override
+  public List<ColumnStatus> columns(String keyset) {
+    List<ColumnStatus> status = new ArrayList<>();
+    for (ColumnCount each : columns) {
+      ValueCipher<?> cipher = each.cipher();
+      if (cipher != null && each.column().keyset().equals(keyset)) {
+        status.add(RolloutSteps.of(each, cipher, indexOf(each.column().direct())));
+      }
+    }
+    return status;
+  }
+
+  private @Nullable ColumnCount indexOf(Column<?> values) {
+    return columns.stream()
+        .filter(each -> each.cipher() == null)
+        .filter(
+            each ->
+                each.column()
+                    .belongsTo(
+                        values.route().dataSource(), values.sql().table(), values.sql().column()))
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Only waits for other threads, so no database can fail startup or hold it up for long. */
+  @Override
+  public void start() {
+    running = true;
+    indexes.forEach(KnownRows::probe);
+    follow();
+    if (schedule != null && !columns.isEmpty()) {
+      Following.await(LONGEST_WAIT, Stream.of(schedule.firstPause()));
+    }
+  }
+
+  private static void probe(IndexCoverage index) {
+    Following.await(IndexCoverage.PROBE_TIMEOUT, Stream.of(index.probeAll()));
+  }
+
+  private synchronized void follow() {
+    if (running && following == null && schedule != null && !columns.isEmpty()) {
+      following = followers.follow(schedule);
+      following.start(Duration.ZERO);
+    }
+  }
+
+  @Override
+  public synchronized void stop() {
+    running = false;
+    if (following != null) {
+      Following.await(LONGEST_WAIT, Stream.of(following.stop(() -> {})));
+      following = null;
+    }
+  }
+
+  @Override
+  public boolean isRunning() {
+    return running;
+  }
+
+  /** After the keysets exist, and before web servers and listeners search. */
+  @Override
+  public int getPhase() {
+    return -1;
+  }
+}

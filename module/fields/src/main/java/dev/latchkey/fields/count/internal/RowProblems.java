@@ -1,0 +1,171 @@
+package dev.latchkey.fields.count.internal;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.fields.value.internal.FailedReads;
+import dev.latchkey.fields.value.internal.PlaintextPolicy;
+import dev.latchkey.fields.value.internal.ValueCipher;
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.ProblemKind;
+import dev.latchkey.internal.problem.Subject;
+import dev.latchkey.reencryption.internal.count.RegisteredColumn;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Turns what is known about rows into problems, each with the way to mend it. */
+final class RowProblems {
+
+  static final String REENCRYPT = "{\"action\": \"reencrypt\"}";
+
+  private static final ProblemKind PLAINTEXT_REFUSED = ProblemKind.critical("plaintext-refused");
+
+  private static final ProblemKind PLAINTEXT_STRAY = ProblemKind.warning("plaintext-stray");
+
+  private static final ProblemKind PLAINTEXT_LEFT = ProblemKind.info("plaintext-left");
+
+  private static final ProblemKind ROWS_UNDECRYPTABLE = ProblemKind.critical("rows-undecryptable");
+
+  private static final ProblemKind ROWS_UNKNOWN = ProblemKind.warning("rows-unknown");
+
+  private static final ProblemKind READ_FAILED = ProblemKind.warning("read-failed");
+
+  private static final ProblemKind INDEX_MISSING = ProblemKind.critical("index-missing");
+
+  private static final ProblemKind INDEX_STRAY = ProblemKind.warning("index-stray");
+
+  private static final ProblemKind INDEX_STALE = ProblemKind.warning("index-stale");
+
+  private RowProblems() {}
+
+  static Stream<Problem> of(ColumnCount count) {
+    Pass.Result known = count.known();
+    if (known == null) {
+      return Stream.empty();
+    }
+    Tally tally = known.tally();
+    String what = count.column().what();
+    ValueCipher<?> cipher = count.cipher();
+    List<Problem> problems = new ArrayList<>();
+    if (cipher != null && tally.plaintext().exist() && !cipher.writesPlaintext()) {
+      problems.add(plaintext(tally, what, cipher));
+    }
+    if (cipher != null && tally.unusable().exist()) {
+      problems.add(undecryptable(known, what));
+    }
+    if (tally.stale().exist()) {
+      problems.add(stale(tally.stale(), what));
+    }
+    if (known.failure() != null && count.failures() > 1) { // one failure may be a failover
+      problems.add(unknown(known.failure(), what));
+    }
+    return problems.stream().map(each -> each.about(Subject.keyset(count.column().keyset())));
+  }
+
+  private static Problem plaintext(Tally tally, String what, ValueCipher<?> cipher) {
+    if (cipher.acceptsPlaintext()) {
+      return PLAINTEXT_LEFT
+          .problem(
+              "plaintext is left in %s of the %s. When no instance writes plaintext, send"
+                  .formatted(tally.plaintext().count(), what))
+          .withRequest(REENCRYPT);
+    }
+    String found =
+        "%s cannot be read or found, because the column refuses plaintext. "
+            .formatted(tally.plaintext().among(what));
+    return SomeRows.areStrays(tally.plaintext().count(), tally.sound())
+        ? PLAINTEXT_STRAY.problem(found + toEncrypt(cipher))
+        : PLAINTEXT_REFUSED.problem(
+            "%sIf a version without encryption still runs, deploy with `%s=write`. %s"
+                .formatted(found, modeProperty(cipher), toEncrypt(cipher)));
+  }
+
+  /** No run encrypts plaintext unasked: a user who can write the table could forge values. */
+  static String toEncrypt(ValueCipher<?> cipher) {
+    return ("If the values are genuine, start an instance with `%s=accept`, send it %s, and remove"
+            + " the property when the run is complete.")
+        .formatted(modeProperty(cipher), REENCRYPT);
+  }
+
+  static String modeProperty(ValueCipher<?> cipher) {
+    return PlaintextPolicy.MODES + "." + cipher.name().toLowerCase(Locale.ROOT);
+  }
+
+  private static Problem undecryptable(Pass.Result known, String what) {
+    String ended =
+        known.tally().byKey().keySet().stream()
+            .filter(key -> !known.keys().enabled().contains(key))
+            .sorted()
+            .map(String::valueOf)
+            .collect(Collectors.joining(" or "));
+    return ROWS_UNDECRYPTABLE.problem(
+        "%s cannot be decrypted: %s Otherwise, replace the values."
+            .formatted(
+                known.tally().unusable().among(what),
+                ended.isEmpty()
+                    ? "the keyset does not have their key, or they are damaged. Send \"restore\" to"
+                        + " an instance that still has the key, or restore a backup."
+                    : ("key %s is no longer usable. Depending on its state, send \"enable\" or"
+                            + " \"cancel-destroy\", or stop rejecting compromised keys. Then send \"reencrypt\".")
+                        .formatted(ended)));
+  }
+
+  private static Problem stale(SomeRows rows, String what) {
+    return INDEX_STALE
+        .problem(
+            ("the index differs from its value in at least %s, as after a change of normalization"
+                    + " or an update in SQL. A search may miss such a row or find it by an earlier"
+                    + " value, and a unique constraint accepts its value again. To compute all"
+                    + " indexes again, send")
+                .formatted(rows.among(what)))
+        .withRequest(REENCRYPT);
+  }
+
+  /** Only our own messages are known to contain no value. */
+  private static Problem unknown(RuntimeException failure, String what) {
+    return ROWS_UNKNOWN.problem(
+        "it is unknown whether all %s are usable: %s"
+            .formatted(
+                what,
+                failure instanceof LatchkeyException known
+                    ? known.getMessage() + ". " + known.action()
+                    : failure.getClass().getName() + ". Remove the cause of that exception."));
+  }
+
+  /** One problem for the tenants whose searches are refused, and one for all stray rows. */
+  static Stream<Problem> of(IndexCoverage coverage) {
+    Map<Boolean, SomeRows> gaps = new TreeMap<>();
+    coverage.gaps().forEach(gap -> gaps.merge(gap.blocksSearches(), gap.rows(), SomeRows::plus));
+    return gaps.entrySet().stream()
+        .map(each -> unindexed(each.getValue(), each.getKey(), coverage.index()));
+  }
+
+  private static Problem unindexed(SomeRows rows, boolean blocksSearches, RegisteredColumn index) {
+    return (blocksSearches ? INDEX_MISSING : INDEX_STRAY)
+        .problem(
+            ("at least %s have no index yet, or an index of an unusable key. %s, and a unique"
+                    + " constraint accepts their values again. To compute the indexes, send")
+                .formatted(
+                    rows.among(index.what()),
+                    blocksSearches
+                        ? "Searches of JPA are refused, SQL of your own misses these rows"
+                        : "A search misses these rows"))
+        .withRequest(REENCRYPT)
+        .about(Subject.keyset(index.keyset()));
+  }
+
+  static Problem of(FailedReads.Failure read) {
+    return READ_FAILED
+        .problem(
+            "a read has failed within the last hour: %s.%s"
+                .formatted(
+                    read.message(),
+                    read.cause() == FailedReads.Cause.CONTENT
+                        ? " Replace the value, or restore it from a backup."
+                        : ""))
+        .about(Subject.keyset(read.keyset()));
+  }
+}

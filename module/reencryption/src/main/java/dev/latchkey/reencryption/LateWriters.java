@@ -1,0 +1,83 @@
+package dev.latchkey.reencryption;
+
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.ProblemKind;
+import dev.latchkey.key.KeyState;
+import dev.latchkey.key.rotation.internal.data.DataReencryption;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Holds back the end of a run on a unique index. An instance that has not followed the rotation
+ * still writes indexes of the old key, which the constraint does not compare with the new ones. So
+ * only a pass that begins after all instances have followed completes the run.
+ */
+final class LateWriters {
+
+  private static final ProblemKind WAITING = ProblemKind.info("writes-paused");
+
+  /** Ends the digest of a pass that began too early, which no later pass may then resume. */
+  private static final String EARLY = " early";
+
+  /** Where a run is between its passes. No version finds this data, so each starts over. */
+  private static final Position BETWEEN_PASSES = Position.of("rows of other instances", null);
+
+  private final DataReencryption.Keyset keyset;
+
+  private volatile boolean isUnique;
+
+  LateWriters(DataReencryption.Keyset keyset) {
+    this.keyset = keyset;
+  }
+
+  /** The digest of the scope of a pass that begins now. */
+  String marked(String digest) {
+    return keyset.olderOutputsUntil().isPresent() ? digest + EARLY : digest;
+  }
+
+  private static boolean isEarly(JobState job) {
+    return job.scope() != null && job.scope().data().endsWith(EARLY);
+  }
+
+  /** Asks the databases before a pass, since a constraint may be new. Unknown counts as unique. */
+  void examine(JobState job, List<Reencryption<?>> data) {
+    try {
+      isUnique = isEarly(job) && data.stream().anyMatch(Reencryption::hasUniqueConstraint);
+    } catch (RuntimeException ex) {
+      isUnique = true;
+    }
+  }
+
+  /** The progress to store instead of a complete one, if another pass must follow. */
+  Optional<JobProgress> heldBack(JobState job, JobProgress complete) {
+    return isUnique && isEarly(job) ? Optional.of(complete.at(BETWEEN_PASSES)) : Optional.empty();
+  }
+
+  /** Why the next pass cannot begin yet. */
+  Optional<String> reasonToWait(JobState job) {
+    if (!BETWEEN_PASSES.equals(job.progress().position())) {
+      return Optional.empty();
+    }
+    if (job.scope() != null
+        && keyset.metadata().state(job.scope().key()).orElse(KeyState.PENDING)
+            == KeyState.PENDING) {
+      return Optional.of("this instance has not followed the rotation yet");
+    }
+    return keyset
+        .olderOutputsUntil()
+        .map(
+            until ->
+                ("another instance may use the old key until %s (rotation.emergency-propagation)."
+                        + " The run then checks all rows again")
+                    .formatted(until.truncatedTo(ChronoUnit.SECONDS)));
+  }
+
+  Optional<Problem> attention(JobState job) {
+    return reasonToWait(job)
+        .map(
+            "keep writes to the unique index paused until the re-encryption is complete: %s."
+                ::formatted)
+        .map(WAITING::problem);
+  }
+}
