@@ -18,8 +18,17 @@ public final class AuthenticationErrors {
   /** PostgreSQL, MySQL, MariaDB, Db2 and H2, with the standard's class of states. */
   private static final String INVALID_AUTHORIZATION = "28";
 
-  /** Privileges were revoked: the only sign in an open session that its user was dropped. */
+  /** Privileges were revoked: the usual sign in an open session that its user was dropped. */
   private static final String INSUFFICIENT_PRIVILEGE = "42501";
+
+  /**
+   * PostgreSQL's state if a statement needs the dropped user itself, for {@code session_user} or as
+   * an owner.
+   */
+  private static final String UNDEFINED_OBJECT = "42704";
+
+  /** In any language, the first line then has the user's OID, where a typo has a quoted name. */
+  private static final Pattern OID = Pattern.compile("\\A[^\"\\n]*\\d{5}");
 
   /** Oracle: ORA-01017. SQL Server: 18456. Both have states of their own. */
   private static final Set<Integer> LOGIN_FAILED = Set.of(1017, 18456);
@@ -74,7 +83,12 @@ public final class AuthenticationErrors {
 
   /** Whether the user of an open session may no longer exist. */
   public static boolean mayEndSession(SQLException failure) {
-    return rejectsLogin(failure) || any(failure, AuthenticationErrors::lacksPrivilege);
+    return rejectsLogin(failure) || any(failure, each -> lacksPrivilege(each) || lacksUser(each));
+  }
+
+  private static boolean lacksUser(SQLException failure) {
+    return UNDEFINED_OBJECT.equals(failure.getSQLState())
+        && OID.matcher(String.valueOf(failure.getMessage())).find();
   }
 
   private static boolean lacksPrivilege(SQLException failure) {

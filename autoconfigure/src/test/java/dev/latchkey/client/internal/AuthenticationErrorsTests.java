@@ -75,4 +75,18 @@ class AuthenticationErrorsTests {
     assertThat(AuthenticationErrors.rejectsLogin(failure)).isFalse();
     assertThat(AuthenticationErrors.mayEndSession(failure)).isFalse();
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ERROR: invalid role OID: 16391, true",
+    "FEHLER: ungültige Rollen-OID: 16391, true",
+    "role 16391 was concurrently dropped, true",
+    "ERROR: type \"t12345\" does not exist, false"
+  })
+  void endsOpenSessionsWhenTheUndefinedObjectIsTheirUser(String message, boolean isUser) {
+    SQLException failure = new SQLException(message + "\n  Position: 12000", "42704");
+
+    assertThat(AuthenticationErrors.rejectsLogin(failure)).isFalse();
+    assertThat(AuthenticationErrors.mayEndSession(failure)).isEqualTo(isUser);
+  }
 }

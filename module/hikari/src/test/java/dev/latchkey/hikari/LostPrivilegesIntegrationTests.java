@@ -63,6 +63,30 @@ class LostPrivilegesIntegrationTests {
     assertThat(application.rotations()).isEqualTo(3);
   }
 
+  @Test
+  void replacesADroppedUserWhoseStatementsFailOnlyForItsName() throws SQLException {
+    database.execute(
+        "CREATE TABLE visits (who text DEFAULT session_user); GRANT INSERT ON visits TO PUBLIC");
+    try {
+      String insert = "INSERT INTO visits DEFAULT VALUES";
+      execute(insert);
+      SOON.until(
+          () ->
+              application.pool().getHikariPoolMXBean().getTotalConnections()
+                  == application.pool().getMaximumPoolSize());
+
+      database.execute("DROP ROLE \"%s\"".formatted(application.secret().get("username")));
+
+      assertThatExceptionOfType(SQLException.class)
+          .isThrownBy(() -> execute(insert))
+          .withMessageContaining("invalid role OID");
+      SOON.ignoreExceptions().untilAsserted(() -> execute(insert));
+      assertThat(application.rotations()).isOne();
+    } finally {
+      database.execute("DROP TABLE visits");
+    }
+  }
+
   private void createUsers(String privileges) {
     String statement = "CREATE ROLE \"{{name}}\" LOGIN PASSWORD '{{password}}' " + privileges;
     server.post(
