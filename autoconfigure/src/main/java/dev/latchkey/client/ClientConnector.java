@@ -3,6 +3,9 @@ package dev.latchkey.client;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.client.ClientSecrets.SecretBeans;
 import dev.latchkey.client.SecretClients.Connector;
+import dev.latchkey.client.login.internal.BootLogin;
+import dev.latchkey.client.login.internal.IgnoredLogin;
+import dev.latchkey.property.internal.IgnoredSettings;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -25,12 +28,15 @@ final class ClientConnector<T> implements Connector {
   private final ConfigurableListableBeanFactory beans;
   private final SecretBeans secretBeans;
   private final ClientSecrets secrets;
+  private final IgnoredSettings settings;
+  private final Set<ClientSecret> checked = ConcurrentHashMap.newKeySet();
   private final Set<String> asked = ConcurrentHashMap.newKeySet();
 
   ClientConnector(
       SecretClient<T> client, ConfigurableListableBeanFactory beans, Environment environment) {
     this.client = client;
     this.beans = beans;
+    this.settings = new IgnoredSettings(environment);
     this.secretBeans = new SecretBeans(beans, environment);
     this.secrets = new ClientSecrets(client, beans, environment);
   }
@@ -90,7 +96,20 @@ final class ClientConnector<T> implements Connector {
     }
     RotatingCredentials credentials = secretBeans.credentials(bean, secret);
     client.connect(instance, bean, credentials);
+    if (checked.add(secret)) {
+      warnOfIgnoredSettings(secret, credentials);
+    }
     return Optional.of(credentials);
+  }
+
+  private void warnOfIgnoredSettings(ClientSecret secret, RotatingCredentials credentials) {
+    String field = secret.usernameField();
+    boolean hasUsername = !field.isEmpty() && credentials.secret().current().has(field);
+    IgnoredLogin login = new IgnoredLogin(settings, secret.describe(), hasUsername);
+    Optional.ofNullable(secret.prefix()).ifPresent(login::warnBelow);
+    if (client instanceof BootLogin boot && client.prefix().equals(secret.prefix())) {
+      login.warnOf(boot);
+    }
   }
 
   /** Whether connection details other than Boot's own, such as those of a container, win. */

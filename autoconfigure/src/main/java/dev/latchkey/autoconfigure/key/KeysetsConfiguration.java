@@ -13,6 +13,7 @@ import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.KeyReferences;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.property.internal.EffectiveProperty;
+import dev.latchkey.property.internal.IgnoredSettings;
 import dev.latchkey.store.Backend;
 import dev.latchkey.store.LatchkeyStoreProperties;
 import dev.latchkey.store.StoreContext;
@@ -23,6 +24,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnNotWebApplication;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
@@ -73,6 +75,7 @@ final class KeysetsConfiguration {
             events,
             beans.getBeanNamesForType(ChecksAbsentKeysets.class, false, false).length > 0);
     Map<String, ImportFrom> sources = definitions.imports();
+    new IgnoredKeysetSettings(new IgnoredSettings(environment), properties, sources).warn(opened);
     if (sources.isEmpty()) {
       return logged(opener.open(definitions.all()));
     }
@@ -110,6 +113,19 @@ final class KeysetsConfiguration {
   @Bean
   ServedJwkSets latchkeyServedJwkSets(KeysetProperties properties) {
     return properties.servedJwkSets();
+  }
+
+  @Bean
+  @ConditionalOnNotWebApplication
+  SmartInitializingSingleton latchkeyUnservedJwkSets(
+      ServedJwkSets served, ConfigurableEnvironment environment) {
+    IgnoredSettings settings = new IgnoredSettings(environment);
+    String reason = "this is not a web application. Add a web starter, or remove it";
+    return () ->
+        served
+            .all()
+            .forEach(
+                each -> settings.warn(reason, "latchkey.keysets." + each.keyset(), "jwks.path"));
   }
 
   /** Every bean that counts references to keys is asked before a key is destroyed. */

@@ -7,9 +7,11 @@ import dev.latchkey.autoconfigure.internal.BackendHolder;
 import dev.latchkey.autoconfigure.internal.StartupSummary;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import dev.latchkey.autoconfigure.secret.RotatingSecretAutoConfiguration;
+import dev.latchkey.env.internal.FollowedLookups;
 import dev.latchkey.env.internal.PropertyLookups;
 import dev.latchkey.internal.problem.ProblemList;
 import dev.latchkey.key.rotation.RotationStatus;
+import dev.latchkey.property.internal.IgnoredSettings;
 import dev.latchkey.secret.LookupStatus;
 import dev.latchkey.secret.rotating.internal.RotatingSecrets;
 import java.util.List;
@@ -24,6 +26,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
  * Auto-configuration of the startup summary and of readiness.
@@ -66,5 +69,12 @@ public final class RotationStatusAutoConfiguration {
   @ConditionalOnProperty(name = "latchkey.rotation.when-stale", havingValue = "out-of-service")
   ReadinessWhenStale latchkeyReadinessWhenStale(ApplicationEventPublisher publisher) {
     return new ReadinessWhenStale(publisher);
+  }
+
+  @Bean
+  UnusedFeatures latchkeyUnusedFeatures(
+      ConfigurableEnvironment environment, RotatingSecrets secrets) {
+    return new UnusedFeatures(
+        new IgnoredSettings(environment), secrets, FollowedLookups.areWantedIn(environment));
   }
 }

@@ -166,7 +166,7 @@ public record ImportFrom(
   }
 
   /** Whether the keyset comes from a store of Latchkey. */
-  boolean isStore() {
+  public boolean isStore() {
     return kind == Kind.FILE_STORE || kind == Kind.STORE;
   }
 

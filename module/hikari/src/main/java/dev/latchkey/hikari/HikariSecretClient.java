@@ -3,6 +3,7 @@ package dev.latchkey.hikari;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.client.RotatingCredentials;
 import dev.latchkey.client.SecretClient;
+import dev.latchkey.client.login.internal.BootLogin;
 import dev.latchkey.internal.DaemonThreads;
 import java.time.Clock;
 import java.time.Duration;
@@ -15,7 +16,7 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 
 /** Connects data sources. It loads without HikariCP, so that another pool can be refused. */
-final class HikariSecretClient implements SecretClient<DataSource>, AutoCloseable {
+final class HikariSecretClient implements BootLogin, SecretClient<DataSource>, AutoCloseable {
 
   /** What replaces a data source in a test. */
   static final String EMBEDDED = "org.springframework.jdbc.datasource.embedded.EmbeddedDatabase";
@@ -32,6 +33,11 @@ final class HikariSecretClient implements SecretClient<DataSource>, AutoCloseabl
     this.drain = drain;
     this.loader = loader;
     this.environment = environment;
+  }
+
+  @Override
+  public String bootPrefix() {
+    return "spring.datasource";
   }
 
   @Override

@@ -4,6 +4,7 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.client.ReplacingSecretClient;
 import dev.latchkey.client.RotatingCredentials;
 import dev.latchkey.client.internal.OwnCredentials;
+import dev.latchkey.client.login.internal.BootLogin;
 import org.springframework.core.env.Environment;
 import org.springframework.mail.MailSender;
 import org.springframework.mail.javamail.JavaMailSenderImpl;
@@ -11,12 +12,17 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 
 /** Replaces mail senders: the setters of a running one could mix the fields of two versions. */
-final class MailSecretClient implements ReplacingSecretClient<MailSender> {
+final class MailSecretClient implements BootLogin, ReplacingSecretClient<MailSender> {
 
   private final Environment environment;
 
   MailSecretClient(Environment environment) {
     this.environment = environment;
+  }
+
+  @Override
+  public String bootPrefix() {
+    return "spring.mail";
   }
 
   @Override

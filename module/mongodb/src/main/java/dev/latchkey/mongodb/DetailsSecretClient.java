@@ -3,6 +3,7 @@ package dev.latchkey.mongodb;
 import dev.latchkey.client.ReplacingSecretClient;
 import dev.latchkey.client.RotatingCredentials;
 import dev.latchkey.client.internal.OwnCredentials;
+import dev.latchkey.client.login.internal.BootLogin;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
@@ -20,7 +21,8 @@ import org.springframework.util.ObjectUtils;
  * Adds a username with an empty password to Spring Boot's connection string. Without one, the
  * driver drops the authentication database, even one from DNS, and refuses a mechanism.
  */
-final class DetailsSecretClient implements ReplacingSecretClient<PropertiesMongoConnectionDetails> {
+final class DetailsSecretClient
+    implements BootLogin, ReplacingSecretClient<PropertiesMongoConnectionDetails> {
 
   private static final String CLIENT = "the MongoDB client";
 
@@ -40,6 +42,11 @@ final class DetailsSecretClient implements ReplacingSecretClient<PropertiesMongo
   static boolean isFromProperties(MongoConnectionDetails details) {
     return details.getClass() == PropertiesMongoConnectionDetails.class
         || details instanceof WithUsername;
+  }
+
+  @Override
+  public String bootPrefix() {
+    return "spring.mongodb";
   }
 
   @Override

@@ -9,6 +9,7 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.client.RotatingCredentials;
 import dev.latchkey.client.SecretClient;
 import dev.latchkey.client.internal.OwnCredentials;
+import dev.latchkey.client.login.internal.BootLogin;
 import dev.latchkey.property.internal.EffectiveProperty;
 import io.r2dbc.spi.ConnectionFactory;
 import io.r2dbc.spi.ConnectionFactoryOptions;
@@ -24,7 +25,7 @@ import org.springframework.core.env.Environment;
  * credentials for that, and get placeholders: {@link R2dbcSecretClient} replaces the factory before
  * it opens a connection.
  */
-final class BootOptions implements SecretClient<ConnectionFactoryOptions.Builder> {
+final class BootOptions implements BootLogin, SecretClient<ConnectionFactoryOptions.Builder> {
 
   /** Name of Spring Boot's connection factory. */
   static final String BEAN = "connectionFactory";
@@ -39,6 +40,11 @@ final class BootOptions implements SecretClient<ConnectionFactoryOptions.Builder
 
   BootOptions(Environment environment) {
     this.environment = environment;
+  }
+
+  @Override
+  public String bootPrefix() {
+    return "spring.r2dbc";
   }
 
   @Override

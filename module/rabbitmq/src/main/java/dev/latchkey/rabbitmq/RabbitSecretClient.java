@@ -3,15 +3,27 @@ package dev.latchkey.rabbitmq;
 import com.rabbitmq.client.ConnectionFactory;
 import dev.latchkey.client.RotatingCredentials;
 import dev.latchkey.client.SecretClient;
+import dev.latchkey.client.login.internal.BootLogin;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Connects the connection factory that Spring Boot builds. */
-final class RabbitSecretClient implements SecretClient<ConnectionFactory> {
+final class RabbitSecretClient implements BootLogin, SecretClient<ConnectionFactory> {
 
   static final String BEAN = "rabbitConnectionFactory";
 
   private @Nullable RotatingCredentials credentials;
+
+  @Override
+  public String bootPrefix() {
+    return "spring.rabbitmq";
+  }
+
+  @Override
+  public List<String> bootUrls() {
+    return List.of("addresses");
+  }
 
   @Override
   public String prefix() {

@@ -2,13 +2,16 @@ package dev.latchkey.redis;
 
 import dev.latchkey.client.RotatingCredentials;
 import dev.latchkey.client.SecretClient;
+import dev.latchkey.client.login.internal.BootLogin;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.connection.lettuce.LettuceClientConfiguration.LettuceClientConfigurationBuilder;
 
 /** Connects the connection factory that Spring Boot builds for Lettuce. */
-final class RedisSecretClient implements SecretClient<LettuceClientConfigurationBuilder> {
+final class RedisSecretClient
+    implements BootLogin, SecretClient<LettuceClientConfigurationBuilder> {
 
   /** Name of Spring Boot's connection factory. */
   static final String BEAN = "redisConnectionFactory";
@@ -22,6 +25,21 @@ final class RedisSecretClient implements SecretClient<LettuceClientConfiguration
 
   LoginRejections rejections() {
     return rejections;
+  }
+
+  @Override
+  public String bootPrefix() {
+    return "spring.data.redis";
+  }
+
+  @Override
+  public boolean defaultsToBootUsername() {
+    return false;
+  }
+
+  @Override
+  public List<String> bootUrls() {
+    return List.of("url");
   }
 
   @Override

@@ -315,6 +315,29 @@ final class RedisSecretIntegrationTests {
   }
 
   @Test
+  void warnsOfSpringBootsLoginWhichTheSecretReplaces(CapturedOutput output) {
+    application("cache", Application.class, "spring.data.redis.url=redis://127.0.0.1:" + port)
+        .close();
+    assertThat(output).doesNotContain("has no effect");
+
+    application(
+            "cache",
+            Application.class,
+            "latchkey.redis.username-field=user",
+            "spring.data.redis.username=shop",
+            "spring.data.redis.password=canary",
+            "spring.data.redis.url=redis://shop:canary@127.0.0.1:" + port)
+        .close();
+
+    assertThat(output)
+        .containsPattern("spring.data.redis.username .* has no effect: .* default user")
+        .containsPattern("spring.data.redis.password .* has no effect")
+        .containsPattern("The password in spring.data.redis.url .* has no effect")
+        .containsPattern("latchkey.redis.username-field .* has no such field")
+        .doesNotContain("canary");
+  }
+
+  @Test
   void warnsWhenLettuceLogsPasswords(CapturedOutput output) {
     makeUser("user1", "first-canary");
     try (ConfigurableApplicationContext application =

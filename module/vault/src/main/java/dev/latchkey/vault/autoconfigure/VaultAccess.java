@@ -172,6 +172,7 @@ final class VaultAccess implements Connection, StorePolicies, VaultServer {
   public void startupIsOver() {
     if (connection != null) {
       connection.startupIsOver();
+      IgnoredVaultSettings.warn(context);
     }
     if (secrets != null) {
       secrets.startupIsOver();

@@ -1,0 +1,41 @@
+package dev.latchkey.client.login.internal;
+
+import dev.latchkey.property.internal.IgnoredSettings;
+
+/**
+ * Warns of the settings of a client's login that have no effect with its secret.
+ *
+ * @param secret the property that names the secret, with its value
+ * @param hasUsername whether the secret has the field for the username
+ */
+public record IgnoredLogin(IgnoredSettings settings, String secret, boolean hasUsername) {
+
+  /** Warns of Latchkey's properties of the client. */
+  public void warnBelow(String prefix) {
+    if (!hasUsername) {
+      settings.warn(
+          "the secret has no such field. Correct it, or remove it", prefix, "username-field");
+    }
+  }
+
+  /** Warns of Spring Boot's properties of the client. */
+  public void warnOf(BootLogin boot) {
+    String prefix = boot.bootPrefix();
+    String provided =
+        "the client logs in with %s. Remove it, unless another bean reads it".formatted(secret);
+    if (hasUsername) {
+      settings.warn(provided, prefix, "username");
+    } else if (!boot.defaultsToBootUsername()) {
+      settings.warn(
+          ("with %s, the username comes only from the secret, so the client logs in as the default"
+                  + " user. Add the username to the secret")
+              .formatted(secret),
+          prefix,
+          "username");
+    }
+    settings.warn(provided, prefix, "password");
+    for (String url : boot.bootUrls()) {
+      settings.warnOfPasswordIn(provided, prefix + "." + url);
+    }
+  }
+}
