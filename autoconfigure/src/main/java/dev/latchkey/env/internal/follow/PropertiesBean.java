@@ -1,5 +1,6 @@
 package dev.latchkey.env.internal.follow;
 
+import dev.latchkey.env.internal.lifecycle.NamedCallbacks;
 import java.util.Collection;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -83,6 +84,7 @@ record PropertiesBean(
   @Override
   public void release() {
     context.getBeanFactory().destroyBean(target);
+    NamedCallbacks.of(name, target, context.getBeanFactory()).destroy();
   }
 
   @Override
@@ -90,5 +92,6 @@ record PropertiesBean(
     new RemovedProperties(change.removed(), context.getEnvironment()).removeFrom(target, prefix);
     context.getBeanFactory().autowireBean(target);
     context.getBeanFactory().initializeBean(target, name);
+    NamedCallbacks.of(name, target, context.getBeanFactory()).initialize();
   }
 }
