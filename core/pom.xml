@@ -91,6 +91,7 @@
         <configuration>
           <testExcludes>
             <testExclude>dev/latchkey/test/internal/database/**</testExclude>
+            <testExclude>dev/latchkey/test/internal/ShownProblems.java</testExclude>
             <testExclude>dev/latchkey/test/SecretClientContract.java</testExclude>
             <testExclude>dev/latchkey/test/ConnectionDetailsContract.java</testExclude>
           </testExcludes>

@@ -1,6 +1,30 @@
 groups:
   - name: latchkey
     rules:
+      - alert: LatchkeyAttentionCritical
+        expr: latchkey_attention{severity="critical"} > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: 'Latchkey reports {{ $labels.kind }} on {{ $labels.instance }}'
+          description: 'Operations fail, or data or a key is at risk. Read the rotation endpoint of this instance before you restart it.'
+      - alert: LatchkeyAttentionWarning
+        expr: latchkey_attention{severity="warning"} > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'Latchkey reports {{ $labels.kind }} on {{ $labels.instance }}'
+          description: 'Something fails later unless you act. The rotation endpoint of this instance shows the fix.'
+      - alert: LatchkeyAttentionInfo
+        expr: latchkey_attention{severity="info"} > 0
+        for: 1d
+        labels:
+          severity: info
+        annotations:
+          summary: 'Latchkey reports {{ $labels.kind }} on {{ $labels.instance }}'
+          description: 'A procedure has waited a day for its next step. The rotation endpoint shows the step.'
       - alert: LatchkeyKeysetStale
         expr: latchkey_stale == 1
         for: 5m

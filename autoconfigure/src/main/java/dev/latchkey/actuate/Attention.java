@@ -9,7 +9,7 @@ import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.RotationStatus;
 import dev.latchkey.key.rotation.internal.KeysetProblems;
 import dev.latchkey.secret.SecretStatus;
-import dev.latchkey.secret.rotating.internal.SecretProblems;
+import dev.latchkey.secret.internal.SecretProblems;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

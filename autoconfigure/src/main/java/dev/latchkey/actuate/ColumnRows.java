@@ -1,5 +1,6 @@
 package dev.latchkey.actuate;
 
+import dev.latchkey.actuate.internal.text.Markup;
 import dev.latchkey.key.rotation.internal.column.ColumnStatus;
 import dev.latchkey.key.rotation.internal.column.ColumnStatus.Count;
 import dev.latchkey.key.rotation.internal.column.ColumnStatus.Mode;

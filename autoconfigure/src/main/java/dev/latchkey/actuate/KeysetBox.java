@@ -2,6 +2,8 @@ package dev.latchkey.actuate;
 
 import dev.latchkey.actuate.RotationDescriptor.Keyset;
 import dev.latchkey.actuate.RotationDescriptor.Next;
+import dev.latchkey.actuate.internal.text.KeysetNotes;
+import dev.latchkey.actuate.internal.text.Markup;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus.Data;

@@ -1,5 +1,6 @@
 package dev.latchkey.actuate;
 
+import dev.latchkey.actuate.internal.text.Markup;
 import dev.latchkey.internal.DurationText;
 import dev.latchkey.internal.Shell;
 import java.nio.charset.StandardCharsets;

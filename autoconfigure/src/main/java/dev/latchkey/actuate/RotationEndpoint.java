@@ -2,6 +2,7 @@ package dev.latchkey.actuate;
 
 import dev.latchkey.actuate.internal.text.DestructionProcedure;
 import dev.latchkey.actuate.internal.text.EndpointAddress;
+import dev.latchkey.actuate.internal.text.KeysetNotes;
 import dev.latchkey.actuate.internal.text.Outcome;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemList;

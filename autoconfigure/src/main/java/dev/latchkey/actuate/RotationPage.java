@@ -3,6 +3,8 @@ package dev.latchkey.actuate;
 import dev.latchkey.actuate.RotationDescriptor.Keyset;
 import dev.latchkey.actuate.RotationDescriptor.Lookup;
 import dev.latchkey.actuate.SecretDescriptor.Lease;
+import dev.latchkey.actuate.internal.text.KeysetNotes;
+import dev.latchkey.actuate.internal.text.Markup;
 import dev.latchkey.actuate.internal.text.PageStyle;
 import dev.latchkey.internal.problem.Problem;
 import java.time.Duration;

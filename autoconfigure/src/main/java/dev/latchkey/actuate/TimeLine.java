@@ -2,6 +2,7 @@ package dev.latchkey.actuate;
 
 import dev.latchkey.actuate.RotationDescriptor.Key;
 import dev.latchkey.actuate.RotationDescriptor.Keyset;
+import dev.latchkey.actuate.internal.text.Markup;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

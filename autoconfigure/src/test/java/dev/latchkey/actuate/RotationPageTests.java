@@ -9,6 +9,7 @@ import dev.latchkey.actuate.RotationDescriptor.Lookup;
 import dev.latchkey.actuate.RotationDescriptor.Next;
 import dev.latchkey.actuate.RotationDescriptor.Operations;
 import dev.latchkey.actuate.RotationDescriptor.Store;
+import dev.latchkey.actuate.internal.text.KeysetNotes;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemKind;
 import dev.latchkey.internal.problem.Subject;

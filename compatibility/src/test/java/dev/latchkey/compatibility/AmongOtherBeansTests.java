@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.latchkey.actuate.RotationEndpoint;
 import dev.latchkey.test.internal.MountedVolume;
+import dev.latchkey.test.internal.ShownProblems;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
@@ -89,6 +90,21 @@ final class AmongOtherBeansTests {
       assertThat(logging.getLoggerConfiguration("shop").getEffectiveLevel())
           .isEqualTo(LogLevel.DEBUG);
       assertThat(attention(context)).isEmpty();
+    }
+  }
+
+  @Test
+  void callsTheMethodsThatABeanDefinitionNamesAndLeavesTheBeanUsable() {
+    try (ConfigurableApplicationContext context = run(Gateways.class)) {
+      bank.write(Map.of("key", "key-2", "port", "1"));
+
+      awaitThat(() -> !context.getBean(Beans.class).changedKeys.isEmpty());
+      assertThat(context.getBean("restarted", Gateway.class).calls)
+          .containsExactly("start key-1", "stop", "start key-2");
+      assertThat(context.getBean("closeable", Gateway.class).calls)
+          .containsExactly("start key-1", "start key-2");
+      assertThat(context.getBean("neverStarted", Gateway.class).calls).isEmpty();
+      assertThat(context.getBean("annotatedToo", Bank.class).initializations).isEqualTo(2);
     }
   }
 
@@ -224,7 +240,8 @@ final class AmongOtherBeansTests {
   }
 
   private static List<String> attention(ConfigurableApplicationContext context) {
-    return context.getBean(RotationEndpoint.class).rotation().attention();
+    RotationEndpoint endpoint = context.getBean(RotationEndpoint.class);
+    return ShownProblems.in(context, () -> endpoint.rotation().attention()).attention();
   }
 
   private ConfigurableApplicationContext run(Class<?> more, String... arguments) {
@@ -320,6 +337,57 @@ final class AmongOtherBeansTests {
     @RefreshScope
     List<String> unrelated() {
       return new ArrayList<>();
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  static class Gateways {
+
+    @Bean(initMethod = "start", destroyMethod = "stop")
+    @ConfigurationProperties("bank")
+    Gateway restarted() {
+      return new Gateway();
+    }
+
+    @Bean(initMethod = "start", destroyMethod = "close")
+    @ConfigurationProperties("bank")
+    Gateway closeable() {
+      return new Gateway();
+    }
+
+    @Bean(destroyMethod = "stop")
+    @ConfigurationProperties("bank")
+    Gateway neverStarted() {
+      return new Gateway();
+    }
+
+    @Bean(initMethod = "initialize")
+    @ConfigurationProperties("bank")
+    Bank annotatedToo() {
+      return new Bank();
+    }
+  }
+
+  static class Gateway implements AutoCloseable {
+
+    final List<String> calls = new CopyOnWriteArrayList<>();
+    private String key = "";
+
+    public void setKey(String key) {
+      this.key = key;
+    }
+
+    void start() {
+      calls.add("start " + key);
+    }
+
+    void stop() {
+      calls.add("stop");
+    }
+
+    @Override
+    public void close() {
+      calls.add("close");
     }
   }
 

@@ -7,6 +7,7 @@ import dev.latchkey.actuate.RotationEndpoint;
 import dev.latchkey.test.BaoServer;
 import dev.latchkey.test.internal.MountedVolume;
 import dev.latchkey.test.internal.RecordingProxy;
+import dev.latchkey.test.internal.ShownProblems;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -257,7 +258,8 @@ final class FollowedPropertiesIntegrationTests {
   }
 
   private static List<String> attention(ConfigurableApplicationContext context) {
-    return context.getBean(RotationEndpoint.class).rotation().attention();
+    RotationEndpoint endpoint = context.getBean(RotationEndpoint.class);
+    return ShownProblems.in(context, () -> endpoint.rotation().attention()).attention();
   }
 
   /** Writes to the server, and replaces the files as Kubernetes does. */

@@ -3,10 +3,15 @@ package dev.latchkey.starter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.actuate.RotationEndpoint;
+import dev.latchkey.actuate.internal.AttentionMetrics;
+import dev.latchkey.actuate.internal.RotationHealthIndicator;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import dev.latchkey.autoconfigure.secret.RotatingSecretAutoConfiguration;
 import dev.latchkey.autoconfigure.status.RotationEndpointAutoConfiguration;
+import dev.latchkey.autoconfigure.status.RotationHealthAutoConfiguration;
+import dev.latchkey.autoconfigure.status.RotationMetricsAutoConfiguration;
 import dev.latchkey.test.BaoServer;
+import dev.latchkey.test.internal.ShownProblems;
 import java.time.Duration;
 import java.util.Map;
 import org.awaitility.Awaitility;
@@ -26,8 +31,13 @@ class SealedVaultIntegrationTests {
       server.post("secret/data/payments", Map.of("data", Map.of("key", "canary")));
       try (ConfigurableApplicationContext application = start(server)) {
         RotationEndpoint endpoint = application.getBean(RotationEndpoint.class);
+        ShownProblems shown =
+            new ShownProblems(
+                () -> endpoint.rotation().attention(),
+                application.getBean(RotationHealthIndicator.class),
+                ShownProblems.registryOf(application.getBean(AttentionMetrics.class)));
         endpoint.perform("payments", "rotate", null, null);
-        assertThat(endpoint.rotation().attention()).isEmpty();
+        assertThat(shown.attention()).isEmpty();
 
         server.seal();
 
@@ -35,7 +45,7 @@ class SealedVaultIntegrationTests {
             .atMost(Duration.ofSeconds(60))
             .untilAsserted(
                 () ->
-                    assertThat(endpoint.rotation().attention())
+                    assertThat(shown.attention())
                         .singleElement()
                         .asString()
                         .containsOnlyOnce("is unavailable: sealed")
@@ -65,7 +75,9 @@ class SealedVaultIntegrationTests {
     EndpointAutoConfiguration.class,
     KeysetAutoConfiguration.class,
     RotatingSecretAutoConfiguration.class,
-    RotationEndpointAutoConfiguration.class
+    RotationEndpointAutoConfiguration.class,
+    RotationHealthAutoConfiguration.class,
+    RotationMetricsAutoConfiguration.class
   })
   static class Application {}
 }

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 /** Reports credentials in properties that stop working, since they are read only once. */
 final class PinnedProblems {
 
-  private static final ProblemKind LOOKUP_EXPIRING = ProblemKind.warning("lookup-expiring");
+  private static final ProblemKind LOOKUP_EXPIRING = ProblemKind.critical("lookup-expiring");
 
   /** Migrations have run by then. */
   private static final Pattern ONLY_AT_STARTUP =

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.actuate.internal.SecretMetrics;
 import dev.latchkey.docs.LeasedSecret;
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.ProblemKind;
+import dev.latchkey.internal.problem.ProblemList;
+import dev.latchkey.internal.problem.Severity;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.test.internal.process.Python;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -11,8 +15,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -54,6 +60,18 @@ class MonitoringIntegrationTests {
               "LatchkeyCertificateExpiring",
               new Sample("latchkey_certificate_remaining_seconds", "14400-60x120")));
 
+  private static final Map<Severity, String> ALERTS_OF_PROBLEMS =
+      Map.of(
+          Severity.CRITICAL,
+          "LatchkeyAttentionCritical",
+          Severity.WARNING,
+          "LatchkeyAttentionWarning",
+          Severity.INFO,
+          "LatchkeyAttentionInfo");
+
+  /** A scrape after a problem has appeared whose kind no rule names. */
+  private static final Map<Severity, List<Sample>> withProblem = new EnumMap<>(Severity.class);
+
   private static List<Sample> samples;
 
   @BeforeAll
@@ -72,6 +90,16 @@ class MonitoringIntegrationTests {
       new SecretMetrics(LeasedSecret.read("orders-db", Instant.now()), Clock.systemUTC())
           .bindTo(meters);
       samples = Sample.of(meters.scrape());
+      List<Problem> problems = new CopyOnWriteArrayList<>();
+      application.getBean(ProblemList.class).add(() -> problems);
+      for (Severity each : Severity.values()) {
+        problems.add(new ProblemKind("new-kind", each).problem("Act."));
+        assertThat(meters.scrape())
+            .as("the first scrape")
+            .contains("severity=\"%s\"} 1.0".formatted(each.text()));
+        withProblem.put(each, Sample.of(meters.scrape()));
+        problems.clear();
+      }
     }
   }
 
@@ -124,7 +152,7 @@ class MonitoringIntegrationTests {
 
   @Test
   void everyAlertFiresWhenItsMeterCallsForIt(@TempDir Path directory) throws Exception {
-    assertThat(ALERTS.keySet())
+    assertThat(Stream.concat(ALERTS.keySet().stream(), ALERTS_OF_PROBLEMS.values().stream()))
         .containsExactlyInAnyOrderElementsOf(
             Files.readAllLines(RULES).stream()
                 .filter(line -> line.contains("- alert: "))
@@ -142,15 +170,32 @@ class MonitoringIntegrationTests {
     }
   }
 
-  /** Prometheus reads YAML, and so JSON. */
+  @Test
+  void aProblemOfANewKindFiresOnlyTheAlertOfItsSeverity(@TempDir Path directory) throws Exception {
+    for (Severity each : Severity.values()) {
+      testRules(
+          directory,
+          each == Severity.INFO ? "25h" : "16m",
+          withProblem.get(each),
+          ALERTS_OF_PROBLEMS.get(each));
+    }
+    testRules(directory, withProblem.get(Severity.INFO));
+  }
+
   private static void testRules(Path directory, List<Sample> series, String... firing)
+      throws Exception {
+    testRules(directory, "110m", series, firing);
+  }
+
+  /** Prometheus reads YAML, and so JSON. */
+  private static void testRules(Path directory, String after, List<Sample> series, String... firing)
       throws Exception {
     Map<String, Object> expected =
         Map.of(
             "expr",
             "count by (alertname) (ALERTS{alertstate=\"firing\"})",
             "eval_time",
-            "110m",
+            after,
             "exp_samples",
             Stream.of(firing)
                 .map(it -> Map.of("labels", "{alertname=\"%s\"}".formatted(it), "value", 1))
@@ -179,7 +224,7 @@ class MonitoringIntegrationTests {
         "series",
         sample.series(),
         "values",
-        value.contains("x") ? value : value + (value.equals("_") ? "x120" : "+0x120"));
+        value.contains("x") ? value : value + (value.equals("_") ? "x1500" : "+0x1500"));
   }
 
   @Configuration(proxyBeanMethods = false)

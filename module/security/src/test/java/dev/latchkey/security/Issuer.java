@@ -3,7 +3,12 @@ package dev.latchkey.security;
 import com.google.crypto.tink.jwt.JwtPublicKeySign;
 import com.google.crypto.tink.jwt.RawJwt;
 import com.nimbusds.jose.jwk.JWKSet;
+import dev.latchkey.actuate.RotatingCertificates;
 import dev.latchkey.actuate.RotationDescriptor;
+import dev.latchkey.actuate.internal.AttentionMetrics;
+import dev.latchkey.actuate.internal.RotationHealthIndicator;
+import dev.latchkey.follow.internal.Followers;
+import dev.latchkey.internal.problem.ProblemList;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetTemplate;
@@ -20,10 +25,14 @@ import dev.latchkey.key.rotation.RotationPolicy;
 import dev.latchkey.key.rotation.internal.KeysetDefinition;
 import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.key.rotation.internal.RotationService;
+import dev.latchkey.memory.internal.MemorySecretSource;
+import dev.latchkey.secret.rotating.internal.RotatingSecrets;
+import dev.latchkey.test.internal.ShownProblems;
 import dev.latchkey.test.internal.TestKeysets;
 import java.security.GeneralSecurityException;
 import java.text.ParseException;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -70,7 +79,25 @@ final class Issuer {
 
   List<String> attention() {
     RotationService status = new RotationService(registry, List.of(owner), () -> "test");
-    return RotationDescriptor.of(status, Map.of(), List.of(), Optional.empty()).attention();
+    ProblemList problems = new ProblemList(List.of(status));
+    Clock clock = Clock.systemUTC();
+    try (Followers followers = new Followers(clock)) {
+      RotatingSecrets none =
+          new RotatingSecrets(
+              List.of(),
+              prefix -> new MemorySecretSource(),
+              Duration.ofMinutes(1),
+              followers,
+              clock,
+              event -> {});
+      return new ShownProblems(
+              () ->
+                  RotationDescriptor.of(status, Map.of(), List.of(), Optional.empty()).attention(),
+              new RotationHealthIndicator(
+                  status, none, RotatingCertificates.NONE, Optional::empty, problems),
+              ShownProblems.registryOf(new AttentionMetrics(problems)))
+          .attention();
+    }
   }
 
   void perform(KeyAction action, @Nullable Long key, boolean force) {

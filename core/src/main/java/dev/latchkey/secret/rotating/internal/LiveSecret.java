@@ -8,6 +8,7 @@ import dev.latchkey.secret.StaleSecretException;
 import dev.latchkey.secret.internal.DeniedUsers;
 import dev.latchkey.secret.internal.LostPrivileges;
 import dev.latchkey.secret.internal.SecretNeeds;
+import dev.latchkey.secret.internal.SecretProblems;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

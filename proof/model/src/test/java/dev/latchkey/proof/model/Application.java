@@ -1,20 +1,30 @@
 package dev.latchkey.proof.model;
 
+import dev.latchkey.actuate.RotationEndpoint;
+import dev.latchkey.actuate.internal.AttentionMetrics;
+import dev.latchkey.actuate.internal.RotationHealthIndicator;
 import dev.latchkey.autoconfigure.RotatingKeyAutoConfiguration;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
+import dev.latchkey.autoconfigure.secret.RotatingSecretAutoConfiguration;
+import dev.latchkey.autoconfigure.status.RotationEndpointAutoConfiguration;
+import dev.latchkey.autoconfigure.status.RotationHealthAutoConfiguration;
+import dev.latchkey.autoconfigure.status.RotationMetricsAutoConfiguration;
 import dev.latchkey.fields.FieldCipherAutoConfiguration;
 import dev.latchkey.internal.ApplicationTime;
 import dev.latchkey.jdbc.JdbcStoreAutoConfiguration;
 import dev.latchkey.jpa.EncryptedEntitiesAutoConfiguration;
 import dev.latchkey.reencryption.ReencryptionAutoConfiguration;
+import dev.latchkey.test.internal.ShownProblems;
 import java.nio.file.Path;
 import java.util.List;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.boot.actuate.autoconfigure.endpoint.EndpointAutoConfiguration;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfiguration;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
 
@@ -34,9 +44,22 @@ record Application(Database database, Path key, boolean automatic) {
     FieldCipherAutoConfiguration.class,
     EncryptedEntitiesAutoConfiguration.class,
     ReencryptionAutoConfiguration.class,
+    RotatingSecretAutoConfiguration.class,
+    EndpointAutoConfiguration.class,
+    RotationEndpointAutoConfiguration.class,
+    RotationHealthAutoConfiguration.class,
+    RotationMetricsAutoConfiguration.class,
     HibernateJpaAutoConfiguration.class
   })
-  static class Beans {}
+  static class Beans {
+
+    @Bean
+    ShownProblems shownProblems(
+        RotationEndpoint endpoint, RotationHealthIndicator health, AttentionMetrics gauge) {
+      return new ShownProblems(
+          () -> endpoint.rotation().attention(), health, ShownProblems.registryOf(gauge));
+    }
+  }
 
   Instance start(String name, List<Table> tables) {
     Wire wire = new Wire(database.pool());
@@ -69,6 +92,7 @@ record Application(Database database, Path key, boolean automatic) {
             "latchkey.rotation.recent-use=0s",
             "latchkey.keysets.values.template=AES256_GCM",
             "latchkey.keysets.indexes.template=HMAC_SHA256_PRF",
+            "management.endpoints.web.exposure.include=rotation",
             "spring.jpa.hibernate.ddl-auto=none",
             "spring.jpa.properties.hibernate.jdbc.batch_size=500");
     for (String keyset : automatic ? Column.KEYSETS : List.<String>of()) {

@@ -1,5 +1,7 @@
 package dev.latchkey.proof.model;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.fields.BlindIndexes;
 import dev.latchkey.internal.ApplicationTime;
@@ -13,6 +15,7 @@ import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.RotationRefusedException;
 import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.key.rotation.internal.RotationService;
+import dev.latchkey.test.internal.ShownProblems;
 import jakarta.persistence.EntityManagerFactory;
 import java.time.Duration;
 import java.util.Collection;
@@ -109,15 +112,16 @@ record Instance(
     return !wire.reachesKeysets();
   }
 
-  /** What the endpoint lists for a keyset under {@code attention}. */
+  /** What the endpoint lists for a keyset under {@code attention}, as health and the gauge do. */
   String attention(String keyset) {
-    KeysetStatus status = status(keyset);
-    return Stream.of(
-            Stream.ofNullable(status.problem()),
-            status.dataProblems().stream(),
-            status.openDestructions().values().stream().map(Object::toString))
-        .flatMap(texts -> texts)
+    return context.getBean(ShownProblems.class).attention().stream()
+        .filter(text -> text.startsWith("Keyset " + keyset) || isOutageOf(keyset, text))
         .collect(Collectors.joining("\n"));
+  }
+
+  private static boolean isOutageOf(String keyset, String text) {
+    int names = text.indexOf("these are not refreshed:");
+    return names >= 0 && text.indexOf(keyset, names) >= 0;
   }
 
   /** The state of a key in its primitives. */
@@ -149,7 +153,13 @@ record Instance(
   }
 
   boolean saysDoNotRestart(String keyset) {
-    return String.valueOf(status(keyset).problem()).contains("DO NOT RESTART");
+    boolean says = attention(keyset).contains("DO NOT RESTART");
+    if (says) {
+      assertThat(context.getBean(ShownProblems.class).inGauge().keySet())
+          .as("the alerts of %s, which says DO NOT RESTART", this)
+          .anyMatch(series -> series.startsWith("critical"));
+    }
+    return says;
   }
 
   boolean saysDoNotRestart() {

@@ -8,10 +8,12 @@ import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.KeysetStatus.Freshness.State;
 import dev.latchkey.key.rotation.RotationStatus;
 import dev.latchkey.secret.SecretEvent.SecretRotated;
+import dev.latchkey.test.internal.ShownProblems;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.event.EventListener;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -22,14 +24,18 @@ import org.springframework.stereotype.Component;
 class Monitor {
 
   private final RotationStatus rotation;
-  private final RotationEndpoint endpoint;
+  private final ShownProblems shown;
   private final JdbcClient jdbc;
   private final AtomicLong users = new AtomicLong();
   private final AtomicLong certificates = new AtomicLong();
 
-  Monitor(RotationStatus rotation, RotationEndpoint endpoint, JdbcClient jdbc) {
+  Monitor(
+      RotationStatus rotation,
+      RotationEndpoint endpoint,
+      JdbcClient jdbc,
+      ApplicationContext context) {
     this.rotation = rotation;
-    this.endpoint = endpoint;
+    this.shown = ShownProblems.in(context, () -> endpoint.rotation().attention());
     this.jdbc = jdbc;
   }
 
@@ -50,7 +56,7 @@ class Monitor {
   }
 
   boolean needsAttention() {
-    return !endpoint.rotation().attention().isEmpty();
+    return !shown.attention().isEmpty();
   }
 
   Status status() {
@@ -69,7 +75,7 @@ class Monitor {
   }
 
   private List<String> problems(Collection<KeysetStatus> keysets) {
-    List<String> problems = new ArrayList<>(endpoint.rotation().attention());
+    List<String> problems = new ArrayList<>(shown.attention());
     keysets.stream()
         .filter(keyset -> keyset.freshness().state() != State.PROVEN)
         .forEach(keyset -> problems.add(keyset.id() + " is " + keyset.freshness()));

@@ -1,4 +1,4 @@
-package dev.latchkey.secret.rotating.internal;
+package dev.latchkey.secret.internal;
 
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemKind;

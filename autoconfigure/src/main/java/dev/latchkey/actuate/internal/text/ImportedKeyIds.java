@@ -1,4 +1,4 @@
-package dev.latchkey.key.internal;
+package dev.latchkey.actuate.internal.text;
 
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeysetMetadata;
@@ -8,9 +8,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Recognizes imported keys. The stored form of a keyset has no mark for them. */
-public final class ImportedKeys {
+public final class ImportedKeyIds {
 
-  private ImportedKeys() {}
+  private ImportedKeyIds() {}
 
   /**
    * The keys that the keyset itself shows to be imported. Latchkey starts a keyset with two keys of

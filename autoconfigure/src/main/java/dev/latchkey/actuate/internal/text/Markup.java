@@ -1,4 +1,4 @@
-package dev.latchkey.actuate;
+package dev.latchkey.actuate.internal.text;
 
 import java.util.Collection;
 import java.util.stream.Collectors;
@@ -7,18 +7,18 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.web.util.HtmlUtils;
 
 /** HTML. Every value that is put into it is escaped, unless it is markup itself. */
-record Markup(String text) {
+public record Markup(String text) {
 
-  static final Markup NONE = new Markup("");
+  public static final Markup NONE = new Markup("");
 
   /**
    * @param template a format string with {@code %s} for each value
    */
-  static Markup of(String template, @Nullable Object... values) {
+  public static Markup of(String template, @Nullable Object... values) {
     return new Markup(template.formatted(Stream.of(values).map(Markup::escape).toArray()));
   }
 
-  static Markup join(Collection<Markup> parts) {
+  public static Markup join(Collection<Markup> parts) {
     return new Markup(parts.stream().map(Markup::text).collect(Collectors.joining()));
   }
 

@@ -1,6 +1,5 @@
-package dev.latchkey.actuate;
+package dev.latchkey.actuate.internal.text;
 
-import dev.latchkey.key.internal.ImportedKeys;
 import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.key.rotation.internal.Rotator;
 import dev.latchkey.key.rotation.internal.column.ColumnSource;
@@ -16,16 +15,17 @@ import org.jspecify.annotations.Nullable;
  * @param obstacle why the keyset does not rotate by itself, and how to rotate it; or null
  * @param imported the IDs of the keys that are known to be imported
  */
-record KeysetNotes(List<ColumnStatus> columns, @Nullable String obstacle, Set<Long> imported) {
+public record KeysetNotes(
+    List<ColumnStatus> columns, @Nullable String obstacle, Set<Long> imported) {
 
-  static final KeysetNotes NONE = new KeysetNotes(List.of(), null, Set.of());
+  public static final KeysetNotes NONE = new KeysetNotes(List.of(), null, Set.of());
 
-  static KeysetNotes of(Rotator keyset, ColumnSource source) {
+  public static KeysetNotes of(Rotator keyset, ColumnSource source) {
     List<ColumnStatus> columns = source.columns(keyset.name());
     if (!(keyset instanceof KeysetOwner owner)) {
       return new KeysetNotes(columns, null, Set.of());
     }
-    Set<Long> imported = new HashSet<>(ImportedKeys.in(owner.data().metadata()));
+    Set<Long> imported = new HashSet<>(ImportedKeyIds.in(owner.data().metadata()));
     imported.addAll(owner.definition().origin().importedKeys());
     return new KeysetNotes(
         columns,

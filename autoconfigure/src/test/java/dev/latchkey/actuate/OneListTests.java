@@ -1,0 +1,220 @@
+package dev.latchkey.actuate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.latchkey.actuate.internal.AttentionMetrics;
+import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
+import dev.latchkey.autoconfigure.secret.RotatingSecretAutoConfiguration;
+import dev.latchkey.autoconfigure.status.RotationEndpointAutoConfiguration;
+import dev.latchkey.autoconfigure.status.RotationHealthAutoConfiguration;
+import dev.latchkey.autoconfigure.status.RotationMetricsAutoConfiguration;
+import dev.latchkey.autoconfigure.status.RotationStatusAutoConfiguration;
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.ProblemKind;
+import dev.latchkey.internal.problem.ProblemList;
+import dev.latchkey.internal.problem.ProblemSource;
+import dev.latchkey.internal.problem.Subject;
+import dev.latchkey.key.rotation.internal.RotationService;
+import dev.latchkey.key.rotation.internal.data.ReferenceSource;
+import dev.latchkey.store.Backend;
+import dev.latchkey.test.internal.ShownProblems;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.observation.ObservationRegistry;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.actuate.autoconfigure.endpoint.EndpointAutoConfiguration;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.health.contributor.Status;
+import org.springframework.boot.test.context.FilteredClassLoader;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationContext;
+
+/** A problem shows everywhere. The kind in these tests exists only in this file. */
+@ExtendWith(OutputCaptureExtension.class)
+final class OneListTests {
+
+  private static final Problem FULL =
+      ProblemKind.critical("disk-full")
+          .problem("its disk is full. Run")
+          .about(Subject.keyset("orders"))
+          .withCommands(List.of("df"));
+
+  private final List<Problem> found = new CopyOnWriteArrayList<>();
+
+  private final ApplicationContextRunner withoutActuator =
+      new ApplicationContextRunner()
+          .withConfiguration(
+              AutoConfigurations.of(
+                  KeysetAutoConfiguration.class,
+                  RotatingSecretAutoConfiguration.class,
+                  RotationEndpointAutoConfiguration.class,
+                  RotationHealthAutoConfiguration.class,
+                  RotationMetricsAutoConfiguration.class,
+                  RotationStatusAutoConfiguration.class))
+          .withBean("disks", ProblemSource.class, () -> () -> found)
+          .withPropertyValues(
+              "latchkey.store.type=memory",
+              "latchkey.keysets.orders.template=AES256_SIV",
+              "management.endpoints.web.exposure.include=rotation");
+
+  private final ApplicationContextRunner application =
+      withoutActuator.withConfiguration(AutoConfigurations.of(EndpointAutoConfiguration.class));
+
+  @Test
+  void showsANewKindInTheJsonThePageHealthAndTheGauge() {
+    application.run(
+        context -> {
+          ShownProblems shown = shown(context);
+          assertThat(shown.meters().get("latchkey.attention").gauges())
+              .map(Gauge::value)
+              .containsExactly(0.0, 0.0, 0.0);
+
+          found.add(FULL);
+
+          assertThat(shown.inGauge().values()).as("the very first scrape").containsExactly(1L);
+          assertThat(shown.attention())
+              .containsExactly("Keyset orders: its disk is full. Run `df`");
+          assertThat(shown.inGauge()).isEqualTo(Map.of("critical disk-full", 1L));
+          assertThat(shown.health().health()).extracting("status").isEqualTo(Status.UP);
+          assertThat(page(context)).contains("critical: disk-full", "<code>df</code>");
+
+          found.clear();
+
+          assertThat(shown.attention()).isEmpty();
+        });
+  }
+
+  @Test
+  void logsAProblemOnceAndItsEndWithoutTheActuator(CapturedOutput output) {
+    withoutActuator
+        .withClassLoader(
+            new FilteredClassLoader(
+                "org.springframework.boot.actuate",
+                "org.springframework.boot.health",
+                "io.micrometer.core"))
+        .withPropertyValues("latchkey.refresh.interval=100ms")
+        .run(
+            context -> {
+              assertThat(context)
+                  .hasSingleBean(ProblemList.class)
+                  .doesNotHaveBean(RotationEndpoint.class);
+              found.add(FULL.withText("it is \u001b[2J98% full"));
+              await().until(() -> output.getAll().contains("it is <U+001B>[2J98% full"));
+              found.set(0, FULL.withText("it is 99% full"));
+              found.add(ProblemKind.info("step").problem("Continue."));
+              await().until(() -> output.getAll().contains("(info, step): Continue."));
+              found.clear();
+              await().until(() -> output.getAll().contains("No longer listed (disk-full)"));
+
+              assertThat(output).containsOnlyOnce("Requires attention (critical, disk-full)");
+            });
+  }
+
+  @Test
+  void callsNoStoreAndNoDatabaseToShowTheList() {
+    application.run(
+        context -> {
+          List<Thread> callers = new CopyOnWriteArrayList<>();
+          ObservationRegistry calls = ObservationRegistry.create();
+          calls.observationConfig().observationHandler(call -> callers.add(Thread.currentThread()));
+          context.getBean(Backend.class).observe(calls);
+          RotationService rotation = context.getBean(RotationService.class);
+          rotation.addReferences(
+              "orders",
+              new ReferenceSource(
+                  (keyset, key) -> {
+                    callers.add(Thread.currentThread());
+                    return 0;
+                  },
+                  "rows of a.b",
+                  true,
+                  () -> !callers.add(Thread.currentThread())));
+          rotation.refresh();
+          assertThat(callers).contains(Thread.currentThread());
+          callers.clear();
+
+          shown(context).attention();
+          page(context);
+
+          assertThat(callers).doesNotContain(Thread.currentThread());
+        });
+  }
+
+  @Test
+  void treatsEveryWarningAgainstARestartAsCritical() {
+    found.add(
+        ProblemKind.warning("refresh-failed").problem("The KMS lost its key. DO NOT RESTART."));
+
+    application.run(
+        context -> {
+          ShownProblems shown = shown(context);
+          assertThat(shown.attention()).hasSize(1);
+          assertThat(shown.inGauge()).containsOnlyKeys("critical do-not-restart");
+        });
+  }
+
+  @Test
+  void showsTheOtherProblemsWhenASourceFails() {
+    found.add(FULL);
+    ProblemSource failing =
+        () -> {
+          throw new IllegalStateException("canary");
+        };
+
+    application
+        .withBean("failing", ProblemSource.class, () -> failing)
+        .run(
+            context ->
+                assertThat(shown(context).attention().toString())
+                    .contains("disk is full", "IllegalStateException", "may be incomplete")
+                    .doesNotContain("canary"));
+  }
+
+  @Test
+  void saysThatAUniqueIndexDoesNotRotateAndNamesThePauseAfterACompromise() {
+    application
+        .withPropertyValues(
+            "latchkey.keysets.orders.rotation.propagation=1h",
+            "latchkey.keysets.orders.rotation.emergency-propagation=10m")
+        .run(
+            context -> {
+              assertThat(page(context)).doesNotContain("by itself", ">imported<");
+              RotationService rotation = context.getBean(RotationService.class);
+              rotation.addReferences(
+                  "orders",
+                  new ReferenceSource((keyset, key) -> 1, "rows of a.b", true, () -> true));
+              rotation.refresh();
+
+              assertThat(page(context))
+                  .containsSubsequence("does not rotate by itself", "unique index");
+
+              context.getBean(RotationEndpoint.class).perform("orders", "compromise", null, null);
+
+              assertThat(shown(context).attention())
+                  .anySatisfy(
+                      text ->
+                          assertThat(text)
+                              .containsSubsequence(
+                                  "still active", "pause writes", "To replace it now"));
+            });
+  }
+
+  private static ShownProblems shown(ApplicationContext context) {
+    return new ShownProblems(
+        () -> context.getBean(RotationEndpoint.class).rotation().attention(),
+        context.getBean(HealthIndicator.class),
+        ShownProblems.registryOf(context.getBean(AttentionMetrics.class)));
+  }
+
+  private static String page(ApplicationContext context) {
+    return context.getBean(RotationEndpoint.class).page(Instant.now());
+  }
+}
