@@ -8,6 +8,9 @@ import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.ManyToOne;
+import jakarta.persistence.Table;
+import jakarta.persistence.UniqueConstraint;
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
 import org.springframework.data.jpa.repository.JpaRepository;
@@ -51,6 +54,20 @@ public final class Club {
 
     @Encrypted("customers")
     String phone;
+  }
+
+  @Entity(name = "ClubFee")
+  @Table(uniqueConstraints = @UniqueConstraint(columnNames = {"clubId", "payer"}))
+  public static class Fee {
+    @Id Long id;
+    Long clubId;
+
+    @Encrypted(value = "customers", index = @BlindIndex(keyset = "index"))
+    String payer;
+
+    @Column(precision = 19, scale = 2)
+    @Encrypted("customers")
+    BigDecimal amount;
   }
 
   @Entity(name = "ClubVisit")

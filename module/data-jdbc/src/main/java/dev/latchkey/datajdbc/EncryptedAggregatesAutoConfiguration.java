@@ -3,6 +3,7 @@ package dev.latchkey.datajdbc;
 import dev.latchkey.autoconfigure.key.internal.ChecksAbsentKeysets;
 import dev.latchkey.fields.FieldCipherAutoConfiguration;
 import dev.latchkey.fields.check.internal.KnownColumns;
+import dev.latchkey.fields.check.internal.TableProblems;
 import dev.latchkey.fields.internal.WriteChecks;
 import dev.latchkey.fields.value.internal.ColumnCiphers;
 import dev.latchkey.reencryption.ReencryptionRegistry;
@@ -33,10 +34,14 @@ public final class EncryptedAggregatesAutoConfiguration {
       ObjectProvider<ColumnCiphers> ciphers,
       ObjectProvider<ReencryptionRegistry> registry,
       ObjectProvider<WriteChecks> checks,
+      ObjectProvider<TableProblems> problems,
       ListableBeanFactory beans) {
     EncryptedProperties properties = new EncryptedProperties(ciphers::getIfAvailable);
     KnownColumns known =
-        new KnownColumns(late -> registry.ifAvailable(it -> it.register(late)), checks::getObject);
+        new KnownColumns(
+            late -> registry.ifAvailable(it -> it.register(late)),
+            checks::getObject,
+            problems::getObject);
     return new EncryptingConverter(properties, new EncryptedDatabases(beans, properties, known));
   }
 

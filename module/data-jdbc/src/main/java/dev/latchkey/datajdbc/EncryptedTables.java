@@ -146,7 +146,9 @@ final class EncryptedTables {
   synchronized void check() {
     List<MappedColumn> all = List.copyOf(columns.values());
     ColumnChecks.checkDefinitions(
-        columns.keySet().stream().map(it -> requireNonNull(watched.get(it))).toList(), database);
+        columns.keySet().stream().map(it -> requireNonNull(watched.get(it))).toList(),
+        database,
+        known.problems());
     ColumnChecks.checkRows(all, database);
   }
 

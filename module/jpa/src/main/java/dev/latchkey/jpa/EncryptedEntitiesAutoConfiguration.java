@@ -5,6 +5,7 @@ import dev.latchkey.fields.BlindIndexes;
 import dev.latchkey.fields.FieldCipherAutoConfiguration;
 import dev.latchkey.fields.FieldCiphers;
 import dev.latchkey.fields.check.internal.KnownColumns;
+import dev.latchkey.fields.check.internal.TableProblems;
 import dev.latchkey.fields.count.internal.KnownRows;
 import dev.latchkey.fields.internal.EncryptedTypes;
 import dev.latchkey.fields.internal.WriteChecks;
@@ -51,7 +52,8 @@ public final class EncryptedEntitiesAutoConfiguration {
       ListableBeanFactory beans,
       ObjectProvider<ReencryptionRegistry> registry,
       KnownRows rows,
-      WriteChecks checks) {
+      WriteChecks checks,
+      TableProblems problems) {
     this.factories =
         new EncryptedFactories(
             () ->
@@ -59,7 +61,10 @@ public final class EncryptedEntitiesAutoConfiguration {
                     .getBeansOfType(EntityManagerFactory.class, false, true)
                     .values()
                     .forEach(EntityManagerFactory::getProperties),
-            new KnownColumns(late -> registry.ifAvailable(it -> it.register(late)), () -> checks),
+            new KnownColumns(
+                late -> registry.ifAvailable(it -> it.register(late)),
+                () -> checks,
+                () -> problems),
             rows);
   }
 

@@ -154,13 +154,17 @@ class AddingAnIndexIntegrationTests {
         version(schema, keys, Indexed.class)
             .withPropertyValues("latchkey.fields.plaintext.account.email=write"),
         application -> assertThat(search("a@x", application)).containsExactly(1L));
-    assertThat(output).contains(COLLATION).doesNotContain("admits duplicates", "no index yet");
+    assertThat(output)
+        .contains(COLLATION, "formerly = UNICODE", "Step 3 for table account")
+        .doesNotContain("no index yet")
+        .doesNotContainPattern("WARN.*admits duplicates");
 
     run(
         version(schema, keys, Indexed.class)
             .withPropertyValues("latchkey.fields.accept-plaintext=true"),
         application -> assertThat(search("a@x", application)).containsExactly(1L));
     assertThat(output)
-        .contains("admits duplicates", "create unique index uk_account_email_index on account");
+        .containsPattern(
+            "(?s)WARN[^\\n]*admits duplicates.*add unique index `uk_account_email_index`");
   }
 }

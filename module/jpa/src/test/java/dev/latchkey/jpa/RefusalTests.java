@@ -397,7 +397,7 @@ class RefusalTests {
             context -> {
               assertRefused(context, "Column plain.secret has room for 34 characters");
               assertThat(((LatchkeyException) rootCause(context)).action())
-                  .contains("alter table plain alter column secret set data type varchar(255)");
+                  .contains("alter table plain alter column secret set data type varchar(1435)");
             });
   }
 

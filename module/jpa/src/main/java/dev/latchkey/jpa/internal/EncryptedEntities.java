@@ -2,7 +2,6 @@ package dev.latchkey.jpa.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.jpa.column.internal.Leaves;
-import dev.latchkey.jpa.index.internal.IndexChecks;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -94,9 +93,14 @@ public final class EncryptedEntities implements Integrator {
       attributes.bulk().add(entity.getEntityName(), names, watched.writtenBy(entity));
     }
     attributes.readFrom(mapped.readable());
-    IndexChecks indexes = new IndexChecks(mapped.indexed());
+
     EncryptedFactory encrypted =
-        new EncryptedFactory(factory, mapped.stored(), mapped.readable(), watched.all(), indexes);
+        new EncryptedFactory(
+            factory,
+            mapped.stored(),
+            mapped.readable(),
+            watched.all(),
+            attributes.factories().problems());
     encrypted.checkAbsentKeysets();
     new WrittenRows(metadata, watched, sessions).register(listeners);
     if (ActionGrouping.interpret(factory.getProperties()).databaseAction() == Action.VALIDATE) {

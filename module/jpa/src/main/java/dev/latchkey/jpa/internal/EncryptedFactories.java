@@ -1,6 +1,7 @@
 package dev.latchkey.jpa.internal;
 
 import dev.latchkey.fields.check.internal.KnownColumns;
+import dev.latchkey.fields.check.internal.TableProblems;
 import dev.latchkey.fields.count.internal.KnownRows;
 import dev.latchkey.fields.internal.WriteChecks;
 import dev.latchkey.jpa.index.internal.UnindexedRows;
@@ -38,6 +39,10 @@ public final class EncryptedFactories {
 
   WriteChecks checks() {
     return columns.checks();
+  }
+
+  TableProblems problems() {
+    return columns.problems();
   }
 
   void add(EncryptedFactory factory, UnindexedRows searches) {

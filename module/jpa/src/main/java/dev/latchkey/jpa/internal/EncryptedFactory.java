@@ -1,11 +1,10 @@
 package dev.latchkey.jpa.internal;
 
-import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.check.internal.ColumnChecks;
 import dev.latchkey.fields.check.internal.ColumnGuard;
+import dev.latchkey.fields.check.internal.TableProblems;
 import dev.latchkey.fields.table.internal.ForeignRows;
 import dev.latchkey.fields.table.internal.MappedColumn;
-import dev.latchkey.jpa.index.internal.IndexChecks;
 import dev.latchkey.reencryption.internal.TenantRoutes;
 import java.util.List;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
@@ -24,23 +23,11 @@ record EncryptedFactory(
     List<MappedColumn> stored,
     List<MappedColumn> readable,
     List<ColumnGuard> watched,
-    IndexChecks indexes) {
+    TableProblems problems) {
 
   /** Fails once, with the statements for the encrypted columns and for those of their indexes. */
   void checkDefinitions() {
-    LatchkeyException missing = indexes.missingColumns(FactoryDataSource.of(factory));
-    try {
-      ColumnChecks.checkDefinitions(watched, FactoryDataSource.of(factory));
-    } catch (LatchkeyException ex) {
-      throw missing == null
-          ? ex
-          : new LatchkeyException(
-              "%s%n%s".formatted(ex.getMessage(), missing.getMessage()),
-              "%s%n%n%s".formatted(ex.action(), missing.action()));
-    }
-    if (missing != null) {
-      throw missing;
-    }
+    ColumnChecks.checkDefinitions(watched, FactoryDataSource.of(factory), problems);
   }
 
   /** Before anything uses a key. Rows that Hibernate is about to drop need none. */
@@ -57,7 +44,6 @@ record EncryptedFactory(
 
   void checkRows() {
     ColumnChecks.checkRows(readable, FactoryDataSource.of(factory));
-    indexes.warn(FactoryDataSource.of(factory));
   }
 
   /**

@@ -50,8 +50,14 @@ final class GeneratedColumns {
   private static long size(Column column) {
     EncryptedAttribute attribute = EncryptedAttributes.require(column);
     ColumnType type = attribute.columnType();
-    long plaintext =
-        type.isPadded() && !attribute.declaresLength() ? 0 : attribute.plaintextBytes();
+    long plaintext = plaintextBytes(attribute);
     return type.isLarge() ? Length.LONG32 : ColumnDefinition.sizeFor(plaintext, type.form());
+  }
+
+  /** The bytes of plaintext for which the column of an attribute needs room. */
+  static long plaintextBytes(EncryptedAttribute attribute) {
+    return attribute.columnType().isPadded() && !attribute.declaresLength()
+        ? 0
+        : attribute.plaintextBytes();
   }
 }

@@ -1,17 +1,14 @@
 package dev.latchkey.jpa.internal;
 
 import dev.latchkey.fields.BlindIndex;
-import dev.latchkey.fields.annotation.Normalization;
 import dev.latchkey.fields.table.internal.MappedColumn;
 import dev.latchkey.fields.value.internal.StoredForm;
-import dev.latchkey.jpa.index.internal.IndexChecks.Indexed;
 import dev.latchkey.jpa.index.internal.IndexConstraints;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.hibernate.boot.Metadata;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
@@ -25,12 +22,9 @@ import org.hibernate.type.BasicType;
 /** The encrypted columns in the tables of a session factory, as SQL names them. */
 final class MappedTables {
 
-  private static final Set<Normalization> CASE_SENSITIVE =
-      Set.of(Normalization.NONE, Normalization.UNICODE);
-
   private final SessionFactoryImplementor factory;
   private final Map<Table, List<MappedColumn>> stored = new LinkedHashMap<>();
-  private final List<Indexed> indexed = new ArrayList<>();
+
   private final List<MappedColumn> selected = new ArrayList<>();
 
   MappedTables(Metadata metadata, SessionFactoryImplementor factory) {
@@ -72,11 +66,6 @@ final class MappedTables {
     return Stream.concat(stored().stream(), selected.stream()).toList();
   }
 
-  /** Those that have a blind index. */
-  List<Indexed> indexed() {
-    return List.copyOf(indexed);
-  }
-
   /** The columns to which an entity is written, with those of its history. */
   List<MappedColumn> writtenBy(PersistentClass entity) {
     List<Table> tables = new ArrayList<>();
@@ -103,20 +92,7 @@ final class MappedTables {
     for (Column column : table.getColumns()) {
       EncryptedAttribute attribute = EncryptedAttributes.find(column.getValue());
       if (attribute != null) {
-        MappedColumn mapped = column(attribute, table, name, column, isWritten);
-        columns.add(mapped);
-        if (mapped.index() != null) {
-          indexed.add(
-              new Indexed(
-                  mapped,
-                  IndexConstraints.uniqueKeys(table, table.getColumn(attribute.indexColumn()))
-                      .stream()
-                      .map(key -> key.stream().map(this::name).toList())
-                      .toList(),
-                  String.class.equals(attribute.returnedClass())
-                      && mapped.form() == StoredForm.TEXT
-                      && CASE_SENSITIVE.contains(attribute.annotation().index().normalization())));
-        }
+        columns.add(column(attribute, table, name, column, isWritten));
       }
     }
     return columns;
@@ -140,11 +116,17 @@ final class MappedTables {
         id.stream().map(this::name).toList(),
         rows,
         index != null && indexes != null && table.getColumn(indexes) != null
-            ? new MappedColumn.Index(name(indexes), index)
+            ? new MappedColumn.Index(
+                name(indexes),
+                index,
+                attribute.annotation().index().normalization(),
+                String.class.equals(attribute.returnedClass())
+                    && attribute.declared().form() == StoredForm.TEXT,
+                uniqueKeys(table, indexes))
             : null,
         new MappedColumn.Mapping(
             isWritten,
-            attribute.declaresLength() ? attribute.plaintextBytes() : 0,
+            GeneratedColumns.plaintextBytes(attribute),
             attribute.columnType().wasLargeObject()));
   }
 
@@ -159,5 +141,11 @@ final class MappedTables {
 
   private String name(Column column) {
     return column.getQuotedName(factory.getJdbcServices().getDialect());
+  }
+
+  private List<List<String>> uniqueKeys(Table table, Column index) {
+    return IndexConstraints.uniqueKeys(table, table.getColumn(index)).stream()
+        .map(key -> key.stream().map(this::name).toList())
+        .toList();
   }
 }

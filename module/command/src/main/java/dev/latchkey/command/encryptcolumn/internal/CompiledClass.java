@@ -117,9 +117,32 @@ record CompiledClass(
         }
 
         @Override
-        public @Nullable AnnotationVisitor visitArray(String name) {
-          found.put(prefix + name, List.of());
-          return null;
+        public AnnotationVisitor visitArray(String name) {
+          List<Object> elements = new ArrayList<>();
+          found.put(prefix + name, elements);
+          return elements(elements);
+        }
+      };
+    }
+
+    /** An annotation in an array is the map of its values. */
+    private static AnnotationVisitor elements(List<Object> found) {
+      return new AnnotationVisitor(SpringAsmInfo.ASM_VERSION) {
+        @Override
+        public void visit(@Nullable String name, Object value) {
+          found.add(value);
+        }
+
+        @Override
+        public void visitEnum(@Nullable String name, String descriptor, String value) {
+          found.add(value);
+        }
+
+        @Override
+        public AnnotationVisitor visitAnnotation(@Nullable String name, String descriptor) {
+          Map<String, Object> nested = new HashMap<>();
+          found.add(nested);
+          return visitor(nested, "");
         }
       };
     }

@@ -2,7 +2,6 @@ package dev.latchkey.command.encryptcolumn.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.autoconfigure.internal.ConfiguredPolicies;
-import dev.latchkey.command.encryptcolumn.internal.ColumnReport.Weight;
 import dev.latchkey.command.encryptcolumn.internal.EncryptedAttributes.Attribute;
 import dev.latchkey.command.encryptcolumn.internal.RowCounter.Counts;
 import dev.latchkey.command.internal.Console;
@@ -23,17 +22,15 @@ import dev.latchkey.secret.SecretReference;
 import dev.latchkey.store.Backend;
 import dev.latchkey.store.StorePolicies.Keyset;
 import java.io.IOException;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -77,10 +74,14 @@ public final class EncryptColumnCommand implements Callable<Integer> {
   @Option(
       names = "--migration",
       paramLabel = "FILE",
-      description = "Saves the statements that can run now to a new file, for example for Flyway.")
+      description = "Saves the statements of the next step to a new file, for Flyway or Liquibase.")
   private @Nullable Path migration;
 
-  private final Steps steps = new Steps();
+  @Option(
+      names = "--concurrently",
+      description = "Builds indexes on PostgreSQL without blocking writes.")
+  private boolean concurrently;
+
   private boolean hasWork;
 
   @Override
@@ -89,7 +90,8 @@ public final class EncryptColumnCommand implements Callable<Integer> {
     ConfigurableEnvironment environment = project.environment();
     List<Attribute> attributes = attributes(environment);
     OperatorStore backend = open(environment);
-    boolean isDone = true;
+    Steps steps = new Steps(decrypt, concurrently);
+    boolean isDone;
     try (backend) {
       new PropertyLookups(
               environment,
@@ -98,38 +100,27 @@ public final class EncryptColumnCommand implements Callable<Integer> {
                   : project.sources(environment, backend))
           .answerIn(environment);
       DataSource database = new ApplicationDatabase(project, console).open(environment, username);
-      Map<String, Optional<ColumnCiphers>> keysets = new HashMap<>();
-      PlaintextPolicy modes = modes(environment);
-      for (Attribute each : attributes) {
-        RowCounter stored = new RowCounter(each, database);
-        Plaintext mode =
-            modes.mode(each.table() + "." + each.column(), each.declaration().plaintext());
-        if (decrypt && mode != Plaintext.WRITE) {
-          console.line("%s: is in Plaintext.%s, so it is not decrypted.", each, mode);
-        } else if (each.doubt() != null) {
-          isDone = false;
-          reportInDoubt(stored);
-        } else {
-          ColumnRun run =
-              keysets
-                  .computeIfAbsent(each.keyset(), name -> load(name, environment, backend))
-                  .map(
-                      ciphers ->
-                          ColumnRun.of(
-                              stored,
-                              decrypt ? Plaintext.WRITE : Plaintext.ACCEPT,
-                              ciphers,
-                              environment))
-                  .orElse(null);
-          isDone &= decrypt ? decrypt(stored, run) : encrypt(stored, run, mode);
-        }
-      }
-      if (decrypt && keysets.isEmpty() && isDone) {
+      PlaintextPolicy policy = modes(environment);
+      Function<Attribute, Plaintext> modes =
+          each -> policy.mode(each.table() + "." + each.column(), each.declaration().plaintext());
+      List<Attribute> chosen =
+          attributes.stream()
+              .filter(each -> !decrypt || modes.apply(each) == Plaintext.WRITE)
+              .toList();
+      attributes.stream()
+          .filter(each -> !chosen.contains(each))
+          .forEach(
+              each ->
+                  console.line(
+                      "%s: is in Plaintext.%s, so it is not decrypted.", each, modes.apply(each)));
+      if (chosen.isEmpty()) {
         throw new LatchkeyException(
             "No column is in Plaintext.WRITE",
             "Deploy the attribute with plaintext = Plaintext.WRITE, so that no instance encrypts"
                 + " it. Then run the command again.");
       }
+      isDone =
+          process(chosen, runs(chosen, database, environment, backend), modes, database, steps);
     } catch (SQLException ex) {
       throw new LatchkeyException(
           "The database failed: " + ex.getMessage(),
@@ -137,17 +128,75 @@ public final class EncryptColumnCommand implements Callable<Integer> {
               + " are not rolled back.",
           ex);
     }
-    conclude(isDone);
+    conclude(isDone, steps);
     return isDone ? 0 : 1;
   }
 
-  private void conclude(boolean isDone) throws IOException {
-    if (!steps.isEmpty()) {
+  /** The runs of the attributes whose mapping is certain, and whose keyset is available. */
+  private Map<Attribute, ColumnRun> runs(
+      List<Attribute> attributes,
+      DataSource database,
+      ConfigurableEnvironment environment,
+      @Nullable OperatorStore backend) {
+    Map<String, Optional<ColumnCiphers>> keysets = new HashMap<>();
+    Map<Attribute, ColumnRun> runs = new HashMap<>();
+    Plaintext mode = decrypt ? Plaintext.WRITE : Plaintext.ACCEPT;
+    for (Attribute each : attributes) {
+      if (each.doubt() == null) {
+        keysets
+            .computeIfAbsent(each.keyset(), name -> load(name, environment, backend))
+            .ifPresent(
+                ciphers ->
+                    runs.put(
+                        each,
+                        ColumnRun.of(new RowCounter(each, database), mode, ciphers, environment)));
+      }
+    }
+    return runs;
+  }
+
+  /** False if anything remains to be done by other means than --apply. */
+  private boolean process(
+      List<Attribute> attributes,
+      Map<Attribute, ColumnRun> runs,
+      Function<Attribute, Plaintext> modes,
+      DataSource database,
+      Steps steps)
+      throws SQLException {
+    TableReports reports =
+        new TableReports(
+            attributes,
+            database,
+            each -> runs.containsKey(each) ? runs.get(each).overhead() : StoredForm.MOST_OVERHEAD,
+            steps);
+    boolean isDone = true;
+    for (Attribute each : attributes) {
+      RowCounter stored = new RowCounter(each, database);
+      if (each.doubt() != null) {
+        isDone = false;
+        reportInDoubt(each, reports);
+      } else {
+        isDone &=
+            decrypt
+                ? decrypt(stored, runs.get(each))
+                : encrypt(stored, runs.get(each), modes.apply(each), reports.of(each));
+      }
+    }
+    if (decrypt) {
+      reports
+          .wayBack()
+          .forEach(each -> console.line("%s: %s.", each.column(), Steps.inOneLine(each.text())));
+    }
+    return isDone;
+  }
+
+  private void conclude(boolean isDone, Steps steps) throws IOException {
+    if (!steps.lines().isEmpty()) {
       console.line("%nThe steps, with their statements:%n");
       steps.lines().forEach(each -> console.line("  %s", each));
     }
     if (migration != null) {
-      save(migration);
+      save(steps, migration);
     }
     if (isDone && !apply && hasWork) {
       console.line(
@@ -156,23 +205,14 @@ public final class EncryptColumnCommand implements Callable<Integer> {
     }
   }
 
-  private void save(Path file) throws IOException {
-    List<String> lines = steps.due();
-    if (lines.isEmpty()) {
+  private void save(Steps steps, Path file) throws IOException {
+    Steps.Migration next = steps.next().orElse(null);
+    if (next == null) {
       console.line("%nNo statement can run now, so %s was not created.", file);
       return;
     }
-    Path target = project.directory().resolve(file).toAbsolutePath();
-    try {
-      Files.createDirectories(Objects.requireNonNull(target.getParent()));
-      Files.write(target, lines, StandardOpenOption.CREATE_NEW);
-    } catch (FileAlreadyExistsException ex) {
-      throw new LatchkeyException(
-          "%s already exists".formatted(ex.getFile()),
-          "Name a new file. A migration that has run must not change.",
-          ex);
-    }
-    console.line("%nSaved the statements that can run now to %s.", file);
+    MigrationFile.save(next, project.directory().resolve(file).toAbsolutePath());
+    console.line("%nSaved to %s: %s", file, next.heading());
   }
 
   /** A property can set the mode of a column. */
@@ -277,15 +317,11 @@ public final class EncryptColumnCommand implements Callable<Integer> {
   }
 
   /** Reports what is certain about an attribute whose rows the command does not rewrite. */
-  private void reportInDoubt(RowCounter stored) throws SQLException {
-    Attribute attribute = stored.attribute();
+  private void reportInDoubt(Attribute attribute, TableReports reports) throws SQLException {
     console.line(
         "%s: only the application knows %s.", attribute, String.valueOf(attribute.doubt()));
     if (!decrypt) {
-      print(
-          attribute.declaration().isLocated()
-              ? ColumnReport.of(stored, StoredForm.MOST_OVERHEAD, steps)
-              : ColumnReport.ofMethods(attribute));
+      print(reports.of(attribute));
     }
     console.line(
         "  Let it %s the rows: POST /actuator/rotation/%s {\"action\": %s}",
@@ -299,10 +335,9 @@ public final class EncryptColumnCommand implements Callable<Integer> {
    *
    * @param run null to only count and check
    */
-  private boolean encrypt(RowCounter stored, @Nullable ColumnRun run, Plaintext mode)
+  private boolean encrypt(
+      RowCounter stored, @Nullable ColumnRun run, Plaintext mode, ColumnReport report)
       throws SQLException {
-    ColumnReport report =
-        ColumnReport.of(stored, run == null ? StoredForm.MOST_OVERHEAD : run.overhead(), steps);
     if (!report.isCountable()) {
       console.line("%s: contains large objects.", stored.attribute());
       print(report);
@@ -312,10 +347,10 @@ public final class EncryptColumnCommand implements Callable<Integer> {
     print(report);
     hasWork |= counts.plain() > 0;
     if (run == null || !apply) {
-      return report.weight() == Weight.NOTE && counts.foreign() == 0;
+      return !report.hasProblems() && counts.foreign() == 0;
     }
-    if (report.weight() == Weight.BLOCKS || counts.plain() == 0) {
-      return report.weight() != Weight.BLOCKS && counts.foreign() == 0;
+    if (report.blocks() || counts.plain() == 0) {
+      return !report.blocks() && counts.foreign() == 0;
     }
     if (mode == Plaintext.WRITE) {
       console.line(

@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeanUtils;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
@@ -243,8 +244,7 @@ record EncryptedAttributes(Map<String, CompiledClass> classes, Naming naming) {
     return new Declaration(
         entity.simpleName() + "." + field.name(),
         isLocated,
-        Declaration.plaintextBytes(field),
-        Objects.equals(annotations.value("Column", "unique"), true),
+        TableDeclaration.of(entity, fields(entity), field, isShort(field), history(entity, field)),
         Declaration.constant(annotations.text("Encrypted", "plaintext"), Plaintext.REFUSE),
         index,
         new Repositories(classes).refused(target));
@@ -267,6 +267,29 @@ record EncryptedAttributes(Map<String, CompiledClass> classes, Naming naming) {
         column,
         Declaration.constant(
             annotations.text("Encrypted", "index.normalization"), Normalization.UNICODE));
+  }
+
+  /** A type of a library counts as short, so that only startup asks for more room. */
+  private boolean isShort(Field field) {
+    Class<?> type = ofJdk(field.type());
+    CompiledClass own = classes.get(field.type().replace('.', '/'));
+    if (Objects.equals(field.annotations().value("JdbcTypeCode", "value"), Types.CHAR)) {
+      return true;
+    }
+    return type == null
+        ? own == null || own.parent().equals("java/lang/Enum")
+        : type != String.class
+            && BeanUtils.isSimpleValueType(type)
+            && !type.getPackageName().equals("java.net");
+  }
+
+  private @Nullable String history(CompiledClass entity, Field field) {
+    boolean isAudited =
+        field.annotations().has("Audited")
+            || hierarchy(entity).stream().anyMatch(each -> each.annotations().has("Audited"));
+    return isAudited && !field.annotations().has("NotAudited")
+        ? naming.history(table(entity), entity.annotations())
+        : null;
   }
 
   private boolean hasKnownTable(CompiledClass entity, @Nullable String schema) {

@@ -1,10 +1,13 @@
 package dev.latchkey.command.encryptcolumn.internal;
 
+import static java.util.Objects.requireNonNullElse;
+
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -19,8 +22,13 @@ import org.springframework.core.env.Environment;
  * @param doubt what only the application knows about all of its tables; null if there is nothing
  * @param isVerbatim whether names are used as they are written, and not in snake case
  * @param schema the default schema, or null
+ * @param envers the settings of Hibernate Envers
  */
-record Naming(@Nullable String doubt, boolean isVerbatim, @Nullable String schema) {
+record Naming(
+    @Nullable String doubt,
+    boolean isVerbatim,
+    @Nullable String schema,
+    Map<String, String> envers) {
 
   private static final String STRATEGY = "its naming strategy";
 
@@ -83,7 +91,12 @@ record Naming(@Nullable String doubt, boolean isVerbatim, @Nullable String schem
     return new Naming(
         doubt.orElse(null),
         physical.stream().anyMatch(each -> each.endsWith("StandardImpl")),
-        hibernate.get("default_schema"));
+        hibernate.get("default_schema"),
+        binder
+            .bind(
+                "spring.jpa.properties.org.hibernate.envers",
+                Bindable.mapOf(String.class, String.class))
+            .orElse(Map.of()));
   }
 
   private static List<String> strategies(
@@ -121,5 +134,27 @@ record Naming(@Nullable String doubt, boolean isVerbatim, @Nullable String schem
       return name.matches(isVerbatim ? "[a-z0-9_]+" : "\\w+");
     }
     return name.matches(isExplicit ? "[a-z0-9_]+" : "[A-Za-z][a-z]*(?:(?<=[a-z])[A-Z][a-z]+)*\\d*");
+  }
+
+  /** The table in which Envers keeps the history of an entity; null if its name needs quotes. */
+  @Nullable String history(String table, CompiledClass.Annotations entity) {
+    String name =
+        requireNonNullElse(
+            entity.text("AuditTable", "value"),
+            envers.getOrDefault("audit_table_prefix", "")
+                + table
+                + envers.getOrDefault("audit_table_suffix", "_AUD"));
+    String qualified =
+        Stream.of(
+                    entity.text("AuditTable", "schema"),
+                    envers.get("default_schema"),
+                    entity.text("Table", "schema"),
+                    schema)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .map(each -> each + ".")
+                .orElse("")
+            + (isVerbatim ? name : underscored(name));
+    return qualified.matches("[\\w.]+") ? qualified : null;
   }
 }

@@ -1,10 +1,17 @@
 package dev.latchkey.command.encryptcolumn.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.joining;
 
 import dev.latchkey.fields.annotation.Normalization;
-import dev.latchkey.fields.check.internal.ColumnNeeds;
+import dev.latchkey.fields.judge.internal.ColumnNeeds;
 import dev.latchkey.fields.value.internal.StoredForm;
+import dev.latchkey.reencryption.internal.catalog.ColumnUse;
+import dev.latchkey.reencryption.internal.catalog.Queries;
+import dev.latchkey.reencryption.internal.catalog.SqlName;
+import dev.latchkey.reencryption.internal.catalog.TableIndex;
+import dev.latchkey.reencryption.internal.dialect.Dialects;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -13,19 +20,20 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /**
- * Reads the plaintext of a column to find what its definition does not show. It returns the IDs of
- * rows, and never a value.
+ * Reads the rows of a table to find what its definition does not show. It returns the IDs of rows,
+ * and never a value.
  *
  * @param connection not in auto-commit mode, so that the driver streams the rows
  */
-record RowScan(ColumnNeeds column, Connection connection) {
+record RowScan(Connection connection) {
 
   /** How many IDs a report names. */
   static final int NAMED = 10;
@@ -34,40 +42,99 @@ record RowScan(ColumnNeeds column, Connection connection) {
    * The rows whose ciphertexts will not fit.
    *
    * @param ids those of the first few
-   * @param size the room that the longest ciphertext needs
+   * @param bytes the length of the longest plaintext
    */
-  record TooLong(long count, List<String> ids, long size) {}
+  record TooLong(long count, List<String> ids, long bytes) {}
 
   private interface Visitor {
     void visit(ResultSet row) throws SQLException;
   }
 
-  TooLong tooLong(LongPredicate fits) throws SQLException {
-    long[] countAndSize = new long[2];
+  TooLong tooLong(ColumnNeeds column, LongPredicate fits) throws SQLException {
+    LongSummaryStatistics lengths = new LongSummaryStatistics();
     List<String> ids = new ArrayList<>();
+    boolean isText = column.form() == StoredForm.TEXT;
     each(
-        List.of(),
-        null,
+        "select %1$s, %2$s from %3$s where %2$s is not null order by %1$s"
+            .formatted(column.id().get(0), column.name(), column.table()),
         row -> {
-          long size = column.sizeOf(bytes(row).length);
-          if (!fits.test(size)) {
-            countAndSize[1] = Math.max(countAndSize[1], size);
-            if (++countAndSize[0] <= NAMED) {
-              ids.add(id(row));
+          long bytes = (isText ? row.getString(2).getBytes(UTF_8) : row.getBytes(2)).length;
+          // bytes that only look like a ciphertext need room too
+          if (!fits.test(column.sizeOf(bytes))
+              && !(isText && row.getString(2).startsWith(StoredForm.MARKER))) {
+            lengths.accept(bytes);
+            if (ids.size() < NAMED) {
+              ids.add(String.valueOf(row.getString(1)));
             }
           }
         });
-    return new TooLong(countAndSize[0], ids, countAndSize[1]);
+    return new TooLong(lengths.getCount(), ids, Math.max(0, lengths.getMax()));
+  }
+
+  boolean lacksIndexes(ColumnNeeds column) throws SQLException {
+    return new Queries(connection)
+        .exists(
+            "select 1 from %s where %s is not null and %s is null %s"
+                .formatted(
+                    column.table(),
+                    column.name(),
+                    requireNonNull(column.index()).name(),
+                    Dialects.of(connection).limit(1)));
   }
 
   /**
-   * The groups of rows that a key would take for equal once it covers the blind index. The first of
-   * two passes keeps only a hash of each row, so that a large table fits into memory.
+   * The groups of rows that a new key takes for equal. The database compares the parts that it has.
+   * For an index that is not filled, the normalized plaintext stands in: the first of two passes
+   * keeps only a hash of each row, so that a large table fits into memory.
    */
-  List<List<String>> duplicates(TableKey key, Normalization normalization) throws SQLException {
-    List<String> others = key.without(column.name());
+  List<List<String>> duplicates(TableIndex key, String id, List<ColumnNeeds> unfilled)
+      throws SQLException {
+    List<String> stored = new ArrayList<>();
+    Map<String, Normalization> values = new LinkedHashMap<>();
+    for (TableIndex.Part part : key.parts()) {
+      String sql = part.expression();
+      ColumnNeeds column =
+          unfilled.stream()
+              .filter(each -> ColumnUse.reads(sql, indexOf(each)))
+              .findFirst()
+              .orElse(null);
+      if (key.kind() == TableIndex.Kind.EXCLUSION
+          || (column != null && column.form() == StoredForm.BYTES)) {
+        return List.of(); // creating the key shows them
+      }
+      if (column == null) {
+        stored.add(part.prefix() == 0 ? sql : "left(%s, %s)".formatted(sql, part.prefix()));
+      } else {
+        values.put(
+            ColumnUse.replaced(sql, indexOf(column), column.name()),
+            requireNonNull(column.index()).normalization());
+      }
+    }
+    return duplicates(query(key, id, stored, values.keySet()), List.copyOf(values.values()));
+  }
+
+  /** Selects the ID, a number that is equal for equal stored parts, and the values. */
+  private static String query(TableIndex key, String id, List<String> stored, Set<String> values) {
+    Stream<String> present =
+        key.options().nullsAreEqual()
+            ? Stream.of("1 = 1")
+            : Stream.concat(stored.stream(), values.stream()).map(each -> each + " is not null");
+    return "select %s, %s%s from %s where %s order by 1"
+        .formatted(
+            id,
+            stored.isEmpty()
+                ? "0"
+                : "dense_rank() over (order by %s)".formatted(String.join(", ", stored)),
+            values.stream().map(each -> ", " + each).collect(joining()),
+            key.table(),
+            Stream.concat(present, Stream.ofNullable(key.filter()))
+                .collect(joining(") and (", "(", ")")));
+  }
+
+  private List<List<String>> duplicates(String sql, List<Normalization> values)
+      throws SQLException {
     LongStream.Builder hashes = LongStream.builder();
-    each(others, key.filter(), row -> hashes.add(hash(normalized(row, others, normalization))));
+    each(sql, row -> hashes.add(hash(normalized(row, values))));
     long[] sorted = hashes.build().sorted().toArray();
     Set<Long> repeated = new HashSet<>();
     for (int i = 1; i < sorted.length; i++) {
@@ -78,64 +145,44 @@ record RowScan(ColumnNeeds column, Connection connection) {
     Map<String, List<String>> groups = new LinkedHashMap<>();
     if (!repeated.isEmpty()) {
       each(
-          others,
-          key.filter(),
+          sql,
           row -> {
-            String value = normalized(row, others, normalization);
+            String value = normalized(row, values);
             if (repeated.contains(hash(value))) {
-              groups.computeIfAbsent(value, it -> new ArrayList<>()).add(id(row));
+              groups
+                  .computeIfAbsent(value, it -> new ArrayList<>())
+                  .add(String.valueOf(row.getString(1)));
             }
           });
     }
     return groups.values().stream().filter(ids -> ids.size() > 1).toList();
   }
 
-  private static String normalized(ResultSet row, List<String> others, Normalization normalization)
-      throws SQLException {
-    StringBuilder key = new StringBuilder();
-    for (int i = 0; i < others.size(); i++) {
-      String other = row.getString(3 + i);
-      key.append(other.length()).append(':').append(other);
+  private static String normalized(ResultSet row, List<Normalization> values) throws SQLException {
+    StringBuilder key = new StringBuilder(row.getString(2));
+    for (int i = 0; i < values.size(); i++) {
+      String value = row.getString(3 + i);
+      String text = value == null ? "" : "=" + values.get(i).apply(value);
+      key.append(':').append(text.length()).append(text);
     }
-    return key + normalization.apply(row.getString(2));
+    return key.toString();
   }
 
   private static long hash(String text) {
     return text.chars().asLongStream().reduce(0, (hash, next) -> hash * 0x100000001b3L + next);
   }
 
-  private byte[] bytes(ResultSet row) throws SQLException {
-    return column.form() == StoredForm.BYTES ? row.getBytes(2) : row.getString(2).getBytes(UTF_8);
+  /** The name of a column's index column, without quotes. */
+  static String indexOf(ColumnNeeds column) {
+    return SqlName.of(requireNonNull(column.index()).name()).name();
   }
 
-  private static String id(ResultSet row) throws SQLException {
-    return String.valueOf(row.getString(1)).replaceAll("\\p{Cc}", "?");
-  }
-
-  /** Visits the rows with plaintext. Those in which another part is null are equal to none. */
-  private void each(List<String> others, @Nullable String filter, Visitor visitor)
-      throws SQLException {
-    List<String> selected = new ArrayList<>(List.of(column.name()));
-    selected.addAll(others);
-    String id = column.id().get(0);
-    String sql =
-        "select %s, %s from %s where %s is not null%s order by %s"
-            .formatted(
-                id,
-                String.join(", ", selected),
-                column.table(),
-                String.join(" is not null and ", selected),
-                filter == null ? "" : " and (" + filter + ")",
-                id);
+  private void each(String sql, Visitor visitor) throws SQLException {
     try (Statement query = connection.createStatement()) {
       query.setFetchSize(1000);
       try (ResultSet row = query.executeQuery(sql)) {
         while (row.next()) {
-          // bytes that only look like a ciphertext need room too
-          if (column.form() == StoredForm.BYTES
-              || !row.getString(2).startsWith(StoredForm.MARKER)) {
-            visitor.visit(row);
-          }
+          visitor.visit(row);
         }
       }
     }

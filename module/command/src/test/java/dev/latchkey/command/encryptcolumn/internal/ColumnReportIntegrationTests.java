@@ -72,7 +72,7 @@ class ColumnReportIntegrationTests {
     use(MariaDbServer.shared().url(), "");
     jdbc.execute(MEMBERS + " collate utf8mb4_bin");
 
-    assertThat(followTheSteps()).contains("add unique index `email` (`email`(191))");
+    assertThat(followTheSteps()).contains("add unique index `email` (`email`(768))");
   }
 
   @Tag("mysql")
@@ -99,16 +99,17 @@ class ColumnReportIntegrationTests {
         .containsSubsequence(
             "club_member.email: 3 plain, 0 encrypted",
             "with room for 108 bytes of the plaintext of Member.email",
+            "Column club_member.email_index is missing",
             "1 row will not fit into the column as it is: id 2.",
-            "Column club_member.email_index for the blind index is missing",
             "2 rows become duplicates with the normalization CASE_FOLD",
             "id 1 = 3",
             "Members.findAllByOrderByIdAscEmailDesc will stop working",
             "-- 1.",
             "(1431)",
-            "add email_index",
+            "email_index",
             "-- 3.",
-            "create unique index")
+            "unique index",
+            "-- 6.")
         .doesNotContain("example.com");
     assertThat(save("V1__prepare.sql").err()).contains("V1__prepare.sql already exists");
     migrate();
@@ -150,23 +151,27 @@ class ColumnReportIntegrationTests {
     assertThat(back.out()).contains("Decrypted 2, failed 0");
     assertThat(back.code()).isZero();
     assertThat(emails()).isEqualTo(before);
+    Run.in(project, "encrypt-column", "--decrypt", "--migration", "db/migration/V3__back.sql");
+    migrate();
+    assertThatExceptionOfType(DuplicateKeyException.class)
+        .isThrownBy(
+            () -> jdbc.execute("insert into club_member values (5, 'ann@example.com', null)"));
   }
 
   @Test
-  void keepsTheCapacityOfAColumnWithoutADeclaredLength() throws IOException {
+  void takesTheSizeFromTheMappingAndLeavesAnAmpleColumn() throws IOException {
     usePostgres();
     compile(Club.Guest.class);
     jdbc.execute(
-        "create table club_guest (id int, login varchar(255), address varchar(300), phone varchar(255))");
+        "create table club_guest (id int, login varchar(255), address varchar(3000), phone varchar(255))");
 
     assertThat(save("V1__prepare.sql").out())
         .contains(
             "@Size(max = ...)",
-            "login set data type varchar(1435);",
-            "address set data type varchar(1675);",
-            "with: alter table club_guest alter column phone set data type varchar(1435)");
+            "login set data type varchar(1435)",
+            "phone set data type varchar(1435)")
+        .doesNotContain("address set data type");
     migrate();
-    jdbc.execute("alter table club_guest alter column phone set data type varchar(1435)");
 
     Run again = Run.in(project, "encrypt-column");
     assertThat(again.out()).doesNotContain("alter table");
@@ -184,7 +189,7 @@ class ColumnReportIntegrationTests {
             + " (4, null, false, 'a'), (5, null, false, 'A'), (6, 2, false, 'a')");
 
     assertThat(Run.in(project, "encrypt-column").out())
-        .contains("step 3: id 2 = 6.", "on club_member (club, email_index) where (NOT gone);");
+        .contains("Change them: id 2 = 6.", "on club_member (club, email_index) where (NOT gone);");
   }
 
   @Test
@@ -202,14 +207,81 @@ class ColumnReportIntegrationTests {
         .isEqualTo("2026-05-04 10:00:00.123");
   }
 
+  @Test
+  void buildsIndexesConcurrentlyOnRequest() throws IOException {
+    usePostgres();
+    compile(Club.Member.class);
+    jdbc.execute(MEMBERS);
+
+    for (String file : List.of("V1__prepare.sql", "V2__unique.sql")) {
+      Run.in(project, "encrypt-column", "--concurrently", "--migration", "db/migration/" + file);
+      assertThat(migrations.resolve(file))
+          .content()
+          .contains("index concurrently", "postgresql.transactional-lock=false");
+      migrate(Map.of("flyway.postgresql.transactional.lock", "false"));
+    }
+
+    assertThat(Run.in(project, "encrypt-column").code()).isZero();
+  }
+
+  @Test
+  void releasesTheExclusiveLockBeforeItBuildsAnIndex() throws IOException {
+    usePostgres();
+    compile(Club.Member.class);
+    jdbc.execute(MEMBERS);
+    save("V1__prepare.sql");
+    migrate();
+
+    assertThat(
+            jdbc.queryForList(
+                "select distinct xmin::text from pg_attribute where attname = 'email_index' and attrelid in ('club_member'::regclass, 'ix_club_member_email_index'::regclass)"))
+        .as("transactions")
+        .hasSize(2);
+  }
+
+  @Test
+  void changesNothingWhateverTheCatalogContains() throws IOException {
+    usePostgres();
+    compile(Club.Member.class);
+    jdbc.execute("create sequence calls");
+    jdbc.execute(
+        "create table club_member (id int, \"nextval('calls')\" int, \"group\" int, email text check (nextval('calls') > length(email)), unique (\"nextval('calls')\", \"group\", email))");
+
+    assertThat(Run.in(project, "encrypt-column").out())
+        .contains(
+            "(\"nextval('calls')\", \"group\", email_index)",
+            "unknown whether the check constraint");
+    assertThat(jdbc.queryForObject("select is_called from calls", Boolean.class)).isFalse();
+  }
+
+  @Test
+  void namesAnotherScaleAndTheKeysOfTheMappingAndSavesNothingBeforeAnObstacle() throws IOException {
+    usePostgres();
+    compile(Club.Fee.class);
+    jdbc.execute("create table club_fee (id int, club_id int, payer text, amount numeric(19, 4))");
+    jdbc.execute("create view amounts as select amount from club_fee");
+
+    assertThat(save("V1__prepare.sql").out())
+        .contains(
+            "has the scale 4, but Fee.amount declares the scale 2",
+            "(\"club_id\", payer_index)",
+            "while the view amounts uses it");
+    assertThat(migrations).doesNotExist();
+  }
+
   private Run save(String name) {
     return Run.in(project, "encrypt-column", "--migration", "db/migration/" + name);
   }
 
-  /** In another time zone than the application's, if that has one. */
   private void migrate() {
+    migrate(Map.of());
+  }
+
+  /** In another time zone than the application's, if that has one. */
+  private void migrate(Map<String, String> settings) {
     DriverManagerDataSource application = (DriverManagerDataSource) jdbc.getDataSource();
     Flyway.configure()
+        .configuration(settings)
         .dataSource(application.getUrl().replace("+03:00", "-08:00"), application.getUsername(), "")
         .locations("filesystem:" + migrations)
         .baselineOnMigrate(true)

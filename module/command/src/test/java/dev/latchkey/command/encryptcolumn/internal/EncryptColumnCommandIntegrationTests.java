@@ -73,8 +73,8 @@ class EncryptColumnCommandIntegrationTests {
     String alter =
         movesRows(
             shop,
-            "alter table shop_customer alter column born set data type varchar(255);",
-            "alter table shop_customer alter column first_name set data type varchar(255);");
+            "alter table shop_customer alter column born set data type varchar(255),"
+                + " alter column first_name set data type varchar(1435);");
 
     assertThat(alter).contains("500 of 700").doesNotContain("Alice");
   }
@@ -86,8 +86,8 @@ class EncryptColumnCommandIntegrationTests {
 
     movesRows(
         shop,
-        "alter table shop_customer modify born varchar(255);",
-        "alter table shop_customer modify first_name varchar(255) collate latin1_swedish_ci not null;");
+        "alter table shop_customer modify born varchar(255),"
+            + " modify first_name varchar(1435) collate latin1_swedish_ci not null;");
   }
 
   /** What the command printed in the end. */
@@ -137,7 +137,7 @@ class EncryptColumnCommandIntegrationTests {
       assertThat(run.err()).isEmpty();
       assertThat(run.out())
           .contains("Counting without keyset", "shop_customer.born: 3 plain, 0 encrypted")
-          .contains("alter column first_name set data type varchar(255);");
+          .contains("alter column first_name set data type varchar(1435);");
     }
     assertThat(otherOwner.latchkey("encrypt-column", "--apply", "--project", project).err())
         .contains("does not exist yet");
@@ -198,7 +198,13 @@ class EncryptColumnCommandIntegrationTests {
             "",
             StoredForm.BYTES,
             false,
-            new Declaration("Customer.scan", true, 0, false, Plaintext.ACCEPT, null, List.of()));
+            new Declaration(
+                "Customer.scan",
+                true,
+                new TableDeclaration(0, null, "", List.of(), null),
+                Plaintext.ACCEPT,
+                null,
+                List.of()));
     for (List<String> database :
         List.of(
             List.of(PostgresServer.shared().url(), "postgres", "bytea"),

@@ -3,9 +3,12 @@ package dev.latchkey.fields.check.internal;
 import static java.util.stream.Collectors.joining;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.fields.table.internal.ColumnDefinition;
+import dev.latchkey.fields.judge.internal.Finding.Weight;
+import dev.latchkey.fields.judge.internal.Step;
+import dev.latchkey.fields.judge.internal.Verdict;
 import dev.latchkey.fields.table.internal.MappedColumn;
 import dev.latchkey.fields.table.internal.RowSample;
+import dev.latchkey.reencryption.internal.dialect.ddl.Script;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,27 +27,52 @@ public final class ColumnChecks {
   private ColumnChecks() {}
 
   /**
-   * Checks the definitions of columns, which also keep what they learn for their writes.
+   * Lets each table be judged. The columns also keep what they learn for their writes.
    *
-   * @throws LatchkeyException with the statements for all columns that cannot be written
+   * @param problems receives the findings that do not fail startup
+   * @throws LatchkeyException with the statements for all tables that cannot be written
    */
-  public static void checkDefinitions(List<ColumnGuard> columns, DataSource database) {
-    List<Finding> findings = new ArrayList<>();
-    each(columns, database, (column, connection) -> findings.addAll(column.examine(connection)));
-    findings.stream().filter(it -> !it.isFatal()).forEach(it -> logger.warn("{}", it));
-    List<Finding> fatal = findings.stream().filter(Finding::isFatal).toList();
-    if (!fatal.isEmpty()) {
-      throw new LatchkeyException(
-          fatal.stream().map(Finding::text).collect(joining(System.lineSeparator())),
-          ("A ciphertext is text or bytes, and is longer than its plaintext. SQL cannot compute"
-                  + " with it. Alter the table%s:%n%n%s")
-              .formatted(
-                  fatal.stream().anyMatch(it -> it.subject() == Finding.Subject.LARGE_OBJECTS)
-                      ? ", which moves its large objects into the column and deletes them"
-                      : "",
-                  ColumnDefinition.indented(
-                      fatal.stream().flatMap(it -> it.statements().stream()).distinct().toList())));
+  public static void checkDefinitions(
+      List<ColumnGuard> columns, DataSource database, TableProblems problems) {
+    List<Verdict> refused = new ArrayList<>();
+    each(
+        GuardedTable.of(columns),
+        database,
+        (table, connection) -> {
+          for (ColumnGuard column : table.columns()) {
+            column.learn(connection);
+          }
+          Verdict verdict = table.judge(connection);
+          if (verdict.findings().stream().anyMatch(it -> it.weight() == Weight.FATAL)) {
+            // the statements of step 1 depend on each other, and those of step 3 on them
+            refused.add(
+                verdict.only(it -> it.weight() == Weight.FATAL || it.step() == Step.PREPARE));
+            verdict = verdict.only(it -> !it.belongsToScript());
+          }
+          problems.present(table, verdict, database);
+        });
+    if (!refused.isEmpty()) {
+      throw refusal(refused);
     }
+  }
+
+  private static LatchkeyException refusal(List<Verdict> verdicts) {
+    Script script = verdicts.stream().map(Verdict::script).reduce(Script.EMPTY, Script::then);
+    return new LatchkeyException(
+        verdicts.stream()
+            .flatMap(it -> it.texts().stream())
+            .collect(joining(System.lineSeparator())),
+        ("A ciphertext is text or bytes, and is longer than its plaintext. SQL cannot compute"
+                + " with it. Alter the table%s:%n%n%s%n%n%sFor a table with rows, `latchkey encrypt-column --migration FILE`"
+                + " saves the statements of each step.")
+            .formatted(
+                verdicts.stream().allMatch(it -> it.largeObjects().isEmpty())
+                    ? ""
+                    : ", which moves its large objects into the column and deletes them",
+                Script.indented(script.statements()),
+                script.effects().stream()
+                    .map(it -> it + System.lineSeparator())
+                    .collect(joining())));
   }
 
   /**

@@ -1,5 +1,7 @@
 package dev.latchkey.fields.check.internal;
 
+import dev.latchkey.fields.judge.internal.ColumnNeeds;
+import dev.latchkey.fields.judge.internal.TableJudge;
 import dev.latchkey.fields.value.internal.ValueCipher;
 import dev.latchkey.reencryption.internal.catalog.ColumnShape;
 import dev.latchkey.reencryption.internal.catalog.Trigger;
@@ -44,7 +46,7 @@ record ColumnFacts(
       return new Objection(
           "column %s has %s".formatted(column, destroying.get(0).what()),
           "SQL cannot compute with a ciphertext. Compute the value in the application instead:",
-          live -> destroying.stream().map(Obstacle::drop).toList());
+          connection -> destroying.stream().map(Obstacle::drop).toList());
     }
     if (type == null || (type.stores && fits(value, cipher, type.shape))) {
       return null;
@@ -56,7 +58,13 @@ record ColumnFacts(
             ? "its ciphertext has %s %s, and %s".formatted(size, column.form().unit(), defined)
             : defined,
         "A ciphertext is longer than its plaintext. Alter the column:",
-        live -> live.statementsToStore(column.form(), size));
+        connection -> TableJudge.toStore(withRoomFor(size), connection));
+  }
+
+  /** If a value is longer than the mapping says, the next one may be longer still. */
+  private ColumnNeeds withRoomFor(long size) {
+    long bytes = column.plaintextIn(size);
+    return bytes <= column.mapping().plaintextBytes() ? column : column.withRoomFor(2 * bytes);
   }
 
   /** Most text is so short that it need not be encoded. */
@@ -77,7 +85,7 @@ record ColumnFacts(
             "it is null, so the database would store the default of %s as plaintext"
                 .formatted(column),
             "Initialize the attribute in its class, remove @ColumnDefault, and drop the default:",
-            live -> drop);
+            connection -> drop);
   }
 
   /** The statement that drops its default, which is not encrypted; empty if it has none. */
@@ -98,13 +106,6 @@ record ColumnFacts(
   /** The triggers that destroy ciphertexts in any row. A write without a read-back avoids them. */
   List<Obstacle> computing() {
     return with(Effect.MAY_COMPUTE, Effect.COMPUTES).stream().map(ColumnFacts::obstacle).toList();
-  }
-
-  /** The triggers that assign the column, but may leave ciphertexts intact. */
-  List<String> assigning() {
-    return with(Effect.ASSIGNS, Effect.MAY_COMPUTE).stream()
-        .map(each -> "the trigger " + each.name())
-        .toList();
   }
 
   private List<Trigger> with(Effect least, Effect most) {

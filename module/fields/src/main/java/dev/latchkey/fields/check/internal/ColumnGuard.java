@@ -2,12 +2,12 @@ package dev.latchkey.fields.check.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.internal.WriteChecks;
-import dev.latchkey.fields.table.internal.ColumnDefinition;
+import dev.latchkey.fields.judge.internal.Questions;
 import dev.latchkey.fields.table.internal.MappedColumn;
+import dev.latchkey.reencryption.internal.dialect.ddl.Script;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -32,13 +32,12 @@ public final class ColumnGuard {
     return column;
   }
 
-  /** Examines the column at startup, on a connection that is not in use by the application. */
-  List<Finding> examine(Connection connection) throws SQLException {
+  /** Learns the facts at startup, on a connection that is not in use by the application. */
+  void learn(Connection connection) throws SQLException {
     ColumnFacts facts = memory.read(memory.survey(connection));
     if (facts.type() != null || !facts.isComplete()) { // a missing table may be created later
       memory.rememberOwn(facts, connection);
     }
-    return column.mapping().isWritten() ? ColumnFindings.of(facts, connection) : List.of();
   }
 
   /** Fails if the database would not store the ciphertext of a value as it is. */
@@ -73,12 +72,7 @@ public final class ColumnGuard {
     memory.remember(facts, writer);
     Objection objection = judge.apply(facts);
     if (objection != null) {
-      Questions.Question<List<String>> fix =
-          () -> {
-            Optional<ColumnDefinition> live =
-                ColumnDefinition.find(writer.connection(), column.table(), column.name());
-            return live.isEmpty() ? null : objection.fix().statements(live.get());
-          };
+      Questions.Question<List<String>> fix = () -> objection.fix().statements(writer.connection());
       throw refused(
           ": " + objection.reason(),
           objection.action(),
@@ -143,6 +137,6 @@ public final class ColumnGuard {
   private LatchkeyException refused(String reason, String action, List<String> statements) {
     return new LatchkeyException(
         "%s cannot be saved%s".formatted(column.declared().attribute(), reason),
-        "%s%n%n%s".formatted(action, ColumnDefinition.indented(statements)));
+        "%s%n%n%s".formatted(action, Script.indented(statements)));
   }
 }

@@ -1,6 +1,7 @@
 package dev.latchkey.fields.check.internal;
 
 import dev.latchkey.fields.internal.WriteChecks;
+import dev.latchkey.fields.judge.internal.ColumnNeeds;
 import dev.latchkey.fields.table.internal.MappedColumn;
 import dev.latchkey.reencryption.internal.Route;
 import java.sql.Connection;

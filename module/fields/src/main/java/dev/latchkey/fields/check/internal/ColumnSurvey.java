@@ -1,5 +1,7 @@
 package dev.latchkey.fields.check.internal;
 
+import dev.latchkey.fields.judge.internal.ColumnNeeds;
+import dev.latchkey.fields.judge.internal.Questions;
 import dev.latchkey.fields.table.internal.ColumnDefinition;
 import dev.latchkey.reencryption.internal.catalog.CatalogEntry;
 import dev.latchkey.reencryption.internal.catalog.ColumnShape;
@@ -8,6 +10,7 @@ import dev.latchkey.reencryption.internal.catalog.SqlName;
 import dev.latchkey.reencryption.internal.catalog.Trigger;
 import dev.latchkey.reencryption.internal.catalog.Trigger.Effect;
 import dev.latchkey.reencryption.internal.dialect.Dialects;
+import dev.latchkey.reencryption.internal.dialect.ddl.Ddl;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -22,12 +25,14 @@ final class ColumnSurvey {
   private final ColumnNeeds column;
   private final SqlName table;
   private final Dialect dialect;
+  private final Ddl ddl;
   private final Questions questions;
 
   ColumnSurvey(ColumnNeeds column, Connection connection) throws SQLException {
     this.column = column;
     this.table = SqlName.of(column.table());
     this.dialect = Dialects.of(connection);
+    this.ddl = Dialects.ddl(connection);
     this.questions = new Questions(connection);
   }
 
@@ -72,7 +77,11 @@ final class ColumnSurvey {
     ColumnShape shape = entry.shape();
     return shape == null
         ? null
-        : type(shape, shape.hasDefault() ? List.of(entry.statementToDropDefault()) : List.of());
+        : type(
+            shape,
+            shape.hasDefault()
+                ? List.of(ddl.dropDefault(table, SqlName.of(column.name()), shape))
+                : List.of());
   }
 
   private Optional<ColumnFacts.Type> describedType() throws SQLException {

@@ -14,6 +14,7 @@ public final class KnownColumns {
 
   private final ReencryptionRegistry late;
   private final Supplier<WriteChecks> checks;
+  private final Supplier<TableProblems> problems;
   private final List<Reencryption<?>> reencryptions = new ArrayList<>();
   private boolean isCollected;
 
@@ -22,14 +23,21 @@ public final class KnownColumns {
    *
    * @param late counts the columns that are found after startup
    */
-  public KnownColumns(ReencryptionRegistry late, Supplier<WriteChecks> checks) {
+  public KnownColumns(
+      ReencryptionRegistry late, Supplier<WriteChecks> checks, Supplier<TableProblems> problems) {
     this.late = late;
     this.checks = checks;
+    this.problems = problems;
   }
 
   /** How writes to the columns are checked. */
   public WriteChecks checks() {
     return checks.get();
+  }
+
+  /** Where the findings for their tables go. */
+  public TableProblems problems() {
+    return problems.get();
   }
 
   /** Adds columns of one database. */

@@ -1,6 +1,6 @@
 package dev.latchkey.fields.check.internal;
 
-import dev.latchkey.fields.table.internal.ColumnDefinition;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 
@@ -14,6 +14,6 @@ record Objection(String reason, String action, Fix fix) {
   /** The statements after which the write succeeds. */
   @FunctionalInterface
   interface Fix {
-    List<String> statements(ColumnDefinition column) throws SQLException;
+    List<String> statements(Connection connection) throws SQLException;
   }
 }

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.BlindIndex;
+import dev.latchkey.fields.annotation.Normalization;
 import dev.latchkey.fields.value.internal.StoredForm;
 import dev.latchkey.fields.value.internal.StoredValues;
 import dev.latchkey.fields.value.internal.ValueCipher;
@@ -47,14 +48,25 @@ public record MappedColumn(
     @Nullable Object read(ResultSet row, int position) throws SQLException;
   }
 
-  /** The column of a blind index. */
-  public record Index(String name, BlindIndex index) {}
+  /**
+   * The column of a blind index.
+   *
+   * @param isOfText whether the attribute is a text, which a collation has compared so far
+   * @param uniqueKeys the columns of each unique key that the mapping has for the index
+   */
+  public record Index(
+      String name,
+      BlindIndex index,
+      Normalization normalization,
+      boolean isOfText,
+      List<List<String>> uniqueKeys) {}
 
   /**
    * What the mapping says about the column.
    *
    * @param isWritten whether the application writes it
-   * @param plaintextBytes how many bytes its declared length allows; 0 if none is declared
+   * @param plaintextBytes how many bytes its length allows; 0 for a short value, or if it has no
+   *     length
    * @param wasLargeObject whether the database stored its plaintext as a large object
    */
   public record Mapping(boolean isWritten, long plaintextBytes, boolean wasLargeObject) {

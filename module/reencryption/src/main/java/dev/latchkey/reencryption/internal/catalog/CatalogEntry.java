@@ -32,6 +32,7 @@ public final class CatalogEntry {
   private final SqlName name;
   private final SqlName column;
   private final List<Step> path = new ArrayList<>();
+  private SqlName storedName;
   private @Nullable Location stored;
   private @Nullable BlindSpot unresolved;
 
@@ -47,6 +48,7 @@ public final class CatalogEntry {
     this.dialect = dialect;
     this.name = name;
     this.column = column;
+    this.storedName = column;
   }
 
   /** Looks up names that are written as in a statement. */
@@ -74,6 +76,7 @@ public final class CatalogEntry {
     return switch (found.kind()) {
       case TABLE, VERSIONED_TABLE -> {
         stored = here;
+        storedName = path.size() == 1 ? column : dialect.queries.quoted(columnName);
         yield null;
       }
       case SYNONYM ->
@@ -188,11 +191,37 @@ public final class CatalogEntry {
     }
     List<String> names = new ArrayList<>(derivedColumns());
     names.add(stored.name());
-    return dialect.uniqueKeys(stored.table()).stream()
-        .anyMatch(
-            key ->
-                names.stream()
-                    .anyMatch(each -> key.equalsIgnoreCase(each) || Sql.mayName(key, each)));
+    return indexes().stream()
+        .anyMatch(key -> key.isUnique() && names.stream().anyMatch(key::covers));
+  }
+
+  /** The indexes and unique keys of the table that stores the column; none if that is unknown. */
+  public List<TableIndex> indexes() throws SQLException {
+    return stored == null ? List.of() : dialect.indexes(stored.table(), storedTable());
+  }
+
+  /** Where the values are stored; null if that is unknown. */
+  public @Nullable Location stored() {
+    return stored;
+  }
+
+  /** How a statement names the table that stores the column. */
+  public SqlName storedTable() throws SQLException {
+    return stored == null || path.size() == 1 ? name : dialect.queries.portable(stored.table());
+  }
+
+  /** How a statement on that table names the column. */
+  public SqlName storedName() {
+    return storedName;
+  }
+
+  public List<String> views() throws SQLException {
+    return stored == null ? List.of() : dialect.views(stored);
+  }
+
+  /** All columns that the database computes in the table that stores the column. */
+  public List<Generated> generatedColumns() throws SQLException {
+    return stored == null ? List.of() : dialect.generatedColumns(stored.table());
   }
 
   /** The columns that the database computes from this one. */
@@ -219,7 +248,7 @@ public final class CatalogEntry {
   }
 
   public List<ForeignKey> foreignKeys() throws SQLException {
-    return stored == null ? List.of() : dialect.queries.foreignKeysTo(stored);
+    return stored == null ? List.of() : dialect.queries.foreignKeys(stored);
   }
 
   /** The triggers that may reach the column, with what they do to it. */
@@ -255,21 +284,6 @@ public final class CatalogEntry {
 
   public Syntax syntax() {
     return dialect;
-  }
-
-  /** The statements that keep all values as text or bytes, in a column of at least this size. */
-  public List<String> statementsToAlter(ColumnShape shape, boolean isText, long size)
-      throws SQLException {
-    return dialect.alter(name, column, shape, isText, size);
-  }
-
-  /** What those statements do to a running application, in sentences. */
-  public List<String> effectsOfAltering(ColumnShape shape) {
-    return dialect.effectsOfAltering(shape);
-  }
-
-  public String statementToDropDefault() throws SQLException {
-    return dialect.dropDefault(name, column);
   }
 
   /**

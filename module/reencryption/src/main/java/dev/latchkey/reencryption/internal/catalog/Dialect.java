@@ -14,9 +14,6 @@ import org.jspecify.annotations.Nullable;
  */
 public class Dialect implements Syntax {
 
-  /** What all databases allow. */
-  protected static final long LONGEST_VARCHAR = 4_000;
-
   private static final String NO_ROWS = "select %s from %s where 1 = 0";
 
   protected final Connection connection;
@@ -141,9 +138,41 @@ public class Dialect implements Syntax {
     }
   }
 
-  /** The columns and expressions of all unique indexes. */
-  protected List<String> uniqueKeys(Relation table) throws SQLException {
-    return queries.uniqueColumns(table);
+  /**
+   * The indexes and unique keys of a table.
+   *
+   * @param name how statements refer to the table
+   */
+  protected List<TableIndex> indexes(Relation table, SqlName name) throws SQLException {
+    return queries.indexes(table, name);
+  }
+
+  /** The names of the views that read a column, as far as this user may see them. */
+  protected List<String> views(Location column) throws SQLException {
+    return List.of();
+  }
+
+  /** Whether a column takes two texts for equal. A union has its collation, and reads no row. */
+  public boolean comparesAsEqual(SqlName table, SqlName column, String one, String other)
+      throws SQLException {
+    return queries.exists(
+        "select 1 from (select %s as text_ from %s where 1 = 0 union all select %s%s) probe where text_ = %s"
+            .formatted(
+                column,
+                table,
+                SqlText.quoted(one, '\''),
+                fromNoTable(),
+                SqlText.quoted(other, '\'')));
+  }
+
+  /** What follows the columns of a query that reads no table. */
+  protected String fromNoTable() {
+    return "";
+  }
+
+  /** Makes the transaction that begins now reject writes. */
+  public void startReadOnly() throws SQLException {
+    connection.setReadOnly(true);
   }
 
   /** A column whose value the database computes. */
@@ -154,11 +183,11 @@ public class Dialect implements Syntax {
   }
 
   /**
-   * A check constraint on one column alone.
+   * A check constraint that names a column.
    *
    * @param drop the statement that drops it; empty if altering the type of the column does that
    */
-  public record Check(String condition, String drop) {}
+  public record Check(String name, String condition, boolean hasOtherColumns, String drop) {}
 
   protected List<Check> checks(SqlName table, SqlName column, Location stored) throws SQLException {
     return List.of();
@@ -171,27 +200,6 @@ public class Dialect implements Syntax {
 
   protected boolean rollsBack(Relation table) throws SQLException {
     return true;
-  }
-
-  /** The statements that keep all values as text or bytes, in a column of at least this size. */
-  protected List<String> alter(
-      SqlName table, SqlName column, ColumnShape shape, boolean isText, long size)
-      throws SQLException {
-    String type =
-        size > LONGEST_VARCHAR
-            ? (isText ? "clob" : "blob")
-            : "%s(%s)".formatted(isText ? "varchar" : "varbinary", size);
-    return List.of(
-        "alter table %s alter column %s set data type %s".formatted(table, column, type));
-  }
-
-  /** What {@link #alter} does to a running application, in sentences. */
-  protected List<String> effectsOfAltering(ColumnShape shape) {
-    return List.of("Altering a column locks the table until the statement has finished.");
-  }
-
-  protected String dropDefault(SqlName table, SqlName column) throws SQLException {
-    return "alter table %s alter column %s drop default".formatted(table, column);
   }
 
   /**

@@ -1,9 +1,10 @@
 package dev.latchkey.reencryption.internal.catalog;
 
 /**
- * A foreign key that refers to a column.
+ * A foreign key that has a column on one of its two sides.
  *
+ * @param table the table that declares it
+ * @param isIncoming whether it refers to the column; otherwise, the column refers to another one
  * @param cascades whether the rows that refer to a value follow when it changes
- * @param drop the statement that drops it
  */
-public record ForeignKey(boolean cascades, String drop) {}
+public record ForeignKey(String name, SqlName table, boolean isIncoming, boolean cascades) {}

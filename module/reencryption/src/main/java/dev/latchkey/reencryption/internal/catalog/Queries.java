@@ -5,9 +5,12 @@ import java.sql.DatabaseMetaData;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -120,35 +123,81 @@ public record Queries(Connection connection) {
         .contains(true);
   }
 
-  List<String> uniqueColumns(Relation table) throws SQLException {
-    DatabaseMetaData database = connection.getMetaData();
-    return read(
-        database.getIndexInfo(table.catalog(), table.schema(), table.name(), true, true),
-        row -> row.getBoolean("NON_UNIQUE") ? null : row.getString("COLUMN_NAME"));
-  }
-
-  List<ForeignKey> foreignKeysTo(Location column) throws SQLException {
+  /** A driver does not show whether an index belongs to a constraint, so none is replaceable. */
+  List<TableIndex> indexes(Relation table, SqlName name) throws SQLException {
     DatabaseMetaData database = connection.getMetaData();
     char quote = database.getIdentifierQuoteString().charAt(0);
-    Relation table = column.table();
-    return read(
-        database.getExportedKeys(table.catalog(), table.schema(), table.name()),
-        row ->
-            column.name().equalsIgnoreCase(row.getString("PKCOLUMN_NAME"))
-                ? foreignKey(row, quote)
-                : null);
+    return TableIndex.joined(
+        read(
+            database.getIndexInfo(table.catalog(), table.schema(), table.name(), false, true),
+            row -> {
+              String column = row.getString("COLUMN_NAME");
+              return column == null
+                  ? null
+                  : new TableIndex(
+                      row.getString("INDEX_NAME"),
+                      name,
+                      row.getBoolean("NON_UNIQUE")
+                          ? TableIndex.Kind.INDEX
+                          : TableIndex.Kind.UNIQUE_INDEX,
+                      List.of(TableIndex.Part.of(SqlText.quoted(column, quote))),
+                      Optional.ofNullable(row.getString("FILTER_CONDITION"))
+                          .filter(it -> !it.isEmpty())
+                          .orElse(null),
+                      TableIndex.Options.NONE,
+                      TableIndex.State.FIXED);
+            }));
   }
 
-  private ForeignKey foreignKey(ResultSet row, char quote) throws SQLException {
-    SqlName table =
-        qualified(
-            Relation.table(
-                row.getString("FKTABLE_CAT"),
-                row.getString("FKTABLE_SCHEM"),
-                row.getString("FKTABLE_NAME")));
+  List<ForeignKey> foreignKeys(Location column) throws SQLException {
+    DatabaseMetaData database = connection.getMetaData();
+    Relation table = column.table();
+    List<ForeignKey> keys =
+        read(
+            database.getExportedKeys(table.catalog(), table.schema(), table.name()),
+            row ->
+                column.name().equalsIgnoreCase(row.getString("PKCOLUMN_NAME"))
+                    ? foreignKey(row, true)
+                    : null);
+    keys.addAll(
+        read(
+            database.getImportedKeys(table.catalog(), table.schema(), table.name()),
+            row ->
+                column.name().equalsIgnoreCase(row.getString("FKCOLUMN_NAME"))
+                    ? foreignKey(row, false)
+                    : null));
+    return keys;
+  }
+
+  private ForeignKey foreignKey(ResultSet row, boolean isIncoming) throws SQLException {
+    Relation table =
+        Relation.table(
+            row.getString("FKTABLE_CAT"),
+            row.getString("FKTABLE_SCHEM"),
+            row.getString("FKTABLE_NAME"));
     return new ForeignKey(
-        row.getInt("UPDATE_RULE") == DatabaseMetaData.importedKeyCascade,
-        "alter table %s drop constraint %s"
-            .formatted(table, SqlName.quoted(quote, row.getString("FK_NAME"))));
+        String.valueOf(row.getString("FK_NAME")),
+        portable(table),
+        isIncoming,
+        row.getInt("UPDATE_RULE") == DatabaseMetaData.importedKeyCascade);
+  }
+
+  /** A name without the current schema, which may differ wherever else a migration runs. */
+  public SqlName portable(Relation table) throws SQLException {
+    String current = Optional.ofNullable(connection.getSchema()).orElse(connection.getCatalog());
+    return Objects.equals(current, table.schema() == null ? table.catalog() : table.schema())
+        ? quoted(table.name())
+        : qualified(table);
+  }
+
+  SqlName quoted(String name) throws SQLException {
+    return SqlName.quoted(connection.getMetaData().getIdentifierQuoteString().charAt(0), name);
+  }
+
+  /** Runs a statement without a result. */
+  public void execute(String sql) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+    }
   }
 }

@@ -18,7 +18,7 @@ public record SqlName(String text) {
 
   /** A regular expression for one part. */
   public static final String PART =
-      "(?:[\\p{L}_][\\p{L}\\p{N}_$]*|\"[^\"]+\"|`[^`]+`|\\[[^\\]]+\\])";
+      "(?:[\\p{L}_][\\p{L}\\p{N}_$]*|\"(?:[^\"]|\"\")++\"|`(?:[^`]|``)++`|\\[[^\\]]+\\])";
 
   /** A regular expression for a name that may be qualified. */
   public static final String QUALIFIED = PART + "(?:\\." + PART + "){0,2}";
@@ -66,9 +66,18 @@ public record SqlName(String text) {
       return null;
     }
     String part = parts.get(parts.size() - position);
+    String close = part.substring(part.length() - 1);
     return "\"`[".indexOf(part.charAt(0)) < 0
         ? fold.apply(part)
-        : part.substring(1, part.length() - 1);
+        : part.substring(1, part.length() - 1).replace(close + close, close);
+  }
+
+  /** The name of another object of the same schema. */
+  public SqlName sibling(String quoted) {
+    return new SqlName(
+        text.substring(
+                0, PARTS.matcher(text).results().mapToInt(MatchResult::start).max().orElse(0))
+            + quoted);
   }
 
   @Override

@@ -1,6 +1,12 @@
 package dev.latchkey.reencryption.internal.dialect;
 
 import dev.latchkey.reencryption.internal.catalog.Dialect;
+import dev.latchkey.reencryption.internal.dialect.ddl.Ddl;
+import dev.latchkey.reencryption.internal.dialect.ddl.H2Ddl;
+import dev.latchkey.reencryption.internal.dialect.ddl.MySqlDdl;
+import dev.latchkey.reencryption.internal.dialect.ddl.OracleDdl;
+import dev.latchkey.reencryption.internal.dialect.ddl.PostgresDdl;
+import dev.latchkey.reencryption.internal.dialect.ddl.SqlServerDdl;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Objects;
@@ -19,6 +25,18 @@ public final class Dialects {
       case "Oracle" -> new OracleDialect(connection);
       case "Microsoft SQL Server" -> new SqlServerDialect(connection);
       default -> new Dialect(connection);
+    };
+  }
+
+  /** What writes the statements that change the tables of a connection's database. */
+  public static Ddl ddl(Connection connection) throws SQLException {
+    return switch (connection.getMetaData().getDatabaseProductName()) {
+      case "PostgreSQL" -> new PostgresDdl(connection);
+      case "MySQL", "MariaDB" -> new MySqlDdl(connection);
+      case "H2" -> new H2Ddl(connection);
+      case "Oracle" -> new OracleDdl(connection);
+      case "Microsoft SQL Server" -> new SqlServerDdl(connection);
+      default -> new Ddl(connection);
     };
   }
 

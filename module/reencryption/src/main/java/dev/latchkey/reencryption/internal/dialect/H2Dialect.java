@@ -1,6 +1,5 @@
 package dev.latchkey.reencryption.internal.dialect;
 
-import dev.latchkey.reencryption.internal.catalog.ColumnShape;
 import dev.latchkey.reencryption.internal.catalog.Dialect;
 import dev.latchkey.reencryption.internal.catalog.Location;
 import dev.latchkey.reencryption.internal.catalog.Relation;
@@ -21,13 +20,13 @@ final class H2Dialect extends Dialect {
 
   private static final String CHECKS =
       """
-      select c.CHECK_CLAUSE, c.CONSTRAINT_NAME
+      select c.CHECK_CLAUSE, c.CONSTRAINT_NAME, count(*) > 1
       from INFORMATION_SCHEMA.CHECK_CONSTRAINTS c
       join INFORMATION_SCHEMA.CONSTRAINT_COLUMN_USAGE u
         on u.CONSTRAINT_SCHEMA = c.CONSTRAINT_SCHEMA and u.CONSTRAINT_NAME = c.CONSTRAINT_NAME
       where u.TABLE_SCHEMA = ? and u.TABLE_NAME = ?
       group by c.CHECK_CLAUSE, c.CONSTRAINT_NAME
-      having every(upper(u.COLUMN_NAME) = upper(?))
+      having bool_or(upper(u.COLUMN_NAME) = upper(?))
       """;
 
   H2Dialect(Connection connection) {
@@ -112,7 +111,9 @@ final class H2Dialect extends Dialect {
         CHECKS,
         row ->
             new Check(
+                row.getString(2),
                 row.getString(1),
+                row.getBoolean(3),
                 "alter table %s drop constraint %s"
                     .formatted(table, SqlName.quoted('"', row.getString(2)))),
         stored.table().schema(),
@@ -137,21 +138,6 @@ final class H2Dialect extends Dialect {
                 "drop trigger " + SqlName.quoted('"', table.schema(), row.getString(1))),
         table.schema(),
         table.name());
-  }
-
-  @Override
-  protected List<String> alter(
-      SqlName table, SqlName column, ColumnShape shape, boolean isText, long size) {
-    return List.of(
-        "alter table %s alter column %s set data type %s%s%s"
-            .formatted(
-                table,
-                column,
-                isText ? "varchar" : "varbinary",
-                size > LONGEST_VARCHAR ? "" : "(" + size + ")",
-                shape.kind() == ColumnShape.Kind.ARRAY
-                    ? " using cast(cast(%s as json) as varchar)".formatted(column)
-                    : ""));
   }
 
   @Override

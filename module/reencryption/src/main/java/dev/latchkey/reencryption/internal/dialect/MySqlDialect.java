@@ -8,7 +8,9 @@ import dev.latchkey.reencryption.internal.catalog.Queries;
 import dev.latchkey.reencryption.internal.catalog.Relation;
 import dev.latchkey.reencryption.internal.catalog.SqlName;
 import dev.latchkey.reencryption.internal.catalog.SqlText;
+import dev.latchkey.reencryption.internal.catalog.TableIndex;
 import dev.latchkey.reencryption.internal.catalog.Trigger;
+import dev.latchkey.reencryption.internal.dialect.ddl.MySqlText;
 import dev.latchkey.reencryption.internal.syntax.Sql;
 import dev.latchkey.reencryption.internal.syntax.Token;
 import java.sql.Connection;
@@ -19,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
@@ -30,8 +33,6 @@ final class MySqlDialect extends Dialect {
 
   /** All {@code varchar} columns of a table share 65,535 bytes, and a character takes four. */
   static final long VARCHARS_PER_ROW = 16_000;
-
-  private static final long WIDEST_VARCHAR = 2_000;
 
   private static final long TEXT_BYTES = 65_535;
   private static final int DUPLICATE = 1_062;
@@ -156,8 +157,7 @@ final class MySqlDialect extends Dialect {
   /** MySQL keeps its catalog in InnoDB tables. MariaDB does not. */
   @Override
   public boolean catalogTakesSnapshot() throws SQLException {
-    return !connection.getAutoCommit()
-        && !connection.getMetaData().getDatabaseProductVersion().contains("MariaDB");
+    return !connection.getAutoCommit() && !MySqlText.isMariaDb(connection);
   }
 
   /** Only the driver of MariaDB notices the statement {@code use}. */
@@ -284,22 +284,33 @@ final class MySqlDialect extends Dialect {
     String rest =
         (collation.equals("null") ? "" : " collate " + collation)
             + (row.getString("Null").equals("NO") ? " not null" : "")
-            + (comment.isEmpty() ? "" : " comment " + literal(comment));
-    return new ColumnShape(kind, type, room, row.getString("Default") != null, rest);
+            + (comment.isEmpty() ? "" : " comment " + MySqlText.literal(comment));
+    boolean hasDefault = !Objects.toString(row.getString("Default"), "NULL").equals("NULL");
+    return new ColumnShape(kind, type, room, hasDefault, rest);
   }
 
-  private static String literal(String text) {
-    return SqlText.quoted(text.replace("\\", "\\\\").replaceAll("\\p{Cntrl}", " "), '\'');
-  }
-
-  /** Only MySQL has indexes of expressions, and a column for them. */
   @Override
-  protected List<String> uniqueKeys(Relation table) throws SQLException {
+  public void startReadOnly() throws SQLException {
+    queries.execute("start transaction read only");
+  }
+
+  @Override
+  protected List<TableIndex> indexes(Relation table, SqlName name) throws SQLException {
+    return TableIndex.joined(
+        queries.all(
+            MySqlIndexes.PARTS, row -> MySqlIndexes.part(row, name), table.schema(), table.name()));
+  }
+
+  @Override
+  protected List<String> views(Location column) throws SQLException {
     return queries.all(
-        "select * from information_schema.statistics" + NAMED + " and non_unique = 0",
-        row -> row.getString(row.getString("COLUMN_NAME") == null ? "EXPRESSION" : "COLUMN_NAME"),
-        table.schema(),
-        table.name());
+        "select table_name, view_definition from information_schema.views where table_schema = ?",
+        row ->
+            Sql.mayName(row.getString(2), column.table().name())
+                    && Sql.mayName(row.getString(2), column.name())
+                ? row.getString(1)
+                : null,
+        column.table().schema());
   }
 
   @Override
@@ -308,7 +319,12 @@ final class MySqlDialect extends Dialect {
         "select column_name, generation_expression from information_schema.columns"
             + NAMED
             + " and generation_expression <> '' order by ordinal_position",
-        row -> new Generated(row.getString(1), row.getString(2)),
+        row ->
+            new Generated(
+                row.getString(1),
+                MySqlText.isMariaDb(connection)
+                    ? row.getString(2)
+                    : MySqlText.unescaped(row.getString(2))),
         table.schema(),
         table.name());
   }
@@ -321,13 +337,16 @@ final class MySqlDialect extends Dialect {
     for (String line : String.valueOf(definition).lines().toList()) {
       Sql item = Sql.read(line).orElse(null);
       int check = item == null ? 0 : item.indexOf("check");
-      if (item != null && item.isCall(check) && namesOnly(column, item.inside(check + 1))) {
+      if (item != null && item.isCall(check) && item.inside(check + 1).names(column.name())) {
         checks.add(
             new Check(
+                item.at(item.at(0).is("constraint") ? 1 : 0).name(),
                 item.at(check + 1).text(),
-                item.at(0).is("constraint")
-                    ? "alter table %s drop constraint %s".formatted(table, item.at(1).text())
-                    : ""));
+                !namesOnly(column, item.inside(check + 1)),
+                item.at(0).isNamed(column.name())
+                    ? ""
+                    : "alter table %s drop constraint %s"
+                        .formatted(table, item.at(item.at(0).is("constraint") ? 1 : 0).text())));
       }
     }
     return checks;
@@ -356,7 +375,10 @@ final class MySqlDialect extends Dialect {
                         row.getString(1),
                         row.getString(2).contains("UPDATE"),
                         row.getString(3),
-                        "drop trigger " + SqlName.quoted('`', table.schema(), row.getString(1))),
+                        "drop trigger "
+                            + queries
+                                .portable(table)
+                                .sibling(SqlText.quoted(row.getString(1), '`'))),
                 table.schema(),
                 table.name()));
     if (table.kind() != Relation.Kind.VIEW && !MySqlGrants.showTriggers(grants(), table)) {
@@ -382,38 +404,6 @@ final class MySqlDialect extends Dialect {
             + " and transactions = 'YES'",
         table.schema(),
         table.name());
-  }
-
-  /** {@code modify} resets whatever it does not repeat. */
-  @Override
-  protected List<String> alter(
-      SqlName table, SqlName column, ColumnShape shape, boolean isText, long size)
-      throws SQLException {
-    String type =
-        size <= WIDEST_VARCHAR
-            ? "%s(%s)".formatted(isText ? "varchar" : "varbinary", size)
-            : (size <= TEXT_BYTES ? "" : "long") + (isText ? "text" : "blob");
-    String rest = isText ? shape.rest() : shape.rest().replaceFirst("^ collate \\w+", "");
-    String indexes = MySqlIndexes.shortened(queries, table, column, shape, size);
-    String alter = "alter table %s modify %s %s%s%s".formatted(table, column, type, rest, indexes);
-    if (!shape.type().startsWith("timestamp")) {
-      return List.of(alter);
-    }
-    // the text of a timestamp is in the zone of the session, which must be the application's
-    return List.of(
-        "set @latchkey_zone = @@session.time_zone, time_zone = "
-            + literal(String.valueOf(queries.text("select @@session.time_zone"))),
-        alter,
-        "set time_zone = @latchkey_zone");
-  }
-
-  @Override
-  protected List<String> effectsOfAltering(ColumnShape shape) {
-    String copies =
-        "Altering a column may copy the table. Reads continue, and writes wait until it has finished.";
-    return shape.type().startsWith("timestamp")
-        ? List.of(copies, "Check that time_zone below is the zone of the application's sessions.")
-        : List.of(copies);
   }
 
   @Override

@@ -1,90 +1,56 @@
 package dev.latchkey.reencryption.internal.dialect;
 
-import static java.util.stream.Collectors.groupingBy;
-import static java.util.stream.Collectors.joining;
-import static java.util.stream.Collectors.toList;
-
-import dev.latchkey.reencryption.internal.catalog.ColumnShape;
-import dev.latchkey.reencryption.internal.catalog.Queries;
 import dev.latchkey.reencryption.internal.catalog.SqlName;
+import dev.latchkey.reencryption.internal.catalog.SqlText;
+import dev.latchkey.reencryption.internal.catalog.TableIndex;
+import dev.latchkey.reencryption.internal.catalog.TableIndex.Kind;
+import dev.latchkey.reencryption.internal.catalog.TableIndex.Options;
+import dev.latchkey.reencryption.internal.catalog.TableIndex.Part;
+import dev.latchkey.reencryption.internal.catalog.TableIndex.State;
+import dev.latchkey.reencryption.internal.dialect.ddl.MySqlText;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
-/** Keeps the indexes of a column when it becomes wider than InnoDB allows for a key. */
+/** Reads the indexes and unique keys of MySQL and MariaDB. */
 final class MySqlIndexes {
 
-  /** A key has 3,072 bytes, and a character takes four. */
-  private static final long KEY_CHARACTERS = 768;
-
-  /** The first characters of a ciphertext are the same in all rows. */
-  private static final long SHORTEST_PREFIX = 64;
-
-  /**
-   * A part of an index.
-   *
-   * @param column null for an expression
-   * @param prefix null if it covers the whole column
-   */
-  private record Part(
-      String index,
-      boolean isUnique,
-      @Nullable String column,
-      @Nullable String prefix,
-      String order) {
-
-    boolean covers(SqlName name) {
-      return name.name().equalsIgnoreCase(column) && prefix == null;
-    }
-
-    String sql(SqlName shortened, long length) {
-      String kept = prefix == null ? "" : "(" + prefix + ")";
-      return SqlName.quoted('`', column) + (covers(shortened) ? "(" + length + ")" : kept) + order;
-    }
-  }
+  /** One row for each part. The columns of this view differ between the two databases. */
+  static final String PARTS =
+      "select * from information_schema.statistics where table_schema = ? and table_name = ? order by index_name, seq_in_index";
 
   private MySqlIndexes() {}
 
-  /**
-   * The clauses that limit each index to the length that the column has now, at which it still
-   * distinguishes all values that could be stored so far. Empty if the new size fits into its keys.
-   */
-  static String shortened(
-      Queries queries, SqlName table, SqlName column, ColumnShape shape, long size)
-      throws SQLException {
-    long length =
-        Math.min(size, Math.max(SHORTEST_PREFIX, shape.room() > KEY_CHARACTERS ? 0 : shape.room()));
-    Map<String, List<Part>> indexes =
-        queries.all("show index from " + table, MySqlIndexes::part).stream()
-            .collect(groupingBy(Part::index, LinkedHashMap::new, toList()));
-    return indexes.values().stream()
-        .filter(parts -> size > KEY_CHARACTERS / parts.size())
-        .filter(parts -> parts.stream().anyMatch(part -> part.covers(column)))
-        .filter(parts -> parts.stream().allMatch(part -> part.column != null))
-        .map(
-            parts ->
-                ", drop index %1$s, add %2$sindex %1$s (%3$s)"
-                    .formatted(
-                        SqlName.quoted('`', parts.get(0).index),
-                        parts.get(0).isUnique ? "unique " : "",
-                        parts.stream()
-                            .map(part -> part.sql(column, length))
-                            .collect(joining(", "))))
-        .collect(joining());
+  static TableIndex part(ResultSet row, SqlName table) throws SQLException {
+    String name = row.getString("INDEX_NAME");
+    String column = row.getString("COLUMN_NAME");
+    String method = row.getString("INDEX_TYPE");
+    String comment = row.getString("INDEX_COMMENT");
+    String expression =
+        column == null
+            ? "(" + MySqlText.unescaped(row.getString("EXPRESSION")) + ")"
+            : SqlText.quoted(column, '`');
+    String order = "D".equals(row.getString("COLLATION")) ? " desc" : "";
+    return new TableIndex(
+        name,
+        table,
+        row.getInt("NON_UNIQUE") == 0 ? Kind.UNIQUE_INDEX : Kind.INDEX,
+        List.of(new Part(expression, row.getLong("SUB_PART"), "", order, "")),
+        null,
+        Options.of(
+            method.equals("BTREE") ? "" : method,
+            (comment.isEmpty() ? "" : " comment " + MySqlText.literal(comment))
+                + (has(row, "IS_VISIBLE", "NO") ? " invisible" : "")
+                + (has(row, "IGNORED", "YES") ? " ignored" : "")),
+        name.equals("PRIMARY") ? State.FIXED : State.REPLACEABLE);
   }
 
-  private static @Nullable Part part(ResultSet row) throws SQLException {
-    String index = row.getString("Key_name");
-    return index.equals("PRIMARY") || !row.getString("Index_type").equals("BTREE")
-        ? null
-        : new Part(
-            index,
-            row.getInt("Non_unique") == 0,
-            row.getString("Column_name"),
-            row.getString("Sub_part"),
-            "D".equals(row.getString("Collation")) ? " desc" : "");
+  private static boolean has(ResultSet row, String column, String value) throws SQLException {
+    for (int i = 1; i <= row.getMetaData().getColumnCount(); i++) {
+      if (row.getMetaData().getColumnLabel(i).equalsIgnoreCase(column)) {
+        return value.equals(row.getString(i));
+      }
+    }
+    return false;
   }
 }

@@ -1,25 +1,19 @@
 package dev.latchkey.reencryption.internal.dialect;
 
 import dev.latchkey.reencryption.internal.catalog.BlindSpot;
-import dev.latchkey.reencryption.internal.catalog.ColumnShape;
 import dev.latchkey.reencryption.internal.catalog.Dialect;
 import dev.latchkey.reencryption.internal.catalog.Location;
 import dev.latchkey.reencryption.internal.catalog.Relation;
 import dev.latchkey.reencryption.internal.catalog.SqlName;
-import dev.latchkey.reencryption.internal.catalog.SqlText;
 import dev.latchkey.reencryption.internal.catalog.Trigger;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Oracle, as its documentation describes it. No test runs it. */
 final class OracleDialect extends Dialect {
 
-  private static final long LONGEST_RAW = 2_000;
   private static final int TOO_LARGE = 12_899;
 
   private static final int DEADLOCK = 60;
@@ -177,68 +171,16 @@ final class OracleDialect extends Dialect {
         table.name());
   }
 
-  /**
-   * {@code modify} can only widen a column that has values. Otherwise they are copied to a new
-   * column, in one block, which stops before it drops the old column if a step fails.
-   */
-  @Override
-  protected List<String> alter(
-      SqlName table, SqlName column, ColumnShape shape, boolean isText, long size) {
-    String now = shape.type().toLowerCase(Locale.ROOT);
-    boolean isNational = isText && now.matches("nchar|nvarchar2");
-    boolean isLarge = size > (isText && !isNational ? LONGEST_VARCHAR : LONGEST_RAW);
-    String sized = !isText ? "raw" : isNational ? "nvarchar2" : "varchar2";
-    String large = !isText ? "blob" : isNational ? "nclob" : "clob";
-    String type = isLarge ? large : "%s(%s)".formatted(sized, size);
-    if (!isLarge && now.matches(isText ? "n?(char|varchar2)" : "raw")) {
-      return List.of("alter table %s modify (%s %s)".formatted(table, column, type));
-    }
-    String alter = "alter table " + table;
-    List<String> steps = new ArrayList<>();
-    steps.add("%s add (latchkey_new %s)".formatted(alter, type));
-    steps.add("update %s set latchkey_new = %s".formatted(table, value(column, shape, isText)));
-    steps.add("%s drop column %s".formatted(alter, column));
-    steps.add("%s rename column latchkey_new to %s".formatted(alter, column));
-    if (!shape.rest().isEmpty()) {
-      steps.add("%s modify (%s%s)".formatted(alter, column, shape.rest()));
-    }
-    return List.of(
-        steps.stream()
-            .map(step -> "execute immediate %s; ".formatted(SqlText.quoted(step, '\'')))
-            .collect(Collectors.joining("", "begin ", "end")));
-  }
-
-  /** The formats of the session would cut off the time of a date. */
-  private static String value(SqlName column, ColumnShape shape, boolean isText) {
-    String type = shape.type().toLowerCase(Locale.ROOT);
-    String text = "%s";
-    if (type.equals("date")) {
-      text = "to_char(%s, 'YYYY-MM-DD HH24:MI:SS')";
-    } else if (type.startsWith("timestamp")) {
-      text =
-          "to_char(%s, 'YYYY-MM-DD HH24:MI:SS.FF9"
-              + (type.contains("with time") ? "TZH:TZM')" : "')");
-    } else if (type.matches("number|float|binary_(float|double)")) {
-      text = "to_char(%s, 'TM9', 'NLS_NUMERIC_CHARACTERS=''.,''')";
-    } else if (type.equals("json")) {
-      text = "json_serialize(%s returning clob)";
-    }
-    String value = text.formatted(column);
-    return isText || shape.isBinary()
-        ? value
-        : "utl_i18n.string_to_raw(%s, 'AL32UTF8')".formatted(value);
-  }
-
-  @Override
-  protected String dropDefault(SqlName table, SqlName column) {
-    return "alter table %s modify (%s default null)".formatted(table, column);
-  }
-
   @Override
   protected List<String> updateTriggers(Relation table) throws SQLException {
     return queries.all(
         "select trigger_name from all_triggers where table_owner = ? and table_name = ?"
             + " and status = 'ENABLED' and triggering_event like '%UPDATE%'",
         row -> row.getString(1), table.schema(), table.name());
+  }
+
+  @Override
+  protected String fromNoTable() {
+    return " from dual";
   }
 }

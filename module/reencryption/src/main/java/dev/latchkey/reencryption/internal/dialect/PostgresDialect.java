@@ -7,7 +7,9 @@ import dev.latchkey.reencryption.internal.catalog.Dialect;
 import dev.latchkey.reencryption.internal.catalog.Location;
 import dev.latchkey.reencryption.internal.catalog.Relation;
 import dev.latchkey.reencryption.internal.catalog.SqlName;
+import dev.latchkey.reencryption.internal.catalog.TableIndex;
 import dev.latchkey.reencryption.internal.catalog.Trigger;
+import dev.latchkey.reencryption.internal.dialect.ddl.PostgresDdl;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -25,8 +27,6 @@ import org.jspecify.annotations.Nullable;
  * since that would abort the transaction of the application.
  */
 final class PostgresDialect extends Dialect {
-
-  private static final long WIDEST_VARCHAR = 10_485_760;
 
   private static final Pattern CAPITALS = Pattern.compile("[A-Z]+");
 
@@ -55,11 +55,13 @@ final class PostgresDialect extends Dialect {
         union select inhrelid from pg_inherits join tree on inhparent = id)
       """;
 
-  private static final String UNIQUE_KEYS =
+  private static final String VIEWS =
       """
-      select pg_get_indexdef(indexrelid, k, true)
-      from pg_index join tree on indrelid = id, generate_series(1, indnkeyatts) k
-      where indisunique or indisexclusion
+      select distinct r.ev_class::regclass::text from pg_attribute a join tree on a.attrelid = id
+      join pg_depend d on d.refclassid = 'pg_class'::regclass and d.refobjid = a.attrelid
+        and d.refobjsubid = a.attnum and d.classid = 'pg_rewrite'::regclass
+      join pg_rewrite r on r.oid = d.objid and r.rulename = '_RETURN'
+      where lower(a.attname) = lower(?)
       """;
 
   /** The bits 4 and 16 of a type are insert and update. The copies in partitions are left out. */
@@ -68,7 +70,7 @@ final class PostgresDialect extends Dialect {
       select t.tgname,
         case when l.lanname = 'plpgsql'
           then case when t.tgqual is null then '' else 'if ? then ' end || p.prosrc end,
-        format('drop trigger %I on %s', t.tgname, t.tgrelid::regclass)
+        format('drop trigger if exists %I on %s', t.tgname, t.tgrelid::regclass)
       from pg_trigger t join tree on t.tgrelid = id
         join pg_proc p on p.oid = t.tgfoid join pg_language l on l.oid = p.prolang
       where not t.tgisinternal and t.tgenabled in ('O', 'A') and t.tgtype & 20 <> 0
@@ -95,15 +97,15 @@ final class PostgresDialect extends Dialect {
 
   private static final String CHECKS =
       """
-      select pg_get_expr(c.conbin, c.conrelid), quote_ident(c.conname)
-      from pg_constraint c
-      join pg_attribute a on a.attrelid = c.conrelid and c.conkey = array[a.attnum]
+      select pg_get_expr(c.conbin, c.conrelid), quote_ident(c.conname), cardinality(c.conkey) > 1,
+        c.conname from pg_constraint c
+      join pg_attribute a on a.attrelid = c.conrelid and a.attnum = any(c.conkey)
       where c.contype = 'c' and a.attrelid = to_regclass(?) and a.attname = ?
       """;
 
   private static final String DOMAIN_CHECKS =
       """
-      select pg_get_expr(c.conbin, 0)
+      select pg_get_expr(c.conbin, 0), c.conname
       from pg_constraint c join pg_attribute a on a.atttypid = c.contypid
       where c.contype = 'c' and a.attrelid = to_regclass(?) and a.attname = ?
       """;
@@ -274,8 +276,28 @@ final class PostgresDialect extends Dialect {
   }
 
   @Override
-  protected List<String> uniqueKeys(Relation table) throws SQLException {
-    return queries.all(TREE + UNIQUE_KEYS, row -> row.getString(1), table.schema(), table.name());
+  public void startReadOnly() throws SQLException {
+    queries.execute("set transaction read only");
+  }
+
+  @Override
+  protected List<TableIndex> indexes(Relation table, SqlName name) throws SQLException {
+    return TableIndex.joined(
+        queries.all(
+            TREE + PostgresIndexes.PARTS,
+            row -> PostgresIndexes.part(row, name),
+            table.schema(),
+            table.name()));
+  }
+
+  @Override
+  protected List<String> views(Location column) throws SQLException {
+    return queries.all(
+        TREE + VIEWS,
+        row -> row.getString(1),
+        column.table().schema(),
+        column.table().name(),
+        column.name());
   }
 
   @Override
@@ -293,19 +315,23 @@ final class PostgresDialect extends Dialect {
   @Override
   protected List<Check> checks(SqlName table, SqlName column, Location stored) throws SQLException {
     String name = column.name(PostgresDialect::fold);
-    String drop = "alter table " + table + " drop constraint ";
+    String drop = "alter table " + table + " drop constraint if exists ";
     String value = Matcher.quoteReplacement(column.text());
     List<Check> checks = new ArrayList<>();
     checks.addAll(
         queries.all(
             CHECKS,
-            row -> new Check(row.getString(1), drop + row.getString(2)),
+            row ->
+                new Check(
+                    row.getString(4), row.getString(1), row.getBoolean(3), drop + row.getString(2)),
             table.text(),
             name));
     checks.addAll(
         queries.all(
             DOMAIN_CHECKS,
-            row -> new Check(row.getString(1).replaceAll("\\bVALUE\\b", value), ""),
+            row ->
+                new Check(
+                    row.getString(2), row.getString(1).replaceAll("\\bVALUE\\b", value), false, ""),
             table.text(),
             name));
     return checks;
@@ -318,49 +344,6 @@ final class PostgresDialect extends Dialect {
         row -> new Trigger(row.getString(1), true, row.getString(2), row.getString(3)),
         table.schema(),
         table.name());
-  }
-
-  @Override
-  protected List<String> alter(
-      SqlName table, SqlName column, ColumnShape shape, boolean isText, long size) {
-    String type = !isText ? "bytea" : size > WIDEST_VARCHAR ? "text" : "varchar(" + size + ")";
-    String scalar = shape.type().equals("money") ? "%s::numeric::text" : "%s::text";
-    String text = shape.kind() == Kind.ARRAY ? "to_json(%s)::text" : scalar;
-    String value =
-        switch (shape.kind()) {
-          case LARGE_OBJECT -> largeObject(column.text(), isText);
-          case BYTES -> "convert_from(%s, 'UTF8')".formatted(column);
-          default -> (isText ? text : "convert_to(" + text + ", 'UTF8')").formatted(column);
-        };
-    boolean keepsType = isText ? shape.isText() : shape.isBinary();
-    return List.of(
-        "alter table %s %salter column %s set data type %s%s"
-            .formatted(
-                table,
-                // a default of another type may not convert
-                shape.hasDefault() && !keepsType
-                    ? "alter column %s drop default, ".formatted(column)
-                    : "",
-                column,
-                type,
-                value.equals(column + "::text") ? "" : " using " + value));
-  }
-
-  @Override
-  protected List<String> effectsOfAltering(ColumnShape shape) {
-    return List.of(
-        shape.isText()
-            ? "Widening a varchar is quick, but waits for open transactions and blocks the table"
-                + " meanwhile."
-            : "Changing a type rewrites the table, and blocks reads and writes until it has finished.",
-        "A prepared query can fail once on each open connection: cached plan must not change"
-            + " result type.");
-  }
-
-  /** Reads a large object and then deletes it, since it would keep the plaintext. */
-  private static String largeObject(String number, boolean isText) {
-    String bytes = "substring(lo_get(%s) from lo_unlink(%s))".formatted(number, number);
-    return isText ? "convert_from(%s, 'UTF8')".formatted(bytes) : bytes;
   }
 
   @Override
@@ -379,7 +362,7 @@ final class PostgresDialect extends Dialect {
             .formatted(column, table, column);
     return queries.exists(sql, marker + "%")
         ? "update %s set %s = %s where %s in (select oid::text from pg_largeobject_metadata)"
-            .formatted(table, column, largeObject(column + "::oid", true), column)
+            .formatted(table, column, PostgresDdl.largeObject(column + "::oid", true), column)
         : null;
   }
 

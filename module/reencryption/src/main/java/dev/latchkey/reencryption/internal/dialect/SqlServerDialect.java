@@ -1,18 +1,14 @@
 package dev.latchkey.reencryption.internal.dialect;
 
 import dev.latchkey.reencryption.internal.catalog.BlindSpot;
-import dev.latchkey.reencryption.internal.catalog.ColumnShape;
 import dev.latchkey.reencryption.internal.catalog.Dialect;
 import dev.latchkey.reencryption.internal.catalog.Location;
 import dev.latchkey.reencryption.internal.catalog.Relation;
 import dev.latchkey.reencryption.internal.catalog.SqlName;
-import dev.latchkey.reencryption.internal.catalog.SqlText;
 import dev.latchkey.reencryption.internal.catalog.Trigger;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** SQL Server 2016 and later, as its documentation describes it. No test runs it. */
@@ -172,58 +168,6 @@ final class SqlServerDialect extends Dialect {
                 row.getString(2),
                 "drop trigger " + SqlName.quoted('"', table.schema(), row.getString(1))),
         name(table));
-  }
-
-  /** A default prevents a change of the type. */
-  @Override
-  protected List<String> alter(
-      SqlName table, SqlName column, ColumnShape shape, boolean isText, long size)
-      throws SQLException {
-    String type =
-        "%s(%s)"
-            .formatted(isText ? "nvarchar" : "varbinary", size > LONGEST_VARCHAR ? "max" : size);
-    String alter = "alter table %s alter column %s ".formatted(table, column);
-    List<String> statements = new ArrayList<>();
-    if (shape.hasDefault()) {
-      statements.add(dropDefault(table, column));
-    }
-    // the implicit conversion to text drops digits and seconds of these types
-    switch (shape.type().toLowerCase(Locale.ROOT)) {
-      case "money", "smallmoney" -> statements.add(alter + "decimal(19, 4)" + shape.rest());
-      case "datetime", "smalldatetime" -> statements.add(alter + "datetime2(3)" + shape.rest());
-      case "float", "real" -> statements.add(copyAsText(table, column));
-      default -> {}
-    }
-    statements.add(alter + type + shape.rest());
-    return statements;
-  }
-
-  /** Style 3 has all 17 digits. The update is compiled only once its column exists. */
-  private static String copyAsText(SqlName table, SqlName column) {
-    String update =
-        "update %s set latchkey_new = convert(nvarchar(255), %s, 3)".formatted(table, column);
-    return ("begin try begin transaction; alter table %1$s add latchkey_new nvarchar(255);"
-            + " exec(%3$s); alter table %1$s drop column %2$s; exec sp_rename %4$s, %5$s, 'COLUMN';"
-            + " commit; end try begin catch if @@trancount > 0 rollback; throw; end catch")
-        .formatted(
-            table,
-            column,
-            SqlText.quoted(update, '\''),
-            SqlText.quoted(table + ".latchkey_new", '\''),
-            SqlText.quoted(column.name(), '\''));
-  }
-
-  @Override
-  protected String dropDefault(SqlName table, SqlName column) throws SQLException {
-    String constraint =
-        queries.text(
-            "select quotename(object_name(default_object_id)) from sys.columns"
-                + " where name = ? and object_id"
-                + OBJECT,
-            column.name(),
-            table.text());
-    return "alter table %s drop constraint %s"
-        .formatted(table, constraint == null ? "<its default>" : constraint);
   }
 
   @Override

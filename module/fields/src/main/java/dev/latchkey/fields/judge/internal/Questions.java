@@ -1,4 +1,6 @@
-package dev.latchkey.fields.check.internal;
+package dev.latchkey.fields.judge.internal;
+
+import static java.util.stream.Collectors.joining;
 
 import dev.latchkey.reencryption.internal.dialect.Dialects;
 import java.sql.Connection;
@@ -10,10 +12,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Asks a database so that a question that fails affects neither others nor the transaction. */
-final class Questions {
+public final class Questions {
 
   @FunctionalInterface
-  interface Question<T> {
+  public interface Question<T> {
     @Nullable T ask() throws SQLException;
   }
 
@@ -21,7 +23,7 @@ final class Questions {
   private final boolean needsSavepoints;
   private final Map<String, String> failures = new LinkedHashMap<>();
 
-  Questions(Connection connection) throws SQLException {
+  public Questions(Connection connection) throws SQLException {
     this.connection = connection;
     this.needsSavepoints =
         !connection.getAutoCommit() && Dialects.of(connection).failureAbortsTransaction();
@@ -33,13 +35,13 @@ final class Questions {
    * @param subject what the question is about, for messages
    * @throws SQLException if the connection cannot be used afterwards
    */
-  <T> Optional<T> ask(String subject, Question<T> question) throws SQLException {
+  public <T> Optional<T> ask(String subject, Question<T> question) throws SQLException {
     Savepoint before = needsSavepoints ? connection.setSavepoint() : null;
     T result = null;
     try {
       result = question.ask();
     } catch (SQLException ex) {
-      failures.putIfAbsent(subject, "%s (SQL state %s)".formatted(subject, ex.getSQLState()));
+      failures.putIfAbsent(subject, String.valueOf(ex.getSQLState()));
       if (before != null) {
         connection.rollback(before);
       }
@@ -51,7 +53,14 @@ final class Questions {
   }
 
   /** What could not be read, for a message; empty if no question has failed. */
-  String failures() {
-    return String.join(", ", failures.values());
+  public String failures() {
+    return failures.entrySet().stream()
+        .map(each -> "%s (SQL state %s)".formatted(each.getKey(), each.getValue()))
+        .collect(joining(", "));
+  }
+
+  /** Whether a question has failed with an SQL state of this class. */
+  boolean hasFailedWith(String stateClass) {
+    return failures.values().stream().anyMatch(state -> state.startsWith(stateClass));
   }
 }

@@ -1,0 +1,124 @@
+package dev.latchkey.command.encryptcolumn.internal;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.latchkey.command.encryptcolumn.internal.CompiledClass.Annotations;
+import dev.latchkey.command.encryptcolumn.internal.CompiledClass.Field;
+import dev.latchkey.fields.judge.internal.ColumnNeeds;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the annotations of an entity require of the table of one encrypted attribute.
+ *
+ * @param plaintextBytes how many bytes its length allows; 0 for a number or another short value
+ * @param indexKeyset empty without a blind index
+ * @param uniqueKeys the columns of all unique keys of the entity, without quotes
+ * @param history the table in which Envers keeps its earlier values; null if it is not audited
+ */
+record TableDeclaration(
+    long plaintextBytes,
+    ColumnNeeds.@Nullable Decimal decimal,
+    String indexKeyset,
+    List<List<String>> uniqueKeys,
+    @Nullable String history) {
+
+  /** Hibernate's length of a column for which none is declared. */
+  private static final int DEFAULT_LENGTH = 255;
+
+  private static final long BYTES_PER_CHARACTER = 4;
+
+  /**
+   * Reads the annotations.
+   *
+   * @param fields all fields of the entity
+   * @param isShort whether the attribute is a number, a time, an enum or the like
+   */
+  static TableDeclaration of(
+      CompiledClass entity,
+      List<Field> fields,
+      Field field,
+      boolean isShort,
+      @Nullable String history) {
+    Annotations annotations = field.annotations();
+    // as at startup, a constraint of Bean Validation replaces what @Column says
+    int length =
+        first(
+                annotations.value("Size", "max"),
+                annotations.value("Length", "max"),
+                annotations.value("Column", "length"))
+            .orElse(DEFAULT_LENGTH);
+    Integer scale =
+        first(annotations.value("Digits", "fraction"), annotations.value("Column", "scale"))
+            .orElse(null);
+    long bytes = field.type().equals("byte[]") ? length : length * BYTES_PER_CHARACTER;
+    return new TableDeclaration(
+        isShort && length == DEFAULT_LENGTH ? 0 : bytes,
+        field.type().equals("java.math.BigDecimal") ? new ColumnNeeds.Decimal(scale) : null,
+        requireNonNullElse(annotations.text("Encrypted", "index.keyset"), ""),
+        uniqueKeys(entity.annotations(), fields),
+        history);
+  }
+
+  private static Optional<Integer> first(@Nullable Object... values) {
+    return Arrays.stream(values)
+        .filter(Integer.class::isInstance)
+        .map(Integer.class::cast)
+        .findFirst();
+  }
+
+  private static List<List<String>> uniqueKeys(Annotations entity, List<Field> fields) {
+    List<List<String>> keys = new ArrayList<>();
+    fields.stream()
+        .filter(each -> Objects.equals(each.annotations().value("Column", "unique"), true))
+        .forEach(each -> keys.add(List.of(column(each))));
+    keys.add(
+        fields.stream()
+            .filter(each -> each.annotations().has("NaturalId"))
+            .map(TableDeclaration::column)
+            .toList());
+    for (Object each : elements(entity.value("Table", "uniqueConstraints"))) {
+      if (each instanceof Map<?, ?> key) {
+        keys.add(
+            elements(key.get("columnNames")).stream()
+                .map(name -> physical(name.toString()))
+                .toList());
+      }
+    }
+    for (Object each : elements(entity.value("Table", "indexes"))) {
+      if (each instanceof Map<?, ?> index && Objects.equals(index.get("unique"), true)) {
+        keys.add(
+            Stream.of(String.valueOf(index.get("columnList")).split(",", -1))
+                .map(part -> physical(part.strip().replaceFirst("(?i)\\s+(asc|desc)$", "")))
+                .toList());
+      }
+    }
+    return keys;
+  }
+
+  private static List<?> elements(@Nullable Object array) {
+    return array instanceof List<?> list ? list : List.of();
+  }
+
+  private static String column(Field field) {
+    Annotations annotations = field.annotations();
+    boolean isJoin = annotations.hasAny(List.of("ManyToOne", "OneToOne"));
+    return physical(
+        requireNonNullElse(
+            annotations.text(isJoin ? "JoinColumn" : "Column", "name"),
+            field.name() + (isJoin ? "_id" : "")));
+  }
+
+  /** Hibernate leaves a quoted name as it is. */
+  private static String physical(String name) {
+    return name.matches("(?s)[\"`].+[\"`]")
+        ? name.substring(1, name.length() - 1)
+        : Naming.underscored(name);
+  }
+}

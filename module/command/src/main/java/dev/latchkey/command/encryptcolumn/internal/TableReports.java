@@ -1,0 +1,268 @@
+package dev.latchkey.command.encryptcolumn.internal;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.joining;
+
+import dev.latchkey.command.encryptcolumn.internal.EncryptedAttributes.Attribute;
+import dev.latchkey.fields.judge.internal.ColumnNeeds;
+import dev.latchkey.fields.judge.internal.Finding;
+import dev.latchkey.fields.judge.internal.Finding.Weight;
+import dev.latchkey.fields.judge.internal.Step;
+import dev.latchkey.fields.judge.internal.TableJudge;
+import dev.latchkey.fields.judge.internal.Verdict;
+import dev.latchkey.fields.table.internal.ColumnDefinition;
+import dev.latchkey.fields.table.internal.MappedColumn;
+import dev.latchkey.fields.value.internal.StoredForm;
+import dev.latchkey.reencryption.internal.catalog.ColumnShape;
+import dev.latchkey.reencryption.internal.catalog.SqlName;
+import dev.latchkey.reencryption.internal.catalog.TableIndex;
+import dev.latchkey.reencryption.internal.dialect.Dialects;
+import dev.latchkey.reencryption.internal.dialect.ddl.Ddl;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.ToIntFunction;
+import java.util.function.UnaryOperator;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/** Lets {@link TableJudge} judge each table once, and adds what only the rows show. */
+final class TableReports {
+
+  private final List<Attribute> located;
+  private final DataSource database;
+  private final ToIntFunction<Attribute> overhead;
+  private final Steps steps;
+  private final Map<Attribute, ColumnReport> reports = new HashMap<>();
+
+  /**
+   * Reads nothing yet.
+   *
+   * @param overhead the bytes by which a ciphertext is longer than its plaintext
+   * @param steps receives the statements
+   */
+  TableReports(
+      List<Attribute> attributes,
+      DataSource database,
+      ToIntFunction<Attribute> overhead,
+      Steps steps) {
+    this.located = attributes.stream().filter(each -> each.declaration().isLocated()).toList();
+    this.database = database;
+    this.overhead = overhead;
+    this.steps = steps;
+  }
+
+  ColumnReport of(Attribute attribute) throws SQLException {
+    if (!located.contains(attribute)) {
+      return ColumnReport.withoutColumn(attribute);
+    }
+    if (!reports.containsKey(attribute)) {
+      try (Connection connection = database.getConnection()) {
+        forbidWrites(connection);
+        examine(
+            located.stream()
+                .filter(each -> each.qualifiedTable().equals(attribute.qualifiedTable()))
+                .toList(),
+            connection);
+      }
+    }
+    return requireNonNull(reports.get(attribute));
+  }
+
+  /** Adds the statements that the decrypted columns need, and returns the reasons. */
+  List<Finding> wayBack() throws SQLException {
+    List<Finding> findings = new ArrayList<>();
+    try (Connection connection = database.getConnection()) {
+      forbidWrites(connection);
+      Map<String, List<ColumnNeeds>> tables = new LinkedHashMap<>();
+      for (Attribute each : located) {
+        tables
+            .computeIfAbsent(each.qualifiedTable(), it -> new ArrayList<>())
+            .add(needs(each, connection));
+        if (new RowCounter(each, database).count().encrypted() > 0) {
+          steps.holdBack(Step.CONSTRAIN);
+        }
+      }
+      for (List<ColumnNeeds> columns : tables.values()) {
+        Verdict verdict = TableJudge.wayBack(columns, connection);
+        steps.add(verdict);
+        findings.addAll(verdict.findings());
+      }
+    }
+    return findings;
+  }
+
+  /** Queries contain expressions of the catalog. A driver may take setReadOnly for a hint. */
+  private static void forbidWrites(Connection connection) throws SQLException {
+    connection.setAutoCommit(false);
+    Dialects.of(connection).startReadOnly();
+  }
+
+  private void examine(List<Attribute> attributes, Connection connection) throws SQLException {
+    List<ColumnNeeds> columns = new ArrayList<>();
+    List<Finding> ofRows = new ArrayList<>();
+    Map<String, List<ColumnNeeds>> histories = new LinkedHashMap<>();
+    for (Attribute each : attributes) {
+      ColumnNeeds needs = needs(each, connection);
+      columns.add(
+          withRoomForRows(
+              needs, new RowCounter(each, database).find(connection), ofRows, connection));
+      String history = each.declaration().table().history();
+      if (history != null) {
+        ColumnNeeds copy = needs.inHistory(history);
+        Optional<ColumnDefinition> found = ColumnDefinition.find(connection, history, copy.name());
+        if (found.isPresent()) {
+          histories
+              .computeIfAbsent(history, it -> new ArrayList<>())
+              .add(withRoomForRows(copy, found.get(), ofRows, connection));
+        } else {
+          ofRows.add(
+              Finding.of(
+                  needs, Weight.NOTE, "Its history was not examined: there is no column " + copy));
+        }
+      }
+    }
+    Verdict verdict = TableJudge.judge(columns, connection);
+    steps.add(verdict);
+    List<Finding> findings = new ArrayList<>(verdict.findings());
+    for (List<ColumnNeeds> copies : histories.values()) {
+      Verdict ofHistory = TableJudge.judge(copies, connection);
+      steps.add(ofHistory);
+      steps.rewrite(copies.get(0).table(), ofHistory.ddl());
+      findings.addAll(ofHistory.findings());
+    }
+    steps.rewrite(columns.get(0).table(), verdict.ddl());
+    findings.addAll(ofRows);
+    findings.addAll(ofIndexes(columns, verdict, connection));
+    findings.stream().filter(Finding::isObstacle).forEach(each -> steps.holdBack(each.step()));
+    for (Attribute each : attributes) {
+      reports.put(
+          each,
+          ColumnReport.of(
+              each,
+              findings.stream().filter(it -> it.column().name().equals(each.column())).toList(),
+              verdict.largeObjects().stream().noneMatch(it -> it.name().equals(each.column()))));
+    }
+  }
+
+  /** A row can be longer than the mapping says. */
+  private static ColumnNeeds withRoomForRows(
+      ColumnNeeds needs, ColumnDefinition column, List<Finding> findings, Connection connection)
+      throws SQLException {
+    if (!column.stores(needs.form()) || column.shape().room() == ColumnShape.UNLIMITED) {
+      return needs;
+    }
+    RowScan.TooLong rows = new RowScan(connection).tooLong(needs, column::fits);
+    if (rows.count() > 0) {
+      findings.add(
+          Finding.of(
+              needs,
+              Weight.BLOCKS,
+              "%s will not fit into the column as it is: %s"
+                  .formatted(rows(rows.count()), named(rows.ids(), rows.count()))));
+    }
+    return needs.withRoomFor(rows.bytes());
+  }
+
+  private List<Finding> ofIndexes(List<ColumnNeeds> columns, Verdict verdict, Connection connection)
+      throws SQLException {
+    RowScan rows = new RowScan(connection);
+    List<Finding> findings = new ArrayList<>();
+    List<ColumnNeeds> indexed = columns.stream().filter(each -> each.index() != null).toList();
+    List<ColumnNeeds> unfilled = new ArrayList<>(verdict.withoutIndex());
+    for (ColumnNeeds each : indexed) {
+      if (!unfilled.contains(each) && rows.lacksIndexes(each)) {
+        unfilled.add(each);
+        steps.holdBack(Step.CONSTRAIN);
+        findings.add(
+            Finding.of(
+                each,
+                Weight.BLOCKS,
+                "Some rows have no blind index, without which searches fail once they are encrypted. Request reencrypt at the application's rotation endpoint"));
+      }
+    }
+    for (TableIndex key : verdict.newKeys()) {
+      ColumnNeeds column =
+          indexed.stream()
+              .filter(each -> key.covers(RowScan.indexOf(each)))
+              .findFirst()
+              .orElse(indexed.get(0));
+      List<List<String>> groups = rows.duplicates(key, column.id().get(0), unfilled);
+      if (!groups.isEmpty()) {
+        findings.add(
+            Finding.obstacle(
+                column,
+                Weight.BLOCKS,
+                Step.CONSTRAIN,
+                "%s become duplicates with the normalization %s. Change them: %s"
+                    .formatted(
+                        rows(groups.stream().mapToLong(List::size).sum()),
+                        requireNonNull(column.index()).normalization(),
+                        named(
+                            groups.stream()
+                                .map(
+                                    ids ->
+                                        ids.stream().limit(RowScan.NAMED).collect(joining(" = ")))
+                                .toList(),
+                            groups.size()))));
+      }
+    }
+    return findings;
+  }
+
+  /** The command shows every step that remains, so it judges as before the rollout. */
+  private ColumnNeeds needs(Attribute attribute, Connection connection) throws SQLException {
+    Declaration declared = attribute.declaration();
+    return new ColumnNeeds(
+        declared.name(),
+        attribute.qualifiedTable(),
+        attribute.column(),
+        attribute.form(),
+        overhead.applyAsInt(attribute),
+        false,
+        new MappedColumn.Mapping(true, declared.table().plaintextBytes(), attribute.isLarge()),
+        List.of(attribute.id()),
+        List.of(),
+        index(attribute, Dialects.ddl(connection)),
+        declared.table().decimal());
+  }
+
+  private static ColumnNeeds.@Nullable Index index(Attribute attribute, Ddl ddl) {
+    Declaration.Index index = attribute.declaration().index();
+    TableDeclaration table = attribute.declaration().table();
+    UnaryOperator<String> sql =
+        name ->
+            name.matches("\\w+")
+                ? name
+                : ddl.quoted(name.matches(SqlName.PART) ? SqlName.of(name).name() : name);
+    return index == null
+        ? null
+        : new ColumnNeeds.Index(
+            sql.apply(index.column()),
+            table.indexKeyset(),
+            index.normalization(),
+            attribute.type() == String.class && attribute.form() == StoredForm.TEXT,
+            table.uniqueKeys().stream()
+                .filter(
+                    key ->
+                        key.contains(attribute.column())
+                            || key.contains(SqlName.of(index.column()).name()))
+                .map(key -> key.stream().map(ddl::quoted).toList())
+                .toList());
+  }
+
+  private static String rows(long count) {
+    return count == 1 ? "1 row" : count + " rows";
+  }
+
+  /** The first few of many IDs. */
+  private static String named(List<String> ids, long count) {
+    List<String> first = ids.subList(0, Math.min(ids.size(), RowScan.NAMED));
+    return "id " + String.join(", ", first) + (count > first.size() ? ", and more" : "");
+  }
+}

@@ -1,0 +1,292 @@
+package dev.latchkey.command.encryptcolumn.internal;
+
+import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.latchkey.fields.annotation.Normalization;
+import dev.latchkey.fields.judge.internal.ColumnNeeds;
+import dev.latchkey.fields.judge.internal.Finding;
+import dev.latchkey.fields.judge.internal.Finding.Weight;
+import dev.latchkey.fields.judge.internal.Step;
+import dev.latchkey.fields.judge.internal.TableJudge;
+import dev.latchkey.fields.judge.internal.Verdict;
+import dev.latchkey.fields.table.internal.MappedColumn;
+import dev.latchkey.fields.value.internal.StoredForm;
+import dev.latchkey.reencryption.internal.catalog.Queries;
+import dev.latchkey.test.internal.database.MariaDbServer;
+import dev.latchkey.test.internal.database.MySqlServer;
+import dev.latchkey.test.internal.database.PostgresServer;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The statements of the judge, run on real servers and compared through their own catalogs. */
+class TableJudgeIntegrationTests {
+
+  private static final String TABLE =
+      "create table t (id int, shop int, gone boolean, email varchar(100), phone varchar(100))";
+
+  private Connection connection;
+  private List<ColumnNeeds> columns = List.of(indexed("email"), indexed("phone"));
+
+  @AfterEach
+  void disconnect() throws SQLException {
+    if (connection != null) {
+      connection.close();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "alter table t add constraint k unique (email, phone)",
+        "alter table t add constraint k unique (shop, email) deferrable initially deferred",
+        "alter table t add constraint k unique nulls not distinct (email) include (id)",
+        "alter table t add constraint k exclude (email with =, shop with =) where (not gone)",
+        "create unique index k on t (email desc, shop nulls first) with (fillfactor = 70)",
+        "create unique index k on t (\"group\", \"a\"\"); drop table t; --\", email) where not gone"
+      })
+  void movesAKeyOfPostgresWithItsNameAndOptionsAndBack(String key) throws SQLException {
+    postgres(TABLE, "alter table t add \"group\" int, add \"a\"\"); drop table t; --\" int", key);
+    String definition =
+        "select concat(pg_get_indexdef('k'::regclass), (select pg_get_constraintdef(oid) from pg_constraint where conindid = 'k'::regclass))";
+    String original = text(definition);
+    Verdict verdict = judge();
+
+    follow(verdict);
+    follow(verdict); // as after a timeout in a later statement
+
+    assertThat(text(definition)).isEqualTo(original.replaceAll("email|phone", "$0_index"));
+    goBack();
+    assertThat(text(definition)).isEqualTo(original);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "create unique index k on t (lower(trim(email)) text_pattern_ops) where not gone",
+        "create unique index k on t ((case when gone then null else lower(email) end))",
+        "create unique index k on t (md5(email)) where email is not null and not gone"
+      })
+  void movesAKeyOfPostgresThatComputes(String key) throws SQLException {
+    postgres(TABLE, key);
+    assertThat(judge().script().effects()).anyMatch(it -> it.contains("builds the index k again"));
+    movesAKeyOfTheRowsThatAreNotGone();
+  }
+
+  @Tag("mysql")
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "create unique index k on t ((if(gone, null, lower(email)))) comment 'it''s' invisible",
+        "create unique index k on t (email desc, (if(gone, null, 'yes')))",
+        "alter table t add live varchar(100) as (if(gone, null, email)), add unique k (live)"
+      })
+  void movesAKeyOfMySqlThatComputes(String key) throws SQLException {
+    connect(MySqlServer.shared().url(), TABLE, key);
+    movesAKeyOfTheRowsThatAreNotGone();
+  }
+
+  private void movesAKeyOfTheRowsThatAreNotGone() throws SQLException {
+    String insert = "insert into t (gone, email, email_index) values ";
+    follow(judge());
+    execute(insert + "(false, 'a', '1'), (true, 'b', '1'), (true, 'c', '1')");
+    assertThatThrownBy(() -> execute(insert + "(false, 'd', '1')"))
+        .hasMessageFindingMatch("\\bk\\b");
+    goBack();
+    execute(insert + "(false, 'd', '1'), (true, 'a', '2')");
+    assertThatThrownBy(() -> execute(insert + "(false, 'a', '3')"))
+        .hasMessageFindingMatch("\\bk\\b");
+  }
+
+  @Test
+  void movesAKeyOfAPartitionedTable() throws SQLException {
+    postgres(
+        TABLE + " partition by list (shop)",
+        "create table rest partition of t default",
+        "alter table t add constraint k unique (shop, email)");
+    follow(judge());
+    assertThat(text("select pg_get_indexdef('k'::regclass)")).endsWith("(shop, email_index)");
+  }
+
+  @Test
+  void replacesKeysThatWereMovedOneColumnAtATime() throws SQLException {
+    postgres(
+        TABLE,
+        "alter table t add email_index bytea, add phone_index bytea",
+        "create unique index on t (email_index, phone)",
+        "create unique index on t (email, phone_index)",
+        "alter table t add constraint k unique (email, phone)");
+    follow(judge());
+    assertThat(
+            text(
+                "select string_agg(pg_get_indexdef(indexrelid), '') from pg_index where indrelid = 't'::regclass and indisunique"))
+        .containsOnlyOnce("CREATE")
+        .contains("INDEX k ", "(email_index, phone_index)");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          create view v as select email from t                                 | 1 | view v
+          create policy p on t using (email is not null)                       | 1 | policy p
+          alter table t add g text generated always as (lower(email)) stored   | 1 | column g
+          create unique index k on t (split_part(email, '@', 2))               | 3 | key k
+          create unique index k on t (email) where email <> ''                 | 3 | key k
+          alter table t add constraint c check (gone or email like '%@%')      | 3 | constraint c
+          """)
+  void namesAnObstacle(String statement, int step, String name) throws SQLException {
+    postgres(TABLE, statement);
+    assertThat(judge().only(Finding::isObstacle).texts())
+        .singleElement()
+        .asString()
+        .startsWith("Before step " + step)
+        .contains(name);
+  }
+
+  @Test
+  void keepsInStepOneWhatTheRunningVersionNeeds() throws SQLException {
+    postgres(
+        "create domain number as varchar(20) not null default '0'",
+        "create table t (email varchar(99) collate \"C\" default '@' check (email like '%@%'), phone number, check (email is not null or phone is not null))");
+
+    run(judge().only(it -> it.step() == Step.PREPARE));
+
+    assertThat(
+            text(
+                "insert into t default values returning email || phone || pg_collation_for(email)"))
+        .isEqualTo("@0\"C\"");
+    assertThatThrownBy(() -> execute("update t set phone = null")).hasMessageContaining("not-null");
+    assertThatThrownBy(() -> execute("update t set email = 'lk:'"))
+        .hasMessageContaining("t_email_check");
+    follow(judge());
+    execute("update t set email = 'lk:'");
+  }
+
+  @Test
+  void reportsACheckThatCannotBeTestedAsUnknown() throws SQLException {
+    postgres(
+        TABLE,
+        "create function valid(text) returns boolean language plpgsql as 'begin raise insufficient_privilege; end'",
+        "alter table t add check (valid(email))");
+    connection.setAutoCommit(false);
+    assertThat(judge().texts())
+        .anyMatch(it -> it.contains("unknown whether the check constraint"))
+        .noneMatch(it -> it.contains("not fully checked"));
+  }
+
+  @Test
+  void widensManyColumnsOfMariaDb() throws SQLException {
+    widensManyColumns(MariaDbServer.shared().url());
+  }
+
+  @Tag("mysql")
+  @Test
+  void widensManyColumnsOfMySql() throws SQLException {
+    widensManyColumns(MySqlServer.shared().url());
+  }
+
+  private void widensManyColumns(String url) throws SQLException {
+    columns = IntStream.range(0, 14).mapToObj(i -> indexed("c" + i)).toList();
+    connect(
+        url,
+        columns.stream()
+            .map(it -> it.name() + " varchar(255) default 'it''s \\\\' comment 'a\\nb'")
+            .collect(joining(", ", "create table t (", ", unique k (c0, c13), unique (c1))")),
+        "create table child (c varchar(255), foreign key (c) references t (c1))");
+    assertThat(judge().texts()).anyMatch(it -> it.contains("ignores accents and trailing spaces"));
+
+    run(judge().only(it -> it.step() == Step.PREPARE));
+    execute("insert into t () values ()");
+    assertThat(text("select concat(c0, c13) from t")).isEqualTo("it's \\it's \\");
+    assertThat(
+            text(
+                "select count(*) from information_schema.columns where table_schema = database() and column_comment = 'a\\nb'"))
+        .isEqualTo("14");
+
+    follow(judge());
+    execute("insert into t (c0_index, c13_index) values ('1', '2'), ('1', '3')");
+    assertThatThrownBy(() -> execute("update t set c13_index = '2'")).hasMessageContaining("k'");
+    goBack();
+    assertThatThrownBy(() -> execute("update t set c0 = 'a', c13 = 'b'"))
+        .hasMessageContaining("k'");
+  }
+
+  private static ColumnNeeds indexed(String name) {
+    return new ColumnNeeds(
+        "T." + name,
+        "t",
+        name,
+        StoredForm.TEXT,
+        StoredForm.LEAST_OVERHEAD,
+        false,
+        new MappedColumn.Mapping(true, 1020, false),
+        List.of("id"),
+        List.of(),
+        new ColumnNeeds.Index(name + "_index", "index", Normalization.CASE_FOLD, true, List.of()),
+        null);
+  }
+
+  private Verdict judge() throws SQLException {
+    return TableJudge.judge(columns, connection);
+  }
+
+  private void follow(Verdict verdict) throws SQLException {
+    run(verdict);
+    assertThat(judge().only(it -> it.weight().isAtLeast(Weight.PROBLEM)).texts()).isEmpty();
+  }
+
+  private void goBack() throws SQLException {
+    run(TableJudge.wayBack(columns, connection));
+    assertThat(TableJudge.wayBack(columns, connection).texts()).isEmpty();
+  }
+
+  private void run(Verdict verdict) throws SQLException {
+    execute(verdict.script().statements().toArray(String[]::new));
+  }
+
+  private void postgres(String... statements) throws SQLException {
+    connection =
+        DriverManager.getConnection(
+            PostgresServer.shared().url() + "?stringtype=unspecified", "postgres", "");
+    String schema = newName();
+    execute("create schema " + schema, "set search_path = " + schema);
+    execute(statements);
+  }
+
+  private void connect(String url, String... statements) throws SQLException {
+    connection =
+        DriverManager.getConnection(url.replace("jdbc:mysql:", "jdbc:mariadb:"), "root", "");
+    String schema = newName();
+    execute("create database %s collate utf8mb4_unicode_ci".formatted(schema));
+    connection.setCatalog(schema);
+    execute(statements);
+  }
+
+  private static String newName() {
+    return "s" + UUID.randomUUID().toString().replace("-", "");
+  }
+
+  private void execute(String... statements) throws SQLException {
+    for (String each : statements) {
+      new Queries(connection).execute(each);
+    }
+  }
+
+  private String text(String query) throws SQLException {
+    return new Queries(connection).text(query);
+  }
+}

@@ -1,0 +1,129 @@
+package dev.latchkey.fields.judge.internal;
+
+import dev.latchkey.fields.annotation.Normalization;
+import dev.latchkey.fields.table.internal.ColumnDefinition;
+import dev.latchkey.fields.table.internal.MappedColumn;
+import dev.latchkey.fields.value.internal.StoredForm;
+import dev.latchkey.fields.value.internal.ValueCipher;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What an encrypted attribute needs of its column. It contains no keys, so that a column can be
+ * examined before its keyset exists.
+ *
+ * @param attribute for messages, such as {@code Customer.iban}
+ * @param overhead how many bytes a ciphertext is longer than its plaintext
+ * @param isEncrypting false while plaintext is written, or before the attribute is deployed
+ * @param id the columns that identify a row
+ * @param boundTo the columns to which ciphertexts are bound
+ * @param decimal null unless the attribute is known to be a decimal number
+ */
+public record ColumnNeeds(
+    String attribute,
+    String table,
+    String name,
+    StoredForm form,
+    int overhead,
+    boolean isEncrypting,
+    MappedColumn.Mapping mapping,
+    List<String> id,
+    List<String> boundTo,
+    @Nullable Index index,
+    @Nullable Decimal decimal) {
+
+  private static final int BYTES_PER_CHARACTER = 4;
+
+  /**
+   * What a blind index needs.
+   *
+   * @param name its column
+   * @param isOfText whether the attribute is a text, which a collation has compared so far
+   * @param uniqueKeys the columns of each unique key that the mapping has for the value or the
+   *     index
+   */
+  public record Index(
+      String name,
+      String keyset,
+      Normalization normalization,
+      boolean isOfText,
+      List<List<String>> uniqueKeys) {
+
+    boolean foldsCase() {
+      return normalization.apply("A").equals(normalization.apply("a"));
+    }
+  }
+
+  /**
+   * How a mapping rounds a number.
+   *
+   * @param scale null if it does not
+   */
+  public record Decimal(@Nullable Integer scale) {}
+
+  public static ColumnNeeds of(MappedColumn column) {
+    ValueCipher<Object> cipher = column.declared().cipher();
+    MappedColumn.Index index = column.index();
+    return new ColumnNeeds(
+        column.declared().attribute(),
+        column.table(),
+        column.name(),
+        column.form(),
+        cipher.overhead(),
+        !cipher.writesPlaintext(),
+        column.mapping(),
+        column.id(),
+        column.rows().values().stream().map(MappedColumn.Row::name).distinct().toList(),
+        index == null
+            ? null
+            : new Index(
+                index.name(),
+                index.index().keyset(),
+                index.normalization(),
+                index.isOfText(),
+                index.uniqueKeys()),
+        null);
+  }
+
+  /** The same needs, with room for a plaintext of so many bytes even if the mapping has less. */
+  public ColumnNeeds withRoomFor(long plaintextBytes) {
+    MappedColumn.Mapping wider =
+        new MappedColumn.Mapping(
+            mapping.isWritten(),
+            Math.max(mapping.plaintextBytes(), plaintextBytes),
+            mapping.wasLargeObject());
+    return new ColumnNeeds(
+        attribute, table, name, form, overhead, isEncrypting, wider, id, boundTo, index, decimal);
+  }
+
+  /** The needs of the same column in the table of an entity's history, which is not searched. */
+  public ColumnNeeds inHistory(String history) {
+    return new ColumnNeeds(
+        attribute, history, name, form, overhead, isEncrypting, mapping, id, boundTo, null, null);
+  }
+
+  /** The size of a column for every value that the mapping allows. */
+  long size() {
+    return ColumnDefinition.sizeFor(mapping.plaintextBytes(), form);
+  }
+
+  /** How many characters or bytes the mapping allows. */
+  long length() {
+    return mapping.plaintextBytes() / (form == StoredForm.TEXT ? BYTES_PER_CHARACTER : 1);
+  }
+
+  /** The room that the ciphertext of so many bytes takes. */
+  public long sizeOf(long plaintextBytes) {
+    return form.size(plaintextBytes + overhead);
+  }
+
+  /** The bytes of the longest plaintext whose ciphertext fits into so much room. */
+  public long plaintextIn(long room) {
+    return form.longest(room) - overhead;
+  }
+
+  @Override
+  public String toString() {
+    return table + "." + name;
+  }
+}

@@ -1,0 +1,165 @@
+package dev.latchkey.fields.judge.internal;
+
+import dev.latchkey.fields.judge.internal.Examination.Column;
+import dev.latchkey.fields.judge.internal.Finding.Weight;
+import dev.latchkey.fields.table.internal.ColumnDefinition;
+import dev.latchkey.reencryption.internal.catalog.BlindSpot;
+import dev.latchkey.reencryption.internal.catalog.CatalogEntry;
+import dev.latchkey.reencryption.internal.catalog.ForeignKey;
+import dev.latchkey.reencryption.internal.catalog.Trigger;
+import dev.latchkey.reencryption.internal.catalog.Trigger.Effect;
+import dev.latchkey.reencryption.internal.dialect.ddl.NewType;
+import java.sql.SQLException;
+
+/** Judges the triggers, foreign keys, default, generated columns and views of a column. */
+record DependentRules(Examination table, TypeRules types) {
+
+  void judge(Column column) throws SQLException {
+    CatalogEntry entry = column.value().entry();
+    BlindSpot unresolved = entry.unresolved();
+    if (unresolved != null) {
+      table.add(
+          column,
+          Weight.CAVEAT,
+          "The keys and triggers of column %s are not checked: %s"
+              .formatted(column.needs(), unresolved.cause()));
+    }
+    table.ask(column, "its triggers", this::judgeTriggers);
+    table.ask(column, "its foreign keys", this::judgeForeignKeys);
+    table.ask(column, "its default", this::judgeDefault);
+    table.ask(column, "its index", this::judgeIndex);
+    for (String name : entry.derivedColumns()) {
+      sees(
+          column,
+          Weight.CAVEAT,
+          "the generated column " + name,
+          ". That column needs room for them too");
+    }
+    if (!column.needs().isEncrypting()) { // searching the views is worth it only before a rollout
+      entry.views().forEach(name -> sees(column, Weight.NOTE, "the view " + name, ""));
+    }
+  }
+
+  private void judgeTriggers(Column column) throws SQLException {
+    CatalogEntry entry = column.value().entry();
+    entry
+        .triggers()
+        .forEach(
+            (trigger, effect) -> {
+              if (effect == Effect.COMPUTES) {
+                table.add(
+                    unsuitable(column, column.needs().name(), column.failing(), what(trigger))
+                        .droppedIn(Step.CONSTRAIN, trigger.drop()));
+              } else if (effect != Effect.UNKNOWN) {
+                sees(column, Weight.CAVEAT, "the trigger " + trigger.name(), "");
+              }
+            });
+    for (String name : entry.updateTriggers()) {
+      table.add(
+          column,
+          Weight.NOTE,
+          "The trigger %s fires for each row that a run updates. If it copies rows, the copies keep the plaintext, and later ciphertexts that Latchkey does not count"
+              .formatted(name));
+    }
+  }
+
+  private void judgeForeignKeys(Column column) throws SQLException {
+    NewType type = types.newType(column);
+    boolean preventsAltering = type != null && !table.ddl().keepsForeignKeys(type);
+    for (ForeignKey key : column.value().entry().foreignKeys()) {
+      if (!key.isIncoming() || !key.cascades()) {
+        // the column may be a copy of ciphertexts that the application does not write
+        Weight weight = key.isIncoming() ? column.failing() : Weight.BLOCKS;
+        table.add(
+            unsuitable(column, column.needs().name(), weight, what(key))
+                .droppedIn(
+                    preventsAltering ? Step.PREPARE : Step.CONSTRAIN,
+                    table.ddl().dropForeignKey(key)));
+        continue;
+      }
+      sees(
+          column,
+          Weight.CAVEAT,
+          "a foreign key that copies it, " + key.name(),
+          ". The column of %s needs room for them too".formatted(key.table()));
+      if (preventsAltering) {
+        table.add(
+            Finding.obstacle(
+                column.needs(),
+                Weight.PROBLEM,
+                Step.PREPARE,
+                "the database cannot alter column %s while the foreign key %s uses it. Let %s refer to the primary key instead"
+                    .formatted(column.needs(), key.name(), key.table())));
+      }
+    }
+  }
+
+  private void judgeDefault(Column column) throws SQLException {
+    ColumnNeeds needs = column.needs();
+    if (column.value().shape().hasDefault()) {
+      Finding finding =
+          Finding.of(
+              needs,
+              Weight.PROBLEM,
+              "Column %s has a default, which is not encrypted and will no longer apply. Initialize %s in its class instead"
+                  .formatted(needs, needs.attribute()));
+      table.add(
+          column.value().stores(needs.form())
+              ? finding.droppedIn(Step.CONSTRAIN, types.dropDefault(column))
+              : finding);
+    }
+  }
+
+  /** Indexes are written in every mode, so these findings cannot wait. */
+  private void judgeIndex(Column column) throws SQLException {
+    ColumnDefinition index = column.index();
+    if (index == null) {
+      return;
+    }
+    String name = column.indexName().text();
+    for (ForeignKey key : index.entry().foreignKeys()) {
+      if (key.isIncoming() && !key.cascades()) {
+        table.add(
+            unsuitable(column, name, Weight.FATAL, what(key))
+                .droppedIn(Step.PREPARE, table.ddl().dropForeignKey(key)));
+      }
+    }
+    index
+        .entry()
+        .triggers()
+        .forEach(
+            (trigger, effect) -> {
+              if (effect == Effect.COMPUTES) {
+                table.add(
+                    unsuitable(column, name, Weight.FATAL, what(trigger))
+                        .droppedIn(Step.PREPARE, trigger.drop()));
+              }
+            });
+  }
+
+  private static String what(Trigger trigger) {
+    return "a trigger %s that changes it".formatted(trigger.name());
+  }
+
+  private static String what(ForeignKey key) {
+    return "a foreign key that refers to %s, %s"
+        .formatted(key.isIncoming() ? "it" : "another column", key.name());
+  }
+
+  private static Finding unsuitable(Column column, String name, Weight weight, String what) {
+    ColumnNeeds needs = column.needs();
+    return Finding.of(
+        needs,
+        weight,
+        "Column %s.%s has %s, which does not work with the ciphertexts of %s. Once it is dropped, the database no longer applies that rule"
+            .formatted(needs.table(), name, what, needs.attribute()));
+  }
+
+  private void sees(Column column, Weight weight, String user, String advice) {
+    table.add(
+        column,
+        weight,
+        "Column %s is used by %s. The database sees the ciphertexts of %s, not its values%s"
+            .formatted(column.needs(), user, column.needs().attribute(), advice));
+  }
+}

@@ -1,0 +1,45 @@
+package dev.latchkey.fields.judge.internal;
+
+import dev.latchkey.reencryption.internal.catalog.TableIndex;
+import dev.latchkey.reencryption.internal.dialect.ddl.Change;
+import dev.latchkey.reencryption.internal.dialect.ddl.Ddl;
+import dev.latchkey.reencryption.internal.dialect.ddl.Script;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * What {@link TableJudge} has found in a table.
+ *
+ * @param newKeys the unique keys that the statements create
+ * @param withoutIndex the columns whose index column is missing or cannot store indexes
+ * @param largeObjects the columns that contain the numbers of large objects instead of values
+ */
+public record Verdict(
+    List<Finding> findings,
+    List<TableIndex> newKeys,
+    List<ColumnNeeds> withoutIndex,
+    List<ColumnNeeds> largeObjects,
+    Ddl ddl) {
+
+  /** The same verdict with only some of its findings. */
+  public Verdict only(Predicate<Finding> wanted) {
+    return new Verdict(
+        findings.stream().filter(wanted).toList(), newKeys, withoutIndex, largeObjects, ddl);
+  }
+
+  public List<Change> changes(Step step) {
+    return findings.stream()
+        .filter(each -> each.step() == step)
+        .flatMap(each -> each.changes().stream())
+        .toList();
+  }
+
+  /** The statements of both steps. */
+  public Script script() {
+    return ddl.script(changes(Step.PREPARE)).then(ddl.script(changes(Step.CONSTRAIN)));
+  }
+
+  public List<String> texts() {
+    return findings.stream().map(Finding::text).distinct().toList();
+  }
+}

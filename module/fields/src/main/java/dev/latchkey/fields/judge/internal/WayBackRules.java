@@ -1,0 +1,104 @@
+package dev.latchkey.fields.judge.internal;
+
+import dev.latchkey.fields.judge.internal.Examination.Column;
+import dev.latchkey.fields.judge.internal.Finding.Weight;
+import dev.latchkey.reencryption.internal.catalog.ColumnUse;
+import dev.latchkey.reencryption.internal.catalog.TableIndex;
+import dev.latchkey.reencryption.internal.catalog.TableIndex.Part;
+import dev.latchkey.reencryption.internal.dialect.ddl.Change;
+import dev.latchkey.reencryption.internal.dialect.ddl.Ddl;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Moves unique keys back from blind indexes, which a version without Latchkey leaves stale. */
+final class WayBackRules {
+
+  private final Examination table;
+  private final Ddl ddl;
+  private final IndexNames names;
+
+  WayBackRules(Examination table) {
+    this.table = table;
+    this.ddl = table.ddl();
+    this.names = new IndexNames(table);
+  }
+
+  void judge(Column column) throws SQLException {
+    for (TableIndex key : table.indexes()) {
+      if (key.isUnique() && !IndexNames.isTemporary(key) && indexesIn(key).indexOf(column) == 0) {
+        table.add(
+            Finding.of(
+                    column.needs(),
+                    Weight.NOTE,
+                    "The unique key %s covers the blind index, which a version without Latchkey does not write"
+                        .formatted(key.name()))
+                .correctedIn(Step.CONSTRAIN, restore(key)));
+      }
+    }
+  }
+
+  private List<Column> indexesIn(TableIndex key) {
+    return table.columns().stream()
+        .filter(each -> each.isIndexed() && key.covers(each.indexName().name()))
+        .toList();
+  }
+
+  private List<Change> restore(TableIndex key) throws SQLException {
+    KeyTranslation translation = KeyTranslation.of(table);
+    KeyMeaning meaning = KeyMeaning.of(translation.onIndexes(key).orElse(key));
+    List<TableIndex> originals =
+        table.indexes().stream()
+            .filter(
+                each ->
+                    each.state() != TableIndex.State.INVALID
+                        && !IndexNames.isTemporary(each)
+                        && indexesIn(each).isEmpty())
+            .filter(
+                each ->
+                    translation
+                        .onIndexes(each)
+                        .map(KeyMeaning::of)
+                        .filter(meaning::comparesLike)
+                        .isPresent())
+            .toList();
+    if (originals.stream().anyMatch(TableIndex::isUnique)) {
+      return List.of(ddl.drop(key));
+    }
+    Optional<TableIndex> rest =
+        originals.stream()
+            .filter(IndexNames::isOfPlaintext)
+            .max(Comparator.comparing(each -> each.name().equals(IndexNames.ofPlaintext(key))));
+    TableIndex restored = rest.isPresent() ? withPartsOf(rest.get(), key) : onValues(key);
+    List<Change> changes = new ArrayList<>(ddl.replace(key, restored, names.temporary(restored)));
+    rest.map(ddl::drop).ifPresent(changes::add);
+    return changes;
+  }
+
+  /** An index that is not unique has lost the operators of an exclusion constraint. */
+  private static TableIndex withPartsOf(TableIndex index, TableIndex key) {
+    List<Part> parts = new ArrayList<>();
+    for (Part part : index.parts()) {
+      String operator = key.parts().get(Math.min(parts.size(), key.parts().size() - 1)).operator();
+      parts.add(
+          new Part(part.expression(), part.prefix(), part.comparison(), part.order(), operator));
+    }
+    return key.withParts(parts);
+  }
+
+  private TableIndex onValues(TableIndex key) throws SQLException {
+    List<Part> parts = new ArrayList<>(key.parts());
+    for (Column column : indexesIn(key)) {
+      String index = column.indexName().name();
+      String value = column.value().entry().storedName().text();
+      parts.replaceAll(
+          part ->
+              ColumnUse.reads(part.expression(), index)
+                  ? part.over(ColumnUse.replaced(part.expression(), index, value))
+                  : part);
+    }
+    return ddl.fitted(key.withParts(parts), indexesIn(key).stream().map(Column::name).toList());
+  }
+}

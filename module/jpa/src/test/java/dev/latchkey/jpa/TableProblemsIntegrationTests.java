@@ -1,0 +1,95 @@
+package dev.latchkey.jpa;
+
+import static dev.latchkey.jpa.Application.run;
+import static dev.latchkey.jpa.Application.version;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.latchkey.fields.annotation.BlindIndex;
+import dev.latchkey.fields.annotation.Encrypted;
+import dev.latchkey.fields.check.internal.TableProblems;
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.jpa.Database.Schema;
+import dev.latchkey.reencryption.internal.catalog.Queries;
+import jakarta.persistence.Entity;
+import jakarta.persistence.Id;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a running application says about its tables, tested by following it. */
+class TableProblemsIntegrationTests {
+
+  @TempDir Path keys;
+
+  @Entity(name = "account")
+  static class Account {
+    @Id Long id = 1L;
+
+    @Encrypted(value = "customers", index = @BlindIndex(keyset = "index"))
+    String email = "a@x";
+  }
+
+  private static Schema accounts() {
+    return Database.POSTGRESQL
+        .create()
+        .execute(
+            "create table account (id bigint primary key, email text unique, email_index bytea)");
+  }
+
+  @Test
+  void movesAKeyThatIsOnlyInTheSchemaIfItsStepWasSkipped() {
+    Schema schema = accounts();
+    run(
+        version(schema, keys, Account.class),
+        application -> {
+          followProblem("admits duplicates", application, schema);
+
+          application.save(new Account());
+          Account second = new Account();
+          second.id = 2L;
+          assertThatThrownBy(() -> application.save(second))
+              .hasStackTraceContaining("\"account_email_key\"");
+        });
+  }
+
+  @Test
+  void dropsTheKeyThatMakesASaveWaitForChildRows() throws SQLException {
+    Schema schema =
+        accounts()
+            .execute(
+                "create unique index on account (email_index)",
+                "create table purchase (account bigint references account)",
+                "insert into account values (1)");
+    assertThatThrownBy(() -> saveDuringAPurchase(schema)).hasStackTraceContaining("lock timeout");
+
+    run(
+        version(schema, keys, Account.class),
+        application -> followProblem("deadlock", application, schema));
+
+    saveDuringAPurchase(schema);
+  }
+
+  private static void saveDuringAPurchase(Schema schema) throws SQLException {
+    try (Connection other = DriverManager.getConnection(schema.url(), schema.user(), "")) {
+      other.setAutoCommit(false);
+      new Queries(other).execute("insert into purchase values (1)");
+      schema.execute("set lock_timeout = 50; update account set email = 'lk:other'");
+    }
+  }
+
+  private static void followProblem(String text, Application application, Schema schema) {
+    TableProblems problems = application.context().getBean(TableProblems.class);
+    assertThat(problems.problems())
+        .singleElement()
+        .extracting(Problem::text)
+        .asString()
+        .contains(text);
+    schema.execute(String.join("\n", problems.problems().get(0).commands()));
+    problems.judgeAgain();
+    assertThat(problems.problems()).isEmpty();
+  }
+}
