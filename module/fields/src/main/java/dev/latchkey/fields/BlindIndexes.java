@@ -3,10 +3,11 @@ package dev.latchkey.fields;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.annotation.Normalization;
 import dev.latchkey.key.live.internal.KeysetRegistry;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 
 /**
  * Creates the {@link BlindIndex} of a keyset.
@@ -58,7 +59,14 @@ public final class BlindIndexes {
           "Use the same normalization for these attributes, or a separate keyset for each"
               + " normalization.");
     }
-    declared.put(keyset, Stream.concat(known.stream(), formerly.stream()).distinct().toList());
-    return of(keyset);
-  }
+    Set<Normalization> searched = new LinkedHashSet<>(known);
+searched.addAll(formerly);
+if (normalization == Normalization.CASE_FOLD || normalization == Normalization.IGNORE_CASE) {
+// rows may have been indexed with the default; last, so that a long list can omit it
+searched.remove(Normalization.UNICODE);
+searched.add(Normalization.UNICODE);
+}
+declared.put(keyset, List.copyOf(searched));
+return of(keyset);
+}
 }

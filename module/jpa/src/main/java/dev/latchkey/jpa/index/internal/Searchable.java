@@ -63,7 +63,7 @@ public final class Searchable {
     return Optional.empty();
   }
 
-  private static boolean foldsCase(BlindIndex index) {
+  public static boolean foldsCase(BlindIndex index) {
     return usesOnly(index, Normalization.CASE_FOLD, Normalization.IGNORE_CASE);
   }
 

@@ -22,19 +22,24 @@ import java.util.stream.Stream;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.query.sqm.spi.BaseSemanticQueryWalker;
 import org.hibernate.query.sqm.tree.SqmStatement;
+import org.hibernate.query.sqm.tree.SqmTypedNode;
 import org.hibernate.query.sqm.tree.SqmVisitableNode;
 import org.hibernate.query.sqm.tree.cte.SqmCteStatement;
 import org.hibernate.query.sqm.tree.delete.SqmDeleteStatement;
 import org.hibernate.query.sqm.tree.domain.SqmBasicValuedSimplePath;
+import org.hibernate.query.sqm.tree.domain.SqmDerivedRoot;
 import org.hibernate.query.sqm.tree.domain.SqmEmbeddedValuedSimplePath;
 import org.hibernate.query.sqm.tree.domain.SqmIndexAggregateFunction;
 import org.hibernate.query.sqm.tree.domain.SqmPath;
 import org.hibernate.query.sqm.tree.expression.SqmAggregateFunction;
 import org.hibernate.query.sqm.tree.expression.SqmAliasedNodeRef;
+import org.hibernate.query.sqm.tree.expression.SqmDistinct;
 import org.hibernate.query.sqm.tree.expression.SqmExpression;
 import org.hibernate.query.sqm.tree.expression.SqmFunction;
 import org.hibernate.query.sqm.tree.expression.SqmLiteral;
 import org.hibernate.query.sqm.tree.expression.SqmSelfRenderingExpression;
+import org.hibernate.query.sqm.tree.expression.SqmStar;
+import org.hibernate.query.sqm.tree.expression.SqmTuple;
 import org.hibernate.query.sqm.tree.expression.SqmWindowFunction;
 import org.hibernate.query.sqm.tree.from.SqmAttributeJoin;
 import org.hibernate.query.sqm.tree.from.SqmFrom;
@@ -44,6 +49,7 @@ import org.hibernate.query.sqm.tree.insert.SqmInsertStatement;
 import org.hibernate.query.sqm.tree.insert.SqmInsertValuesStatement;
 import org.hibernate.query.sqm.tree.insert.SqmValues;
 import org.hibernate.query.sqm.tree.predicate.SqmComparisonPredicate;
+import org.hibernate.query.sqm.tree.predicate.SqmExistsPredicate;
 import org.hibernate.query.sqm.tree.predicate.SqmInListPredicate;
 import org.hibernate.query.sqm.tree.predicate.SqmLikePredicate;
 import org.hibernate.query.sqm.tree.predicate.SqmNullnessPredicate;
@@ -53,11 +59,13 @@ import org.hibernate.query.sqm.tree.select.SqmQueryGroup;
 import org.hibernate.query.sqm.tree.select.SqmQuerySpec;
 import org.hibernate.query.sqm.tree.select.SqmSelectClause;
 import org.hibernate.query.sqm.tree.select.SqmSelectableNode;
+import org.hibernate.query.sqm.tree.select.SqmSelection;
 import org.hibernate.query.sqm.tree.select.SqmSortSpecification;
 import org.hibernate.query.sqm.tree.select.SqmSubQuery;
 import org.hibernate.query.sqm.tree.update.SqmAssignment;
 import org.hibernate.query.sqm.tree.update.SqmSetClause;
 import org.hibernate.query.sqm.tree.update.SqmUpdateStatement;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -92,12 +100,38 @@ final class QueryGuard extends BaseSemanticQueryWalker {
   @Override
   public Object visitQuerySpec(SqmQuerySpec<?> query) {
     List<SqmSelectableNode<?>> outer = selections;
-    Object visited = super.visitQuerySpec(query);
+    SqmSubQuery<?> counted = countedBy(query);
+Object visited = counted == null ? super.visitQuerySpec(query) : visitCounted(counted);
     selections = outer;
     return visited;
   }
 
-  @Override
+  /** The subquery of {@code select count(*) from (…)}, as for the total of a page. */
+private static @Nullable SqmSubQuery<?> countedBy(SqmQuerySpec<?> query) {
+List<SqmSelection<?>> selected = query.getSelectClause().getSelections();
+return query.getRootList().size() == 1
+ && query.getRootList().get(0) instanceof SqmDerivedRoot<?> root && !root.hasJoins()
+ && query.getRestriction() == null && query.getGroupRestriction() == null
+ && query.getGroupingExpressions().isEmpty()
+ && selected.size() == 1 && selected.get(0).getSelectableNode() instanceof SqmAggregateFunction<?> count
+ && count.getFilter() == null && counted(count) instanceof SqmStar ? root.getQueryPart() : null;
+}
+
+@Override
+public Object visitExistsPredicate(SqmExistsPredicate predicate) {
+return predicate.getExpression() instanceof SqmSubQuery<?> query ? visitCounted(query) : super.visitExistsPredicate(predicate);
+}
+
+/** Visits a subquery of which only the number of rows is used, so nothing compares its selection. */
+private Object visitCounted(SqmSubQuery<?> query) {
+boolean before = returnsSelection;
+returnsSelection = true;
+Object visited = super.visitSubQueryExpression(query);
+returnsSelection = before;
+return visited;
+}
+
+@Override
   public Object visitSelectClause(SqmSelectClause clause) {
     selections =
         clause.getSelections().stream()
@@ -257,7 +291,9 @@ final class QueryGuard extends BaseSemanticQueryWalker {
     if (function instanceof SqmWindowFunction<?> window && window.getFilter() != null) {
       window.getFilter().accept(this);
     }
-    if (!countsValues(function)) {
+    if (counted(function) instanceof SqmDistinct<?> distinct && distinct.getExpression() instanceof SqmTuple<?> tuple) {
+visitCompared(List.copyOf(tuple.getGroupedExpressions()));
+} else if (!countsValues(function)) {
       return super.visitFunction(function);
     }
     if (function instanceof SqmAggregateFunction<?> count && count.getFilter() != null) {
@@ -268,11 +304,13 @@ final class QueryGuard extends BaseSemanticQueryWalker {
 
   /** Counting values, unlike counting distinct ones, only tests them for null. */
   private static boolean countsValues(SqmFunction<?> function) {
-    return function.getFunctionName().equalsIgnoreCase("count")
-        && function.getArguments().size() == 1
-        && function.getArguments().get(0) instanceof SqmBasicValuedSimplePath<?> path
-        && encrypted(path).isPresent();
-  }
+    return counted(function) instanceof SqmBasicValuedSimplePath<?> path && encrypted(path).isPresent();
+}
+
+/** The argument of {@code count}; null for another function. */
+private static @Nullable SqmTypedNode<?> counted(SqmFunction<?> function) {
+return function.getFunctionName().equalsIgnoreCase("count") && function.getArguments().size() == 1 ? function.getArguments().get(0) : null;
+}
 
   @Override
   public Object visitCteStatement(SqmCteStatement<?> statement) {
@@ -334,11 +372,15 @@ final class QueryGuard extends BaseSemanticQueryWalker {
   @Override
   public Object visitGroupByClause(List<SqmExpression<?>> expressions) {
     if (expressions != null) {
-      List<SqmSelectableNode<?>> grouped = expressions.stream().flatMap(this::resolve).toList();
-      grouped.stream().filter(each -> !isDecided(each, grouped)).forEach(each -> each.accept(this));
-    }
-    return expressions;
-  }
+      visitCompared(expressions.stream().flatMap(this::resolve).toList());
+}
+return expressions;
+}
+
+/** Visits expressions that together decide whether two rows are equal. */
+private void visitCompared(List<SqmSelectableNode<?>> all) {
+all.stream().filter(each -> !isDecided(each, all)).forEach(each -> each.accept(this));
+}
 
   /** An expression itself, or the selection to which it refers. */
   private Stream<SqmSelectableNode<?>> resolve(SqmExpression<?> expression) {

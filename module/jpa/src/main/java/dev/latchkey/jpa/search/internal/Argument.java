@@ -5,34 +5,27 @@ import dev.latchkey.jpa.internal.EncryptedAttribute;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.LocalDate;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.List;
-import org.hibernate.query.spi.QueryParameterBinding;
 import org.hibernate.query.spi.QueryParameterBindings;
-import org.hibernate.query.spi.QueryParameterImplementor;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.NumberUtils;
 
 /**
  * Where an execution finds one value that a statement compares or assigns. A cached plan holds it,
  * so it does not hold the value of a parameter.
- *
- * @param parameter null for a literal
- * @param position which value of a list
  */
-record Argument(
-    @Nullable QueryParameterImplementor<?> parameter,
-    int position,
-    @Nullable Object literal,
-    LetterCase letterCase) {
+record Argument(Source source, LetterCase letterCase) {
+
+/** Reads a parameter or a literal, or computes a value from them. */
+interface Source {
+@Nullable Object in(QueryParameterBindings bindings);
+}
 
   /** A number that the type of the attribute cannot hold, such as 1.5 for an integer. */
   static final Object OUT_OF_RANGE = new Object();
 
   /** The value in the type of an attribute, null, or {@link #OUT_OF_RANGE}. */
   @Nullable Object valueFor(EncryptedAttribute attribute, QueryParameterBindings bindings) {
-    Object value = parameter == null ? literal : bound(bindings.getBinding(parameter));
+    Object value = source.in(bindings);
     Class<?> type = attribute.returnedClass();
     if (value == null || type.isInstance(value)) {
       return value;
@@ -55,13 +48,7 @@ record Argument(
         "Pass a %s.".formatted(type.getSimpleName()));
   }
 
-  private @Nullable Object bound(QueryParameterBinding<?> binding) {
-    if (!binding.isMultiValued()) {
-      return binding.getBindValue();
-    }
-    Collection<?> values = binding.getBindValues();
-    return (values instanceof List<?> list ? list : new ArrayList<>(values)).get(position);
-  }
+  
 
   private static Object number(Number value, Class<? extends Number> type) {
     try {

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.toSet;
 
 import dev.latchkey.fields.BlindIndex;
+import dev.latchkey.fields.annotation.Normalization;
 import dev.latchkey.fields.value.internal.StoredForm;
 import dev.latchkey.jpa.index.internal.Searchable;
 import dev.latchkey.jpa.internal.EncryptedAttribute;
@@ -12,6 +13,7 @@ import dev.latchkey.key.internal.KeyIds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.hibernate.dialect.Dialect;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.hibernate.query.spi.QueryParameterBindings;
 import org.jspecify.annotations.Nullable;
@@ -28,21 +30,32 @@ final class IndexValues implements Placeholders.Values {
   /** A longer list gets no surplus, since databases limit the parameters of a statement. */
   private static final int SHORT_LIST = 16;
 
+/** The parameters that a statement can have if its dialect states no limit. */
+private static final int USUAL_LIMIT = Short.MAX_VALUE;
+
   private final EncryptedAttribute attribute;
   private final BlindIndex index;
   private final LetterCase ofAttribute;
   private final List<Argument> arguments;
   private final Set<Long> plannedKeys;
   private final int perValue;
+private final boolean omitsUnfolded;
 
-  IndexValues(EncryptedAttribute attribute, LetterCase ofAttribute, List<Argument> arguments) {
+  IndexValues(EncryptedAttribute attribute, LetterCase ofAttribute, List<Argument> arguments, Dialect dialect) {
     this.attribute = attribute;
     this.index = requireNonNull(attribute.index());
     this.ofAttribute = ofAttribute;
     this.arguments = arguments;
     this.plannedKeys = index.of("").stream().map(KeyIds::ofPrefix).collect(toSet());
-    this.perValue = index.count() + (arguments.size() <= SHORT_LIST ? SURPLUS : 0);
-  }
+    int limit = dialect.getParameterCountLimit() > 0 ? dialect.getParameterCountLimit() : USUAL_LIMIT;
+this.omitsUnfolded = Searchable.foldsCase(attribute.annotation().index()) && (long) arguments.size() * index.count() > limit / 2;
+this.perValue = searched() + (arguments.size() <= SHORT_LIST ? SURPLUS : 0);
+}
+
+/** How many indexes of a value are searched. Its unfolded ones are last, one for each key. */
+private int searched() {
+return index.count() - (omitsUnfolded ? plannedKeys.size() : 0);
+}
 
   int count() {
     return arguments.size() * perValue;
@@ -71,12 +84,25 @@ final class IndexValues implements Placeholders.Values {
     if (value instanceof String text) {
       String compared = argument.letterCase().apply(text);
       // no text in lower case equals 'Capital'
-      return compared.equals(ofAttribute.apply(compared)) ? index.of(compared) : ofNoRow();
+      if (!compared.equals(ofAttribute.apply(compared))) {
+return ofNoRow();
+}
+List<byte[]> all = index.of(spelling(text, compared));
+return omitsUnfolded && all.size() > searched() ? all.subList(0, searched()) : all;
     }
     return value == Argument.OUT_OF_RANGE ? ofNoRow() : index.of(value);
   }
 
-  /** An index begins with the byte 1. */
+  /** A query that ignores case finds an unfolded index only by the spelling that it was given. */
+private String spelling(String given, String compared) {
+if (ofAttribute == LetterCase.UNCHANGED) {
+return compared;
+}
+Normalization folding = attribute.annotation().index().normalization();
+return folding.apply(given).equals(folding.apply(compared)) ? given : compared;
+}
+
+/** An index begins with the byte 1. */
   private static List<byte[]> ofNoRow() {
     return List.of(new byte[StoredForm.INDEX_SIZE]);
   }

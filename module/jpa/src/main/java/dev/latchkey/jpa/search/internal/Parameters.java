@@ -2,6 +2,8 @@ package dev.latchkey.jpa.search.internal;
 
 import static java.util.Objects.requireNonNull;
 
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +14,7 @@ import org.hibernate.query.spi.QueryParameterBinding;
 import org.hibernate.query.spi.QueryParameterBindings;
 import org.hibernate.query.spi.QueryParameterImplementor;
 import org.hibernate.query.sqm.internal.DomainParameterXref;
+import org.hibernate.query.sqm.tree.SqmTypedNode;
 import org.hibernate.query.sqm.tree.domain.SqmPath;
 import org.hibernate.query.sqm.tree.expression.JpaCriteriaParameter;
 import org.hibernate.query.sqm.tree.expression.SqmEnumLiteral;
@@ -45,25 +48,44 @@ final class Parameters {
 
   /** The values of a term: several, or none, if a list is bound to it. */
   List<Argument> arguments(Term term) {
-    if (!(term.node() instanceof SqmParameter<?> node)) {
-      return List.of(new Argument(null, 0, literal(term), term.letterCase()));
-    }
-    QueryParameterImplementor<?> parameter = parameter(node);
-    QueryParameterBinding<?> binding = bindings.getBinding(parameter);
-    // Hibernate does not cache the plan of a query with a list
-    return IntStream.range(0, binding.isMultiValued() ? binding.getBindValues().size() : 1)
-        .mapToObj(position -> new Argument(parameter, position, null, term.letterCase()))
-        .toList();
-  }
+    QueryParameterBinding<?> binding = term.node() instanceof SqmParameter<?> node ? bindings.getBinding(parameter(node)) : null;
+// Hibernate does not cache the plan of a query with a list
+int count = binding != null && binding.isMultiValued() ? binding.getBindValues().size() : 1;
+return IntStream.range(0, count).mapToObj(position -> new Argument(source(term.node(), position), term.letterCase())).toList();
+}
 
-  private static @Nullable Object literal(Term term) {
-    if (term.node() instanceof SqmEnumLiteral<?> constant) {
+private Argument.Source source(SqmTypedNode<?> node, int position) {
+if (node instanceof SqmParameter<?> use) {
+QueryParameterImplementor<?> parameter = parameter(use);
+return execution -> bound(execution.getBinding(parameter), position);
+}
+ValueFunction function = ValueFunction.of(node);
+if (function == null) {
+Object literal = literal(node);
+return execution -> literal;
+}
+List<Argument.Source> operands = function.operands().stream().flatMap(each -> arguments(new Term(each, LetterCase.UNCHANGED)).stream()).map(Argument::source).toList();
+return execution -> {
+List<@Nullable Object> values = new ArrayList<>();
+operands.forEach(each -> values.add(each.in(execution)));
+return function.result().of(values);
+};
+}
+
+private static @Nullable Object bound(QueryParameterBinding<?> binding, int position) {
+    if (!binding.isMultiValued()) {
+      return binding.getBindValue();
+    }
+    Collection<?> values = binding.getBindValues();
+    return (values instanceof List<?> list ? list : new ArrayList<>(values)).get(position);
+}
+
+private static @Nullable Object literal(SqmTypedNode<?> node) {
+    if (node instanceof SqmEnumLiteral<?> constant) {
       return constant.getEnumValue();
     }
-    return term.node() instanceof SqmFieldLiteral<?> field
-        ? field.getValue()
-        : ((SqmLiteral<?>) term.node()).getLiteralValue();
-  }
+    return node instanceof SqmFieldLiteral<?> field ? field.getValue() : ((SqmLiteral<?>) node).getLiteralValue();
+}
 
   private QueryParameterImplementor<?> parameter(SqmParameter<?> node) {
     return xref.getQueryParameter(
@@ -73,12 +95,14 @@ final class Parameters {
             : node);
   }
 
-  /** Gives the parameter of a term the type that an attribute would have without encryption. */
+  /** Gives the parameters of a term the type that an attribute would have without encryption. */
   void keepPlain(Term term, SqmPath<?> attribute) {
-    if (!(term.node() instanceof SqmParameter<?> node)) {
-      return;
-    }
-    QueryParameterImplementor<?> parameter = parameter(node);
+    for (SqmTypedNode<?> input : term.inputs().toList()) {
+if (input instanceof SqmParameter<?> node) {
+keepPlain(parameter(node), attribute);
+}}}
+
+private void keepPlain(QueryParameterImplementor<?> parameter, SqmPath<?> attribute) {
     Class<?> type =
         ClassUtils.resolvePrimitiveIfNecessary(attribute.getResolvedModel().getBindableJavaType());
     BindableType<?> inferred = bindings.getBinding(parameter).getBindType();

@@ -9,6 +9,7 @@ import java.util.List;
 import org.hibernate.query.spi.QueryParameterBindings;
 import org.hibernate.query.sqm.ComparisonOperator;
 import org.hibernate.query.sqm.sql.SqmToSqlAstConverter;
+import org.hibernate.sql.ast.tree.expression.CaseSearchedExpression;
 import org.hibernate.sql.ast.tree.expression.Expression;
 import org.hibernate.sql.ast.tree.expression.QueryLiteral;
 import org.hibernate.sql.ast.tree.predicate.ComparisonPredicate;
@@ -16,7 +17,6 @@ import org.hibernate.sql.ast.tree.predicate.GroupedPredicate;
 import org.hibernate.sql.ast.tree.predicate.InListPredicate;
 import org.hibernate.sql.ast.tree.predicate.Junction;
 import org.hibernate.sql.ast.tree.predicate.Junction.Nature;
-import org.hibernate.sql.ast.tree.predicate.LikePredicate;
 import org.hibernate.sql.ast.tree.predicate.NullnessPredicate;
 import org.hibernate.sql.ast.tree.predicate.Predicate;
 import org.hibernate.type.BasicType;
@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  * Extends a search to the rows that are not encrypted yet. They are compared by their value alone,
  * because a version without Latchkey leaves their indexes missing or stale. Ciphertexts are
  * compared by their index alone, so that a stored ciphertext, given as the value, finds nothing.
+ *
+ * <p>The test for a ciphertext must not be a range of the column, such as {@code like 'lk:%'}. MySQL
+ * would serve it from the column's own database index, and read and lock every encrypted row.
  */
 final class PlaintextRows {
 
@@ -61,8 +64,7 @@ final class PlaintextRows {
                     Nature.CONJUNCTION,
                     byIndex,
                     new NullnessPredicate(operand.index(), true),
-                    firstByte(ComparisonOperator.GREATER_THAN_OR_EQUAL, 1),
-                    firstByte(ComparisonOperator.LESS_THAN, 2)),
+                    hasKeyPrefix()),
                 byValue));
   }
 
@@ -116,10 +118,22 @@ final class PlaintextRows {
   }
 
   private Predicate hasMarker(boolean isNegated) {
-    Expression pattern =
-        new QueryLiteral<>(StoredForm.MARKER + "%", types.getBasicTypeForJavaType(String.class));
-    return new LikePredicate(operand.value(), pattern, null, isNegated);
-  }
+Expression start = TextFunction.call("left", converter, operand.value(), number(StoredForm.MARKER.length()));
+return new ComparisonPredicate(start, isNegated ? ComparisonOperator.NOT_EQUAL : ComparisonOperator.EQUAL,
+ new QueryLiteral<>(StoredForm.MARKER, types.getBasicTypeForJavaType(String.class)));
+}
+
+/** Databases have no common function for the first byte, so a {@code case} hides the range. */
+private Predicate hasKeyPrefix() {
+CaseSearchedExpression test = new CaseSearchedExpression(types.getBasicTypeForJavaType(Integer.class));
+test.when(junction(Nature.CONJUNCTION, firstByte(ComparisonOperator.GREATER_THAN_OR_EQUAL, 1), firstByte(ComparisonOperator.LESS_THAN, 2)), number(1));
+test.otherwise(number(0));
+return new ComparisonPredicate(test, ComparisonOperator.EQUAL, number(1));
+}
+
+private Expression number(int value) {
+return new QueryLiteral<>(value, types.getBasicTypeForJavaType(Integer.class));
+}
 
   private Predicate firstByte(ComparisonOperator operator, int value) {
     Expression bound =

@@ -1,5 +1,6 @@
 package dev.latchkey.jpa.search.internal;
 
+import java.util.stream.Stream;
 import org.hibernate.query.sqm.tree.SqmTypedNode;
 import org.hibernate.query.sqm.tree.expression.AsWrapperSqmExpression;
 import org.hibernate.query.sqm.tree.expression.SqmFieldLiteral;
@@ -31,8 +32,16 @@ record Term(SqmTypedNode<?> node, LetterCase letterCase) {
 
   /** Whether the application supplies it, so that its index can be computed. */
   boolean isValue() {
-    return node instanceof SqmParameter
-        || node instanceof SqmLiteral
-        || node instanceof SqmFieldLiteral;
-  }
+    return inputs().allMatch(each -> each instanceof SqmParameter || each instanceof SqmLiteral || each instanceof SqmFieldLiteral);
+}
+
+/** The node itself, or the nodes from which {@linkplain ValueFunction functions} compute it. */
+Stream<SqmTypedNode<?>> inputs() {
+return inputs(node);
+}
+
+private static Stream<SqmTypedNode<?>> inputs(SqmTypedNode<?> node) {
+ValueFunction function = ValueFunction.of(node);
+return function == null ? Stream.of(node) : function.operands().stream().flatMap(each -> inputs(each));
+}
 }
