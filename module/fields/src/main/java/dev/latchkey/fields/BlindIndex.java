@@ -58,7 +58,8 @@ public final class BlindIndex {
 
   /**
    * The values by which rows with this plaintext may be indexed: one for each key, since the keyset
-   * may rotate at any time. An index that ignores case adds those of the exact spelling, which rows from before that normalization have.
+   * may rotate at any time. An index that ignores case adds those of the exact spelling, which rows
+   * from before that normalization have.
    */
   public List<byte[]> of(Object plaintext) {
     try {

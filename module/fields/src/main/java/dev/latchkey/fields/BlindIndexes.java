@@ -19,7 +19,8 @@ public final class BlindIndexes {
   private final KeysetRegistry keysets;
   private final Map<String, List<Normalization>> declared = new ConcurrentHashMap<>();
 
-  BlindIndexes(KeysetRegistry keysets) {
+  /** For other modules of Latchkey. An application injects the bean. */
+  public BlindIndexes(KeysetRegistry keysets) {
     this.keysets = keysets;
   }
 
@@ -60,13 +61,13 @@ public final class BlindIndexes {
               + " normalization.");
     }
     Set<Normalization> searched = new LinkedHashSet<>(known);
-searched.addAll(formerly);
-if (normalization == Normalization.CASE_FOLD || normalization == Normalization.IGNORE_CASE) {
-// rows may have been indexed with the default; last, so that a long list can omit it
-searched.remove(Normalization.UNICODE);
-searched.add(Normalization.UNICODE);
-}
-declared.put(keyset, List.copyOf(searched));
-return of(keyset);
-}
+    searched.addAll(formerly);
+    if (normalization == Normalization.CASE_FOLD || normalization == Normalization.IGNORE_CASE) {
+      // rows may have been indexed with the default; last, so that a long list can omit it
+      searched.remove(Normalization.UNICODE);
+      searched.add(Normalization.UNICODE);
+    }
+    declared.put(keyset, List.copyOf(searched));
+    return of(keyset);
+  }
 }

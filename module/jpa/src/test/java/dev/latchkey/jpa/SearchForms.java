@@ -77,11 +77,13 @@ final class SearchForms {
 
     Page<Member> findByCodePlainNot(String code, Pageable page);
 
-@org.springframework.data.jpa.repository.Query("select distinct m.id, m.email from Member m, Pet p")
-Page<Object[]> emails(Pageable page);
+    @org.springframework.data.jpa.repository.Query(
+        "select distinct m.id, m.email from Member m, Pet p")
+    Page<Object[]> emails(Pageable page);
 
-@org.springframework.data.jpa.repository.Query("select distinct m.id, m.emailPlain from Member m, Pet p")
-Page<Object[]> emailsPlain(Pageable page);
+    @org.springframework.data.jpa.repository.Query(
+        "select distinct m.id, m.emailPlain from Member m, Pet p")
+    Page<Object[]> emailsPlain(Pageable page);
   }
 
   private static final List<String> STATE =
@@ -105,8 +107,8 @@ Page<Object[]> emailsPlain(Pageable page);
    */
   SearchForms(boolean distinguishesCase, boolean hasPlaintext) {
     conditions();
-functionsOfValues();
-sharedParameters();
+    functionsOfValues();
+    sharedParameters();
     types();
     queries();
     executions();
@@ -151,23 +153,26 @@ sharedParameters();
   }
 
   private void functionsOfValues() {
-for (String value : Arrays.asList("a", "  B", "\tb", null)) {
-where("token~ = lower(trim(cast(?1 as string)))", value);
-where("cast(?1 as string) is null or code~ <> cast(?1 as string)", value);
-where("code~ = coalesce(?1, 'c')", value);
-}
-where("email~ = lower(trim(?1)) or name = trim(?1)", " a@x ");
-where("lower(email~) = trim(lower(?1))", " CAPITAL@x ");
-where("token~ in (trim(leading '0' from ?1), trim(trailing '0' from ?2))", "00a", "0b0");
-where("email~ = concat(?1, '@', ?2) or email~ = ?3 || '@x'", "a", "x", "b");
-where("token~ = replace(?1, '-', '')", "-a-");
-where("serial~ = cast(?1 as Long)", 1L);
-where("born~ = cast(?1 as LocalDate)", LocalDate.of(2000, 1, 1));
-change("update Member set email~ = lower(trim(?1)), phone~ = trim(?1) where id = 2", " Z ");
-criteria("trim", (builder, token) -> builder.equal(token, builder.trim(builder.literal(" a "))));
-}
+    for (String value : Arrays.asList("a", "  B", "\tb", null)) {
+      where("token~ = lower(trim(cast(?1 as string)))", value);
+      where("cast(?1 as string) is null or code~ <> cast(?1 as string)", value);
+      where("code~ = coalesce(?1, 'c')", value);
+    }
+    where("email~ = lower(trim(from ?1)) or name = trim(from ?1)", " a@x ");
+    where("lower(email~) = trim(lower(?1))", " CAPITAL@x ");
+    where("token~ in (trim(leading '0' from ?1), trim(trailing '0' from ?2))", "00a", "0b0");
+    where("email~ = concat(?1, '@', ?2) or email~ = ?3 || '@x'", "a", "x", "b");
+    where("token~ = replace(?1, '-', '')", "-a-");
+    where("serial~ = cast(?1 as Long)", 1L);
+    where("born~ = cast(?1 as LocalDate)", LocalDate.of(2000, 1, 1));
+    change(
+        "update Member set email~ = lower(trim(from ?1)), phone~ = trim(from ?1) where id = 2",
+        " Z ");
+    criteria(
+        "trim", (builder, token) -> builder.equal(token, builder.trim(builder.literal(" a "))));
+  }
 
-private void sharedParameters() {
+  private void sharedParameters() {
     where("name = ?1 or email~ = ?1", "a@x");
     where("email~ = ?1 or name = ?1", "a@x");
     where("email~ = ?1 or upper(name) = upper(?1)", "a@x");
@@ -208,10 +213,17 @@ private void sharedParameters() {
     select("select m.phone~, count(*) from Member m, Pet p group by m.id, m.phone~");
     select("select count(*) from Member group by case when token~ = 'a' then 1 else 0 end");
     select("select count(distinct m.id, m.email~) from Member m, Pet p");
-select("select count(*) from (select distinct m.id as i, m.phone~ as n from Member m, Pet p)");
-where("exists (select s.phone~ from Member s where s.sponsor = m)");
-all.put("the count of distinct rows", (session, twin) -> session.createSelectionQuery("select distinct m.id, m.email~ from Member m, Pet p".replace("~", twin), Object[].class).getResultCount());
-select("select id from Party where mail~ = ?1", "a");
+    select("select count(*) from (select distinct m.id as i, m.phone~ as n from Member m, Pet p)");
+    where("exists (select s.phone~ from Member s where s.sponsor = m)");
+    all.put(
+        "the count of distinct rows",
+        (session, twin) ->
+            session
+                .createSelectionQuery(
+                    "select distinct m.id, m.email~ from Member m, Pet p".replace("~", twin),
+                    Object[].class)
+                .getResultCount());
+    select("select id from Party where mail~ = ?1", "a");
     select("select id from Firm where mail~ <> ?1 and tax~ <> 'q'", "a");
     select("select id from Party p where treat(p as Firm).vat~ = ?1", "a");
     select("select id from Cat where chip~ = ?1", "a");
@@ -333,7 +345,12 @@ select("select id from Party where mail~ = ?1", "a");
     derived("findByEmail~InIgnoreCase", List.of("A@x", "capital@x"));
     derived("findByToken~NotIn", List.of("a", "b"));
     derived("findByDonor~True");
-all.put("the total of a distinct page", (session, twin) -> ReflectionTestUtils.<Page<?>>invokeMethod(members(session), "emails" + twin, PageRequest.of(0, 2)).getTotalElements());
+    all.put(
+        "the total of a distinct page",
+        (session, twin) ->
+            ReflectionTestUtils.<Page<?>>invokeMethod(
+                    members(session), "emails" + twin, PageRequest.of(0, 2))
+                .getTotalElements());
     derived("existsByHome~Street", "b");
     derived("findByCode~Not", "a", PageRequest.of(0, 2, Sort.by("id")));
     all.put(

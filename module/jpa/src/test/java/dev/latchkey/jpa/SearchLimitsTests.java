@@ -99,11 +99,11 @@ class SearchLimitsTests {
                   "email = token and name = ?1",
                   "email in (?1, name)",
                   "trim(email) = ?1",
-"email = concat(?1, name)",
-"email = cast(?1 as String(2))",
-"name = ?1 and 1 = (select count(distinct l.name, l.email) from Login l)",
-"name = ?1 and 1 = (select count(*) from (select distinct l.email as e from Login l) d)",
-"1 = (select count(*) from (select l.email as e from Login l) d where d.e = ?1)",
+                  "email = concat(?1, name)",
+                  "email = cast(?1 as String(2))",
+                  "name = ?1 and 1 = (select count(distinct l.name, l.email) from Login l)",
+                  "name = ?1 and 1 = (select count(*) from (select distinct l.email as e from Login l) d)",
+                  "1 = (select count(*) from (select l.email as e from Login l) d where d.e = ?1)",
                   "email in (select name from Login where name = ?1)")) {
             assertThat(refusal(() -> where(condition, "a@x", application)))
                 .as(condition)

@@ -277,6 +277,9 @@ class SqlInMappingsTests {
     @Formula("mail is null")
     boolean isAnonymous;
 
+    @Formula("case when left(mail, 3) = 'lk:' then '****' else right(mail, 4) end")
+    String masked;
+
     @Formula("coalesce(mail, concat(id, '')) is not null")
     boolean isReachable;
   }
@@ -308,8 +311,9 @@ class SqlInMappingsTests {
                   each -> each.mail,
                   each -> each.encrypted,
                   each -> each.isAnonymous,
-                  each -> each.isReachable)
-              .containsExactly("b", 1, false, true);
+                  each -> each.isReachable,
+                  each -> each.masked)
+              .containsExactly("b", 1, false, true, "****");
           assertThat(
                   refusal(
                       () ->

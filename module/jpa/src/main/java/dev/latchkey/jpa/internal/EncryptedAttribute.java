@@ -17,6 +17,7 @@ import dev.latchkey.fields.value.internal.ColumnKeys;
 import dev.latchkey.fields.value.internal.StoredForm;
 import dev.latchkey.fields.value.internal.ValueCipher;
 import dev.latchkey.jpa.column.internal.ColumnConverter;
+import dev.latchkey.jpa.column.internal.ColumnOverrides;
 import dev.latchkey.jpa.column.internal.ColumnType;
 import dev.latchkey.jpa.column.internal.DeclaredLimits;
 import dev.latchkey.jpa.column.internal.HibernateConventions;
@@ -49,12 +50,14 @@ import org.hibernate.annotations.NaturalId;
 import org.hibernate.annotations.PartitionKey;
 import org.hibernate.annotations.TenantId;
 import org.hibernate.bytecode.enhance.spi.LazyPropertyInitializer;
+import org.hibernate.dialect.Dialect;
 import org.hibernate.engine.jdbc.spi.JdbcServices;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.hibernate.mapping.BasicValue;
 import org.hibernate.mapping.Column;
 import org.hibernate.mapping.PersistentClass;
+import org.hibernate.mapping.Property;
 import org.hibernate.models.spi.MemberDetails;
 import org.hibernate.service.ServiceRegistry;
 import org.hibernate.type.descriptor.WrapperOptions;
@@ -135,13 +138,13 @@ public final class EncryptedAttribute implements UserType<Object> {
           "%s cannot be encrypted: Jackson cannot read %s".formatted(name, type.getTypeName()),
           "Use a type such as String, LocalDate or a record, or add Jackson's annotations.");
     }
-    ColumnType column =
-        ColumnType.of(member, type, services.requireService(JdbcServices.class).getDialect());
+    Dialect dialect = services.requireService(JdbcServices.class).getDialect();
+    ColumnType column = ColumnType.of(member, type, dialect);
     return new EncryptedAttribute(
         new Attribute(
             name, annotation, type, column.form(), HibernateConventions.of(member, services)),
         column,
-        new DeclaredLimits(name, member),
+        new DeclaredLimits(name, member, dialect),
         index(name, annotation, indexes));
   }
 
@@ -234,10 +237,12 @@ public final class EncryptedAttribute implements UserType<Object> {
   }
 
   /** Notes the limits of its column before they become those of a ciphertext. */
-  void declare(Column plain) {
+  void declare(Property property, PersistentClass entity) {
+    Column plain = property.getColumns().get(0);
     length = plain.getLength();
     limits.declare(
         plain,
+        ColumnOverrides.in(entity, property),
         index != null && attribute.annotation().index().normalization() != Normalization.NUMERIC);
   }
 

@@ -193,7 +193,7 @@ public final class EncryptedEntities implements Integrator {
                 ? attribute.hiddenIndex()
                 : IndexMapping.follow(property, attribute, properties, embeddable);
         GeneratedValues.map(property, attribute, index, isEmbedded);
-        attribute.declare(property.getColumns().get(0));
+        attribute.declare(property, columns.entity());
         columns.map(attribute, property, isEmbedded);
         if (attribute.isBound()) {
           bind(attribute, property, columns.entity(), rows);

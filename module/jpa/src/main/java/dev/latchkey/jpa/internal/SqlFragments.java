@@ -15,7 +15,6 @@ import org.hibernate.boot.Metadata;
 import org.hibernate.mapping.BasicValue;
 import org.hibernate.mapping.Collection;
 import org.hibernate.mapping.Column;
-import org.hibernate.mapping.Component;
 import org.hibernate.mapping.FilterConfiguration;
 import org.hibernate.mapping.Formula;
 import org.hibernate.mapping.IndexedCollection;
@@ -182,26 +181,16 @@ record SqlFragments(Property property, EncryptedAttribute attribute) {
       throw EncryptedAttribute.refused(
           attribute.toString(), "it is the key or order column of " + collection.getRole());
     }
-    List<String> path = path(element.getPropertyClosure()).toList();
+    List<String> path =
+        Leaves.pathTo(property, element.getPropertyClosure()).stream()
+            .map(Property::getName)
+            .toList();
     for (String order :
         new String[] {collection.getOrderBy(), collection.getManyToManyOrdering()}) {
       if (order != null) {
         judge("@OrderBy of " + collection.getRole(), uses().inOrder(order, path));
       }
     }
-  }
-
-  /** The names of the attribute, and of the embeddables that contain it. */
-  private Stream<String> path(List<Property> properties) {
-    return properties.stream()
-        .filter(each -> Leaves.of(List.of(each)).anyMatch(property::equals))
-        .flatMap(
-            each ->
-                Stream.concat(
-                    Stream.of(each.getName()),
-                    each.getValue() instanceof Component inner
-                        ? path(inner.getProperties())
-                        : Stream.empty()));
   }
 
   /**
@@ -211,7 +200,8 @@ record SqlFragments(Property property, EncryptedAttribute attribute) {
     for (Fragment each : fragments) {
       if (!uses().isColumn(each.sql)) {
         Use use = isOwn ? uses().inRow(each.sql) : uses().inSubqueries(each.sql);
-        judge(each.source, use.then(Use.COMPUTES));
+        judge(
+            each.source, use.then(uses().testsMarker(each.sql) ? Use.UNRECOGNIZED : Use.COMPUTES));
       }
     }
   }

@@ -21,6 +21,13 @@ record SqlUses(Table table, Column column) {
     return Sql.read(expression).filter(sql -> isInRow(sql.withoutCasts().only())).isPresent();
   }
 
+  /** Whether SQL names the column and the marker, as it does to tell ciphertexts from plaintext. */
+  boolean testsMarker(String text) {
+    return Sql.read(text)
+        .filter(sql -> sql.names(column.getName()) && sql.all().anyMatch(Token::isMarker))
+        .isPresent();
+  }
+
   /** The use by an expression about the column's own row. */
   Use inRow(String expression) {
     return read(expression, true, Expressions.in(scope(this::isInRow))::of);

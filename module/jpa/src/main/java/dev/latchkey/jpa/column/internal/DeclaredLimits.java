@@ -2,8 +2,10 @@ package dev.latchkey.jpa.column.internal;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.hibernate.Length;
+import org.hibernate.dialect.Dialect;
 import org.hibernate.mapping.Column;
 import org.hibernate.models.spi.MemberDetails;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +23,9 @@ public final class DeclaredLimits {
 
   private final String attribute;
   private final MemberDetails member;
+  private final Dialect dialect;
   private final AtomicBoolean hasWarned = new AtomicBoolean();
+  private final AtomicBoolean hasDroppedDigits = new AtomicBoolean();
 
   /** Stored values with more digits. Hibernate writes them again with the rest of their row. */
   private final WeakIdentities unrounded = new WeakIdentities();
@@ -30,7 +34,8 @@ public final class DeclaredLimits {
   private long length = Long.MAX_VALUE;
   private long integerDigits = Long.MAX_VALUE;
 
-  public DeclaredLimits(String attribute, MemberDetails member) {
+  public DeclaredLimits(String attribute, MemberDetails member, Dialect dialect) {
+    this.dialect = dialect;
     this.attribute = attribute;
     this.member = member;
   }
@@ -38,10 +43,14 @@ public final class DeclaredLimits {
   /**
    * Reads the limits before the column is sized for ciphertexts.
    *
+   * @param override what replaces the attribute's own {@code @Column}, if anything
    * @param isIndexedByText whether an index distinguishes {@code 7.5} from {@code 7.50}
    */
-  public void declare(Column column, boolean isIndexedByText) {
-    rounding = Rounding.of(column, member, !isIndexedByText);
+  public void declare(
+      Column column, jakarta.persistence.@Nullable Column override, boolean isIndexedByText) {
+    rounding =
+        Rounding.of(
+            column, DeclaredScale.of(column, override, member), member, !isIndexedByText, dialect);
     Long declared = column.getLength();
     if (declared != null && declared != Length.DEFAULT) {
       length = declared;
@@ -80,6 +89,15 @@ public final class DeclaredLimits {
   /** As {@link #rounded}, for a value that is about to be written. */
   public <T> T write(T value) {
     T rounded = rounded(value);
+    if (dropsDigits(value, rounded) && !hasDroppedDigits.getAndSet(true)) {
+      logger.warn(
+          "{} was saved with fewer digits than it had, because its mapping declares {}. If the"
+              + " plain column kept more digits, declare that number in @Column",
+          attribute,
+          value instanceof Number
+              ? "scale = " + rounding.scale()
+              : "secondPrecision = " + rounding.secondDigits());
+    }
     String limit = hasWarned.get() ? null : exceeded(rounded);
     if (limit != null && hasWarned.compareAndSet(false, true)) {
       logger.warn(
@@ -89,6 +107,12 @@ public final class DeclaredLimits {
           limit);
     }
     return rounded;
+  }
+
+  private static boolean dropsDigits(Object value, Object rounded) {
+    return value instanceof BigDecimal number
+        ? number.compareTo((BigDecimal) rounded) != 0
+        : !Objects.equals(value, rounded);
   }
 
   private @Nullable String exceeded(Object value) {

@@ -1,5 +1,7 @@
 package dev.latchkey.jpa.column.internal;
 
+import dev.latchkey.reencryption.internal.syntax.Sql;
+import dev.latchkey.reencryption.internal.syntax.Token;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Member;
@@ -31,15 +33,37 @@ final class DeclaredScale extends ClassVisitor {
     this.member = member;
   }
 
-  /** Null if there is none. */
-  static @Nullable Integer of(Column column, MemberDetails member) {
-    Integer scale = column.getScale();
+  /**
+   * Null if there is none. A {@code columnDefinition} replaces the other elements of its
+   * annotation.
+   *
+   * @param override what replaces the member's own {@code @Column}, if anything
+   */
+  static @Nullable Integer of(
+      Column column, jakarta.persistence.@Nullable Column override, MemberDetails member) {
     jakarta.persistence.Column annotation =
-        member.getDirectAnnotationUsage(jakarta.persistence.Column.class);
+        override == null
+            ? member.getDirectAnnotationUsage(jakarta.persistence.Column.class)
+            : override;
+    Integer scale = column.getScale();
     if (scale == null) { // Hibernate keeps a scale only with a precision
-      return annotation == null || annotation.scale() == 0 ? null : annotation.scale();
+      scale = annotation == null || annotation.scale() == 0 ? null : annotation.scale();
+    } else if (scale == 0 && (override != null || !isWritten(member.toJavaMember()))) {
+      scale = null;
     }
-    return scale != 0 || isWritten(member.toJavaMember()) ? scale : null;
+    return scale == null || annotation == null
+        ? scale
+        : inDefinition(annotation.columnDefinition(), scale);
+  }
+
+  /** A type for text or bytes is that of the ciphertext, and says nothing about digits. */
+  private static @Nullable Integer inDefinition(String definition, int declared) {
+    Sql type = Sql.read(definition).orElse(null);
+    if (type == null || !type.at(0).is("numeric", "decimal", "dec", "number")) {
+      return declared;
+    }
+    Token scale = type.inside(1).at(2);
+    return scale.kind() == Token.Kind.NUMBER ? Integer.valueOf(scale.text()) : null;
   }
 
   private static boolean isWritten(Member member) {
@@ -90,7 +114,7 @@ final class DeclaredScale extends ClassVisitor {
     return new AnnotationVisitor(api) {
       @Override
       public void visit(String element, Object value) {
-        isWritten |= element.equals("scale");
+        isWritten |= element.equals("scale") && value.equals(0);
       }
     };
   }

@@ -18,4 +18,18 @@ public final class Leaves {
                     ? of(component.getProperties())
                     : Stream.of(each));
   }
+
+  /** The embeddables among some properties that contain a leaf, followed by the leaf. */
+  public static List<Property> pathTo(Property leaf, List<Property> properties) {
+    return properties.stream()
+        .filter(each -> of(List.of(each)).anyMatch(leaf::equals))
+        .flatMap(
+            each ->
+                Stream.concat(
+                    Stream.of(each),
+                    each.getValue() instanceof Component inner
+                        ? pathTo(leaf, inner.getProperties()).stream()
+                        : Stream.empty()))
+        .toList();
+  }
 }

@@ -4,42 +4,52 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.sql.Timestamp;
 import java.time.Instant;
+import java.time.LocalTime;
+import java.time.OffsetTime;
 import java.time.temporal.ChronoField;
 import java.time.temporal.ChronoUnit;
 import java.time.temporal.Temporal;
 import java.util.Date;
 import org.hibernate.annotations.JdbcTypeCode;
+import org.hibernate.dialect.Dialect;
 import org.hibernate.mapping.Column;
 import org.hibernate.models.spi.MemberDetails;
 import org.hibernate.type.SqlTypes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rounds values to the digits after the point that a mapping declares, as databases do.
+ * Rounds values to the digits after the point that a mapping declares, as the database does.
  *
  * @param scale the digits of a number; null if none are declared
  * @param pads whether a number gains or loses trailing zeros
  * @param roundsFloats whether a {@code double} or {@code float} is mapped to a decimal column
  * @param secondDigits the digits of a second; null if none are declared
+ * @param cutsTimes whether the database cuts further digits of a second off instead of rounding
  */
 @SuppressWarnings("JavaUtilDate") // the type of an attribute
 record Rounding(
-    @Nullable Integer scale, boolean pads, boolean roundsFloats, @Nullable Integer secondDigits) {
+    @Nullable Integer scale,
+    boolean pads,
+    boolean roundsFloats,
+    @Nullable Integer secondDigits,
+    boolean cutsTimes) {
 
-  static final Rounding NONE = new Rounding(null, false, false, null);
+  static final Rounding NONE = new Rounding(null, false, false, null, false);
 
   private static final int NANO_DIGITS = 9;
 
   /** A few characters such as {@code 1e99999999} would take minutes to expand. */
   private static final int MOST_DIGITS = 1_000;
 
-  static Rounding of(Column column, MemberDetails member, boolean pads) {
+  static Rounding of(
+      Column column, @Nullable Integer scale, MemberDetails member, boolean pads, Dialect dialect) {
     JdbcTypeCode type = member.getDirectAnnotationUsage(JdbcTypeCode.class);
     return new Rounding(
-        DeclaredScale.of(column, member),
+        scale,
         pads,
         type != null && SqlTypes.isNumericOrDecimal(type.value()),
-        column.getTemporalPrecision());
+        column.getTemporalPrecision(),
+        !dialect.doesRoundTemporalOnOverflow());
   }
 
   boolean changes(Object value) {
@@ -84,10 +94,17 @@ record Rounding(
   }
 
   /** Rounds a time to a multiple of so many nanoseconds. */
-  private static Object round(Object value, long step) {
+  private Object round(Object value, long step) {
     if (value instanceof Temporal time && time.isSupported(ChronoField.NANO_OF_SECOND)) {
       long rest = time.get(ChronoField.NANO_OF_SECOND) % step;
-      return time.plus(rest * 2 < step ? -rest : step - rest, ChronoUnit.NANOS);
+      // a time without a date would wrap around to the start of its day
+      boolean endsDay =
+          (time instanceof LocalTime || time instanceof OffsetTime)
+              && !ChronoField.NANO_OF_DAY
+                  .range()
+                  .isValidValue(time.getLong(ChronoField.NANO_OF_DAY) + step - rest);
+      return time.plus(
+          cutsTimes || endsDay || rest * 2 < step ? -rest : step - rest, ChronoUnit.NANOS);
     }
     if (value instanceof Timestamp time) {
       return Timestamp.from((Instant) round(time.toInstant(), step));

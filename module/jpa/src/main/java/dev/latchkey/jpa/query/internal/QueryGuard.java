@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
+import org.hibernate.query.sqm.function.SelfRenderingSqmAggregateFunction;
 import org.hibernate.query.sqm.spi.BaseSemanticQueryWalker;
 import org.hibernate.query.sqm.tree.SqmStatement;
 import org.hibernate.query.sqm.tree.SqmTypedNode;
@@ -101,37 +102,48 @@ final class QueryGuard extends BaseSemanticQueryWalker {
   public Object visitQuerySpec(SqmQuerySpec<?> query) {
     List<SqmSelectableNode<?>> outer = selections;
     SqmSubQuery<?> counted = countedBy(query);
-Object visited = counted == null ? super.visitQuerySpec(query) : visitCounted(counted);
+    Object visited = counted == null ? super.visitQuerySpec(query) : visitCounted(counted);
     selections = outer;
     return visited;
   }
 
   /** The subquery of {@code select count(*) from (…)}, as for the total of a page. */
-private static @Nullable SqmSubQuery<?> countedBy(SqmQuerySpec<?> query) {
-List<SqmSelection<?>> selected = query.getSelectClause().getSelections();
-return query.getRootList().size() == 1
- && query.getRootList().get(0) instanceof SqmDerivedRoot<?> root && !root.hasJoins()
- && query.getRestriction() == null && query.getGroupRestriction() == null
- && query.getGroupingExpressions().isEmpty()
- && selected.size() == 1 && selected.get(0).getSelectableNode() instanceof SqmAggregateFunction<?> count
- && count.getFilter() == null && counted(count) instanceof SqmStar ? root.getQueryPart() : null;
-}
+  private static @Nullable SqmSubQuery<?> countedBy(SqmQuerySpec<?> query) {
+    List<SqmSelection<?>> selected = query.getSelectClause().getSelections();
+    return query.getRootList().size() == 1
+            && query.getRootList().get(0) instanceof SqmDerivedRoot<?> root
+            && !root.hasJoins()
+            && query.getRestriction() == null
+            && query.getGroupRestriction() == null
+            && query.getGroupingExpressions().isEmpty()
+            && selected.size() == 1
+            && selected.get(0).getSelectableNode()
+                instanceof SelfRenderingSqmAggregateFunction<?> count
+            && count.getFilter() == null
+            && counted(count) instanceof SqmStar
+        ? root.getQueryPart()
+        : null;
+  }
 
-@Override
-public Object visitExistsPredicate(SqmExistsPredicate predicate) {
-return predicate.getExpression() instanceof SqmSubQuery<?> query ? visitCounted(query) : super.visitExistsPredicate(predicate);
-}
+  @Override
+  public Object visitExistsPredicate(SqmExistsPredicate predicate) {
+    return predicate.getExpression() instanceof SqmSubQuery<?> query
+        ? visitCounted(query)
+        : super.visitExistsPredicate(predicate);
+  }
 
-/** Visits a subquery of which only the number of rows is used, so nothing compares its selection. */
-private Object visitCounted(SqmSubQuery<?> query) {
-boolean before = returnsSelection;
-returnsSelection = true;
-Object visited = super.visitSubQueryExpression(query);
-returnsSelection = before;
-return visited;
-}
+  /**
+   * Visits a subquery of which only the number of rows is used, so nothing compares its selection.
+   */
+  private Object visitCounted(SqmSubQuery<?> query) {
+    boolean before = returnsSelection;
+    returnsSelection = true;
+    Object visited = super.visitSubQueryExpression(query);
+    returnsSelection = before;
+    return visited;
+  }
 
-@Override
+  @Override
   public Object visitSelectClause(SqmSelectClause clause) {
     selections =
         clause.getSelections().stream()
@@ -291,9 +303,10 @@ return visited;
     if (function instanceof SqmWindowFunction<?> window && window.getFilter() != null) {
       window.getFilter().accept(this);
     }
-    if (counted(function) instanceof SqmDistinct<?> distinct && distinct.getExpression() instanceof SqmTuple<?> tuple) {
-visitCompared(List.copyOf(tuple.getGroupedExpressions()));
-} else if (!countsValues(function)) {
+    if (counted(function) instanceof SqmDistinct<?> distinct
+        && distinct.getExpression() instanceof SqmTuple<?> tuple) {
+      visitCompared(List.copyOf(tuple.getGroupedExpressions()));
+    } else if (!countsValues(function)) {
       return super.visitFunction(function);
     }
     if (function instanceof SqmAggregateFunction<?> count && count.getFilter() != null) {
@@ -304,13 +317,17 @@ visitCompared(List.copyOf(tuple.getGroupedExpressions()));
 
   /** Counting values, unlike counting distinct ones, only tests them for null. */
   private static boolean countsValues(SqmFunction<?> function) {
-    return counted(function) instanceof SqmBasicValuedSimplePath<?> path && encrypted(path).isPresent();
-}
+    return counted(function) instanceof SqmBasicValuedSimplePath<?> path
+        && encrypted(path).isPresent();
+  }
 
-/** The argument of {@code count}; null for another function. */
-private static @Nullable SqmTypedNode<?> counted(SqmFunction<?> function) {
-return function.getFunctionName().equalsIgnoreCase("count") && function.getArguments().size() == 1 ? function.getArguments().get(0) : null;
-}
+  /** The argument of {@code count}; null for another function. */
+  private static @Nullable SqmTypedNode<?> counted(SqmFunction<?> function) {
+    return function.getFunctionName().equalsIgnoreCase("count")
+            && function.getArguments().size() == 1
+        ? function.getArguments().get(0)
+        : null;
+  }
 
   @Override
   public Object visitCteStatement(SqmCteStatement<?> statement) {
@@ -373,14 +390,14 @@ return function.getFunctionName().equalsIgnoreCase("count") && function.getArgum
   public Object visitGroupByClause(List<SqmExpression<?>> expressions) {
     if (expressions != null) {
       visitCompared(expressions.stream().flatMap(this::resolve).toList());
-}
-return expressions;
-}
+    }
+    return expressions;
+  }
 
-/** Visits expressions that together decide whether two rows are equal. */
-private void visitCompared(List<SqmSelectableNode<?>> all) {
-all.stream().filter(each -> !isDecided(each, all)).forEach(each -> each.accept(this));
-}
+  /** Visits expressions that together decide whether two rows are equal. */
+  private void visitCompared(List<SqmSelectableNode<?>> all) {
+    all.stream().filter(each -> !isDecided(each, all)).forEach(each -> each.accept(this));
+  }
 
   /** An expression itself, or the selection to which it refers. */
   private Stream<SqmSelectableNode<?>> resolve(SqmExpression<?> expression) {

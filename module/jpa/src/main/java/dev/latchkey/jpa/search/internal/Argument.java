@@ -15,10 +15,10 @@ import org.springframework.util.NumberUtils;
  */
 record Argument(Source source, LetterCase letterCase) {
 
-/** Reads a parameter or a literal, or computes a value from them. */
-interface Source {
-@Nullable Object in(QueryParameterBindings bindings);
-}
+  /** Reads a parameter or a literal, or computes a value from them. */
+  interface Source {
+    @Nullable Object in(QueryParameterBindings bindings);
+  }
 
   /** A number that the type of the attribute cannot hold, such as 1.5 for an integer. */
   static final Object OUT_OF_RANGE = new Object();
@@ -47,8 +47,6 @@ interface Source {
             .formatted(attribute, value.getClass().getSimpleName()),
         "Pass a %s.".formatted(type.getSimpleName()));
   }
-
-  
 
   private static Object number(Number value, Class<? extends Number> type) {
     try {

@@ -30,8 +30,8 @@ final class IndexValues implements Placeholders.Values {
   /** A longer list gets no surplus, since databases limit the parameters of a statement. */
   private static final int SHORT_LIST = 16;
 
-/** The parameters that a statement can have if its dialect states no limit. */
-private static final int USUAL_LIMIT = Short.MAX_VALUE;
+  /** The parameters that a statement can have if its dialect states no limit. */
+  private static final int USUAL_LIMIT = Short.MAX_VALUE;
 
   private final EncryptedAttribute attribute;
   private final BlindIndex index;
@@ -39,23 +39,30 @@ private static final int USUAL_LIMIT = Short.MAX_VALUE;
   private final List<Argument> arguments;
   private final Set<Long> plannedKeys;
   private final int perValue;
-private final boolean omitsUnfolded;
+  private final boolean omitsUnfolded;
 
-  IndexValues(EncryptedAttribute attribute, LetterCase ofAttribute, List<Argument> arguments, Dialect dialect) {
+  IndexValues(
+      EncryptedAttribute attribute,
+      LetterCase ofAttribute,
+      List<Argument> arguments,
+      Dialect dialect) {
     this.attribute = attribute;
     this.index = requireNonNull(attribute.index());
     this.ofAttribute = ofAttribute;
     this.arguments = arguments;
     this.plannedKeys = index.of("").stream().map(KeyIds::ofPrefix).collect(toSet());
-    int limit = dialect.getParameterCountLimit() > 0 ? dialect.getParameterCountLimit() : USUAL_LIMIT;
-this.omitsUnfolded = Searchable.foldsCase(attribute.annotation().index()) && (long) arguments.size() * index.count() > limit / 2;
-this.perValue = searched() + (arguments.size() <= SHORT_LIST ? SURPLUS : 0);
-}
+    int limit =
+        dialect.getParameterCountLimit() > 0 ? dialect.getParameterCountLimit() : USUAL_LIMIT;
+    this.omitsUnfolded =
+        Searchable.foldsCase(attribute.annotation().index())
+            && (long) arguments.size() * index.count() > limit / 2;
+    this.perValue = searched() + (arguments.size() <= SHORT_LIST ? SURPLUS : 0);
+  }
 
-/** How many indexes of a value are searched. Its unfolded ones are last, one for each key. */
-private int searched() {
-return index.count() - (omitsUnfolded ? plannedKeys.size() : 0);
-}
+  /** How many indexes of a value are searched. Its unfolded ones are last, one for each key. */
+  private int searched() {
+    return index.count() - (omitsUnfolded ? plannedKeys.size() : 0);
+  }
 
   int count() {
     return arguments.size() * perValue;
@@ -85,24 +92,24 @@ return index.count() - (omitsUnfolded ? plannedKeys.size() : 0);
       String compared = argument.letterCase().apply(text);
       // no text in lower case equals 'Capital'
       if (!compared.equals(ofAttribute.apply(compared))) {
-return ofNoRow();
-}
-List<byte[]> all = index.of(spelling(text, compared));
-return omitsUnfolded && all.size() > searched() ? all.subList(0, searched()) : all;
+        return ofNoRow();
+      }
+      List<byte[]> all = index.of(spelling(text, compared));
+      return omitsUnfolded && all.size() > searched() ? all.subList(0, searched()) : all;
     }
     return value == Argument.OUT_OF_RANGE ? ofNoRow() : index.of(value);
   }
 
   /** A query that ignores case finds an unfolded index only by the spelling that it was given. */
-private String spelling(String given, String compared) {
-if (ofAttribute == LetterCase.UNCHANGED) {
-return compared;
-}
-Normalization folding = attribute.annotation().index().normalization();
-return folding.apply(given).equals(folding.apply(compared)) ? given : compared;
-}
+  private String spelling(String given, String compared) {
+    if (ofAttribute == LetterCase.UNCHANGED) {
+      return compared;
+    }
+    Normalization folding = attribute.annotation().index().normalization();
+    return folding.apply(given).equals(folding.apply(compared)) ? given : compared;
+  }
 
-/** An index begins with the byte 1. */
+  /** An index begins with the byte 1. */
   private static List<byte[]> ofNoRow() {
     return List.of(new byte[StoredForm.INDEX_SIZE]);
   }

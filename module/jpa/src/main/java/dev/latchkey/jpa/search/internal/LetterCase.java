@@ -26,6 +26,8 @@ enum LetterCase {
 
   /** Lets the database change the case, as it would without encryption. */
   Expression apply(Expression text, SqmToSqlAstConverter converter) {
-    return this == UNCHANGED ? text : TextFunction.call(name().toLowerCase(Locale.ROOT), converter, text);
+    return this == UNCHANGED
+        ? text
+        : TextFunction.call(name().toLowerCase(Locale.ROOT), converter, text);
   }
 }

@@ -48,44 +48,53 @@ final class Parameters {
 
   /** The values of a term: several, or none, if a list is bound to it. */
   List<Argument> arguments(Term term) {
-    QueryParameterBinding<?> binding = term.node() instanceof SqmParameter<?> node ? bindings.getBinding(parameter(node)) : null;
-// Hibernate does not cache the plan of a query with a list
-int count = binding != null && binding.isMultiValued() ? binding.getBindValues().size() : 1;
-return IntStream.range(0, count).mapToObj(position -> new Argument(source(term.node(), position), term.letterCase())).toList();
-}
+    QueryParameterBinding<?> binding =
+        term.node() instanceof SqmParameter<?> node ? bindings.getBinding(parameter(node)) : null;
+    // Hibernate does not cache the plan of a query with a list
+    int count = binding != null && binding.isMultiValued() ? binding.getBindValues().size() : 1;
+    return IntStream.range(0, count)
+        .mapToObj(position -> new Argument(source(term.node(), position), term.letterCase()))
+        .toList();
+  }
 
-private Argument.Source source(SqmTypedNode<?> node, int position) {
-if (node instanceof SqmParameter<?> use) {
-QueryParameterImplementor<?> parameter = parameter(use);
-return execution -> bound(execution.getBinding(parameter), position);
-}
-ValueFunction function = ValueFunction.of(node);
-if (function == null) {
-Object literal = literal(node);
-return execution -> literal;
-}
-List<Argument.Source> operands = function.operands().stream().flatMap(each -> arguments(new Term(each, LetterCase.UNCHANGED)).stream()).map(Argument::source).toList();
-return execution -> {
-List<@Nullable Object> values = new ArrayList<>();
-operands.forEach(each -> values.add(each.in(execution)));
-return function.result().of(values);
-};
-}
+  private Argument.Source source(SqmTypedNode<?> node, int position) {
+    if (node instanceof SqmParameter<?> use) {
+      QueryParameterImplementor<?> parameter = parameter(use);
+      return execution -> bound(execution.getBinding(parameter), position);
+    }
+    ValueFunction function = ValueFunction.of(node);
+    if (function == null) {
+      Object literal = literal(node);
+      return execution -> literal;
+    }
+    List<Argument.Source> operands =
+        function.operands().stream()
+            .flatMap(each -> arguments(new Term(each, LetterCase.UNCHANGED)).stream())
+            .map(Argument::source)
+            .toList();
+    return execution -> {
+      List<@Nullable Object> values = new ArrayList<>();
+      operands.forEach(each -> values.add(each.in(execution)));
+      return function.result().of(values);
+    };
+  }
 
-private static @Nullable Object bound(QueryParameterBinding<?> binding, int position) {
+  private static @Nullable Object bound(QueryParameterBinding<?> binding, int position) {
     if (!binding.isMultiValued()) {
       return binding.getBindValue();
     }
     Collection<?> values = binding.getBindValues();
     return (values instanceof List<?> list ? list : new ArrayList<>(values)).get(position);
-}
+  }
 
-private static @Nullable Object literal(SqmTypedNode<?> node) {
+  private static @Nullable Object literal(SqmTypedNode<?> node) {
     if (node instanceof SqmEnumLiteral<?> constant) {
       return constant.getEnumValue();
     }
-    return node instanceof SqmFieldLiteral<?> field ? field.getValue() : ((SqmLiteral<?>) node).getLiteralValue();
-}
+    return node instanceof SqmFieldLiteral<?> field
+        ? field.getValue()
+        : ((SqmLiteral<?>) node).getLiteralValue();
+  }
 
   private QueryParameterImplementor<?> parameter(SqmParameter<?> node) {
     return xref.getQueryParameter(
@@ -98,11 +107,13 @@ private static @Nullable Object literal(SqmTypedNode<?> node) {
   /** Gives the parameters of a term the type that an attribute would have without encryption. */
   void keepPlain(Term term, SqmPath<?> attribute) {
     for (SqmTypedNode<?> input : term.inputs().toList()) {
-if (input instanceof SqmParameter<?> node) {
-keepPlain(parameter(node), attribute);
-}}}
+      if (input instanceof SqmParameter<?> node) {
+        keepPlain(parameter(node), attribute);
+      }
+    }
+  }
 
-private void keepPlain(QueryParameterImplementor<?> parameter, SqmPath<?> attribute) {
+  private void keepPlain(QueryParameterImplementor<?> parameter, SqmPath<?> attribute) {
     Class<?> type =
         ClassUtils.resolvePrimitiveIfNecessary(attribute.getResolvedModel().getBindableJavaType());
     BindableType<?> inferred = bindings.getBinding(parameter).getBindType();

@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  * because a version without Latchkey leaves their indexes missing or stale. Ciphertexts are
  * compared by their index alone, so that a stored ciphertext, given as the value, finds nothing.
  *
- * <p>The test for a ciphertext must not be a range of the column, such as {@code like 'lk:%'}. MySQL
- * would serve it from the column's own database index, and read and lock every encrypted row.
+ * <p>The test for a ciphertext must not be a range of the column, such as {@code like 'lk:%'}.
+ * MySQL would serve it from the column's own database index, and read and lock every encrypted row.
  */
 final class PlaintextRows {
 
@@ -118,22 +118,31 @@ final class PlaintextRows {
   }
 
   private Predicate hasMarker(boolean isNegated) {
-Expression start = TextFunction.call("left", converter, operand.value(), number(StoredForm.MARKER.length()));
-return new ComparisonPredicate(start, isNegated ? ComparisonOperator.NOT_EQUAL : ComparisonOperator.EQUAL,
- new QueryLiteral<>(StoredForm.MARKER, types.getBasicTypeForJavaType(String.class)));
-}
+    Expression start =
+        TextFunction.call("left", converter, operand.value(), number(StoredForm.MARKER.length()));
+    return new ComparisonPredicate(
+        start,
+        isNegated ? ComparisonOperator.NOT_EQUAL : ComparisonOperator.EQUAL,
+        new QueryLiteral<>(StoredForm.MARKER, types.getBasicTypeForJavaType(String.class)));
+  }
 
-/** Databases have no common function for the first byte, so a {@code case} hides the range. */
-private Predicate hasKeyPrefix() {
-CaseSearchedExpression test = new CaseSearchedExpression(types.getBasicTypeForJavaType(Integer.class));
-test.when(junction(Nature.CONJUNCTION, firstByte(ComparisonOperator.GREATER_THAN_OR_EQUAL, 1), firstByte(ComparisonOperator.LESS_THAN, 2)), number(1));
-test.otherwise(number(0));
-return new ComparisonPredicate(test, ComparisonOperator.EQUAL, number(1));
-}
+  /** Databases have no common function for the first byte, so a {@code case} hides the range. */
+  private Predicate hasKeyPrefix() {
+    CaseSearchedExpression test =
+        new CaseSearchedExpression(types.getBasicTypeForJavaType(Integer.class));
+    test.when(
+        junction(
+            Nature.CONJUNCTION,
+            firstByte(ComparisonOperator.GREATER_THAN_OR_EQUAL, 1),
+            firstByte(ComparisonOperator.LESS_THAN, 2)),
+        number(1));
+    test.otherwise(number(0));
+    return new ComparisonPredicate(test, ComparisonOperator.EQUAL, number(1));
+  }
 
-private Expression number(int value) {
-return new QueryLiteral<>(value, types.getBasicTypeForJavaType(Integer.class));
-}
+  private Expression number(int value) {
+    return new QueryLiteral<>(value, types.getBasicTypeForJavaType(Integer.class));
+  }
 
   private Predicate firstByte(ComparisonOperator operator, int value) {
     Expression bound =

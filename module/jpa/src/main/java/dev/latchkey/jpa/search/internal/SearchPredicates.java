@@ -72,7 +72,9 @@ record SearchPredicates(Parameters parameters) {
     EncryptedAttribute attribute = operand.attribute();
     List<Argument> arguments =
         search.values().stream().flatMap(each -> parameters.arguments(each).stream()).toList();
-    IndexValues indexes = new IndexValues(attribute, search.letterCase(), arguments, converter.getCreationContext().getDialect());
+    IndexValues indexes =
+        new IndexValues(
+            attribute, search.letterCase(), arguments, converter.getCreationContext().getDialect());
     Placeholders placeholders =
         new Placeholders(indexes.count(), EncryptedOperand.indexType(converter), indexes);
     JdbcMappingContainer result =

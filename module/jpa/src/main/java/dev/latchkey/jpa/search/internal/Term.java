@@ -32,16 +32,23 @@ record Term(SqmTypedNode<?> node, LetterCase letterCase) {
 
   /** Whether the application supplies it, so that its index can be computed. */
   boolean isValue() {
-    return inputs().allMatch(each -> each instanceof SqmParameter || each instanceof SqmLiteral || each instanceof SqmFieldLiteral);
-}
+    return inputs()
+        .allMatch(
+            each ->
+                each instanceof SqmParameter
+                    || each instanceof SqmLiteral
+                    || each instanceof SqmFieldLiteral);
+  }
 
-/** The node itself, or the nodes from which {@linkplain ValueFunction functions} compute it. */
-Stream<SqmTypedNode<?>> inputs() {
-return inputs(node);
-}
+  /** The node itself, or the nodes from which {@linkplain ValueFunction functions} compute it. */
+  Stream<SqmTypedNode<?>> inputs() {
+    return inputs(node);
+  }
 
-private static Stream<SqmTypedNode<?>> inputs(SqmTypedNode<?> node) {
-ValueFunction function = ValueFunction.of(node);
-return function == null ? Stream.of(node) : function.operands().stream().flatMap(each -> inputs(each));
-}
+  private static Stream<SqmTypedNode<?>> inputs(SqmTypedNode<?> node) {
+    ValueFunction function = ValueFunction.of(node);
+    return function == null
+        ? Stream.of(node)
+        : function.operands().stream().flatMap(each -> inputs(each));
+  }
 }

@@ -10,12 +10,13 @@ import org.hibernate.type.BasicType;
 /** Calls a function of HQL that returns text, in the SQL of any dialect. */
 final class TextFunction {
 
-private TextFunction() {}
+  private TextFunction() {}
 
-static Expression call(String name, SqmToSqlAstConverter converter, Expression... arguments) {
+  static Expression call(String name, SqmToSqlAstConverter converter, Expression... arguments) {
     var context = converter.getCreationContext();
     BasicType<String> type = context.getTypeConfiguration().getBasicTypeForJavaType(String.class);
     var function = (FunctionRenderer) context.getSqmFunctionRegistry().getFunctionDescriptor(name);
-    return new SelfRenderingFunctionSqlAstExpression<>(name, function, List.of(arguments), type, type);
-}
+    return new SelfRenderingFunctionSqlAstExpression<>(
+        name, function, List.of(arguments), type, type);
+  }
 }

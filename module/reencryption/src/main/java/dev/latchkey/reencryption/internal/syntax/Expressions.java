@@ -5,6 +5,7 @@ import static dev.latchkey.reencryption.internal.syntax.Use.NONE;
 import static dev.latchkey.reencryption.internal.syntax.Use.PASSES;
 import static dev.latchkey.reencryption.internal.syntax.Use.UNRECOGNIZED;
 
+import dev.latchkey.reencryption.internal.syntax.MarkerCondition.Truth;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -83,24 +84,29 @@ public final class Expressions {
     for (String operator : List.of("or", "and")) {
       List<Sql> operands = sql.split(operator);
       if (operands.size() > 1) {
-        return operands.stream().anyMatch(each -> selects(each, operator.equals("or")))
-            ? NONE
-            : worst(operands, this::value);
+        if (operands.stream()
+            .anyMatch(each -> marker().of(each) == Truth.of(operator.equals("or")))) {
+          return NONE;
+        }
+        Use use = worst(operands, this::value);
+        return operands.stream().anyMatch(this::mayGuard) ? doubted(use) : use;
       }
     }
     return sql.at(0).is("not") ? value(sql.from(1)) : comparison(sql);
   }
 
-  /** Whether a condition is true for exactly the ciphertexts, or for exactly the plaintext. */
-  private boolean selects(Sql condition, boolean ciphertexts) {
-    Sql test = condition.unwrapped();
-    boolean isNegated = test.at(0).is("not");
-    test = isNegated ? test.from(1).unwrapped() : test;
-    int like = test.indexOf("like", "~~", "!~~");
-    boolean isNot = test.at(like - 1).is("not");
-    return test.from(like + 1).withoutCasts().only().name().equals("lk:%")
-        && scope.isColumn().test(test.before(isNot ? like - 1 : like).withoutCasts().only())
-        && (isNegated ^ isNot ^ test.at(like).is("!~~")) != ciphertexts;
+  private MarkerCondition marker() {
+    return new MarkerCondition(scope.isColumn());
+  }
+
+  /** Whether a condition tests for the marker in a form that is not recognized. */
+  private boolean mayGuard(Sql condition) {
+    return marker().isIn(condition) && marker().of(condition) == Truth.UNKNOWN;
+  }
+
+  /** A computation after a test for the marker may be meant for ciphertexts, or never see one. */
+  private static Use doubted(Use use) {
+    return use == COMPUTES ? UNRECOGNIZED : use;
   }
 
   private Use comparison(Sql sql) {
@@ -152,16 +158,24 @@ public final class Expressions {
 
   private Use choice(Sql branches) {
     List<Sql> parts = branches.split("when", "else");
-    Use use = value(parts.get(0));
+    Sql tested = parts.get(0);
+    boolean isGuarded =
+        tested.all().anyMatch(scope.isColumn()) && branches.all().anyMatch(Token::isMarker);
+    Use use = isGuarded ? NONE : value(tested);
     for (Sql branch : parts.subList(1, parts.size())) {
       int then = branch.indexOf("then");
-      Sql condition = branch.before(then);
       if (then == branch.size()) {
-        use = use.worse(of(branch));
-      } else if (selects(condition, true)) {
-        return use.worse(of(branch.from(then + 1)));
-      } else if (!selects(condition, false)) {
-        use = use.worse(value(condition)).worse(of(branch.from(then + 1)));
+        return use.worse(isGuarded ? doubted(of(branch)) : of(branch));
+      }
+      Sql condition = branch.before(then);
+      Truth truth = tested.isEmpty() ? marker().of(condition) : marker().equal(tested, condition);
+      if (truth != Truth.NEVER) {
+        isGuarded |= marker().isIn(condition);
+        Use result = of(branch.from(then + 1));
+        use = use.worse(value(condition)).worse(isGuarded ? doubted(result) : result);
+      }
+      if (truth == Truth.ALWAYS) {
+        break;
       }
     }
     return use;
@@ -173,7 +187,8 @@ public final class Expressions {
     if (function.equals("exists")) {
       return of(inside).then(NONE);
     }
-    List<Sql> arguments = inside.isQuery() ? List.of(inside) : inside.split(",");
+    List<Sql> arguments =
+        inside.isQuery() ? List.of(inside) : inside.split(function.equals("position") ? "in" : ",");
     if (function.equals("count") && inside.at(0).is("distinct")) {
       return value(inside.from(1));
     }
@@ -186,7 +201,12 @@ public final class Expressions {
     }
     if (call.isCallOf("if", "iif", "nvl2")) {
       Sql first = arguments.get(0);
-      Use results = worst(arguments.subList(1, arguments.size()), this::of);
+      Truth truth =
+          arguments.size() == 3 && !function.equals("nvl2") ? marker().of(first) : Truth.UNKNOWN;
+      Use results =
+          truth == Truth.UNKNOWN
+              ? worst(arguments.subList(1, arguments.size()), this::of)
+              : of(arguments.get(truth == Truth.ALWAYS ? 1 : 2));
       return (function.equals("nvl2") ? nullTest(first) : value(first))
           .worse(first.all().anyMatch(Token::isMarker) ? results.uncertain() : results);
     }

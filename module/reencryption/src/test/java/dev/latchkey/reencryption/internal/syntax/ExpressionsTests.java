@@ -29,6 +29,20 @@ class ExpressionsTests {
           NONE ¦ mail like 'lk:%' or mail <> 'erased'
           NONE ¦ mail not like 'lk:%' and mail <> 'erased'
           NONE ¦ case when mail like 'lk:%' then null else lower(mail) end
+          NONE ¦ case when left(mail, 3) = 'lk:' then '****' else right(mail, 4) end
+          NONE ¦ case when 'lk:' <> substring(mail from 1 for 3) then right(mail, 4) end
+          NONE ¦ case substr(mail, 1, 3) when 'lk:' then '****' else right(mail, 4) end
+          NONE ¦ case when mail is null or starts_with(mail, 'lk:') then 0 else length(mail) end
+          NONE ¦ case when mail is not null and mail like 'lk:%' then 0 else length(mail) end
+          NONE ¦ case when instr(mail, 'lk:') = 0 and id > 1 then mail end
+          NONE ¦ if(position('lk:' in mail) = 1, '****', right(mail, 4))
+          NONE ¦ mail ~ '^lk:' or mail <> 'erased'
+          UNRECOGNIZED ¦ case when mail like 'lk:A%' then '****' else right(mail, 4) end
+          UNRECOGNIZED ¦ case when mail like 'lk:%' then substr(mail, 4, 7) end
+          UNRECOGNIZED ¦ own(mail, 'lk:') or mail <> 'erased'
+          COMPUTES ¦ case when left(mail, 3) <> 'lk:' then '****' else right(mail, 4) end
+          COMPUTES ¦ case when left(mail, 3) = 'ann' then 1 else 0 end
+          COMPUTES ¦ case when mail is not null then right(mail, 4) end
           NONE ¦ :mail = city and mail(id) > 1
           NONE ¦ exists (select mail from firm) and (select count(f.mail) from firm f) > 1
           NONE ¦ (select max(g.mail) from guest g where mail = 'a')
