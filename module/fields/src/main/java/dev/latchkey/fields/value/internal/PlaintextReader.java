@@ -11,9 +11,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -30,8 +28,6 @@ record PlaintextReader<T>(FieldCodec<T> codec, Conventions conventions) {
 
   private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?");
   private static final Pattern INTEGER = Pattern.compile("-?\\d+");
-  private static final Set<String> TRUE = Set.of("true", "t", "y", "1", "\1");
-  private static final Set<String> FALSE = Set.of("false", "f", "n", "0", "\0");
   private static final BigInteger SECOND = BigInteger.valueOf(1_000_000_000);
   private static final int UUID_BYTES = 16;
 
@@ -45,15 +41,16 @@ record PlaintextReader<T>(FieldCodec<T> codec, Conventions conventions) {
   @SuppressWarnings("unchecked") // the value is of the codec's type
   byte[] convert(byte[] stored) {
     Class<?> type = ClassUtils.resolvePrimitiveIfNecessary(codec.type().getRawClass());
-    if (type == byte[].class) {
+    PlaintextType kind = PlaintextType.of(type);
+    if (kind == PlaintextType.BYTES) {
       return stored;
     }
-    if (type == UUID.class && stored.length == UUID_BYTES) {
+    if (kind == PlaintextType.UUID && stored.length == UUID_BYTES) {
       ByteBuffer bytes = ByteBuffer.wrap(stored);
       return codec.write((T) new UUID(bytes.getLong(), bytes.getLong()));
     }
     String text = text(stored);
-    if (type == String.class) {
+    if (kind == PlaintextType.TEXT) {
       return stored;
     }
     Object value = scalar(type, text);
@@ -77,41 +74,28 @@ record PlaintextReader<T>(FieldCodec<T> codec, Conventions conventions) {
 
   /** Null if the type has no text of its own in databases. */
   private @Nullable Object scalar(Class<?> type, String padded) {
-    if (type == char[].class) {
+    PlaintextType kind = PlaintextType.of(type);
+    if (kind == PlaintextType.CHARACTERS) {
       return padded.toCharArray();
     }
-    if (type == Character.class && padded.length() <= 1) {
+    if (kind == PlaintextType.CHARACTER && padded.length() <= 1) {
       return padded.isEmpty() ? ' ' : padded.charAt(0); // a database strips a space
     }
     String text = padded.stripTrailing();
     if (text.startsWith("\"")) {
       return null;
     }
-    if (type == Boolean.class) {
-      String word = text.toLowerCase(Locale.ROOT);
-      if (TRUE.contains(word) || FALSE.contains(word)) {
-        return TRUE.contains(word);
-      }
-    }
-    if (type == Boolean.class || type == Character.class) {
-      throw new IllegalArgumentException(); // Jackson would take any number
-    }
-    if (NumberUtils.STANDARD_NUMBER_TYPES.contains(type)) {
-      return number(type.asSubclass(Number.class), text);
-    }
-    if (type.isEnum()) {
-      return constant(type, text);
-    }
-    if (type == Duration.class && NUMBER.matcher(text).matches()) {
-      return duration(text);
-    }
-    return new PlaintextTimes(conventions).read(type, text);
-  }
-
-  private static Number number(Class<? extends Number> type, String text) {
-    return type == Double.class || type == Float.class || type == BigDecimal.class
-        ? NumberUtils.parseNumber(text, type)
-        : NumberUtils.convertNumberToTargetClass(integer(text), type);
+    return switch (kind) {
+      case BOOLEAN -> PlaintextBooleans.read(text);
+      case CHARACTER -> throw new IllegalArgumentException(); // Jackson would take any number
+      case INTEGER ->
+          NumberUtils.convertNumberToTargetClass(integer(text), type.asSubclass(Number.class));
+      case DECIMAL, FLOATING_POINT -> NumberUtils.parseNumber(text, type.asSubclass(Number.class));
+      case ENUM -> constant(type, text);
+      case DURATION -> NUMBER.matcher(text).matches() ? duration(text) : null;
+      case DATE, OTHER -> new PlaintextTimes(conventions).read(type, text);
+      case BYTES, TEXT, CHARACTERS, UUID -> null;
+    };
   }
 
   /** A few characters such as {@code 1e99999999} would take minutes to expand. */

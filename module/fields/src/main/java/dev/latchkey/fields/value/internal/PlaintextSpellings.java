@@ -3,18 +3,15 @@ package dev.latchkey.fields.value.internal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.lang.reflect.Field;
-import java.math.BigInteger;
-import java.nio.ByteBuffer;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -23,27 +20,14 @@ import org.springframework.util.ReflectionUtils;
  */
 public final class PlaintextSpellings {
 
-  private static final Set<Class<?>> WITH_ONE_TEXT =
-      Set.of(
-          String.class,
-          Character.class,
-          Byte.class,
-          Short.class,
-          Integer.class,
-          Long.class,
-          BigInteger.class);
-
-  private static final List<Object> TRUE = List.of("true", "TRUE", "t", "T", "y", "Y", "1");
-  private static final List<Object> FALSE = List.of("false", "FALSE", "f", "F", "n", "N", "0");
-
   private final Class<?> type;
   private final StoredForm form;
   private final int count;
-  private final Function<Object, List<Object>> spellings;
+  private final Function<Object, List<?>> spellings;
 
   private PlaintextSpellings(
-      Class<?> type, StoredForm form, int count, Function<Object, List<Object>> spellings) {
-    this.type = type;
+      Class<?> type, StoredForm form, int count, Function<Object, List<?>> spellings) {
+    this.type = ClassUtils.resolvePrimitiveIfNecessary(type);
     this.form = form;
     this.count = count;
     this.spellings = spellings;
@@ -51,37 +35,34 @@ public final class PlaintextSpellings {
 
   /** Null for a type whose text is uncertain, as that of a decimal is. */
   public static @Nullable PlaintextSpellings of(Class<?> type, StoredForm form) {
-    if (WITH_ONE_TEXT.contains(type)) {
-      return new PlaintextSpellings(type, form, 1, value -> List.of(value.toString()));
-    }
-    if (type == byte[].class && form == StoredForm.BYTES) {
-      return new PlaintextSpellings(type, form, 1, value -> List.of(value));
-    }
-    if (type == Boolean.class) {
-      return new PlaintextSpellings(
-          type, form, TRUE.size(), value -> (Boolean) value ? TRUE : FALSE);
-    }
-    if (type == LocalDate.class) {
-      return new PlaintextSpellings(
-          type, form, 2, date -> List.of(date.toString(), date + " 00:00:00"));
-    }
-    if (type == UUID.class) {
-      return new PlaintextSpellings(type, form, 3, value -> uuid((UUID) value, form));
-    }
-    if (type.isEnum()) {
-      Optional<Field> code = PlaintextReader.code(type);
-      return new PlaintextSpellings(type, form, 2, value -> constant((Enum<?>) value, code));
-    }
-    return null;
+    return switch (PlaintextType.of(type)) {
+      case TEXT, CHARACTER, INTEGER ->
+          new PlaintextSpellings(type, form, 1, value -> List.of(value.toString()));
+      case BYTES ->
+          form == StoredForm.BYTES
+              ? new PlaintextSpellings(type, form, 1, value -> List.of(value))
+              : null;
+      case BOOLEAN ->
+          new PlaintextSpellings(
+              type,
+              form,
+              PlaintextBooleans.spellings(false).size(),
+              value -> PlaintextBooleans.spellings((Boolean) value));
+      case DATE ->
+          new PlaintextSpellings(
+              type, form, 2, date -> List.of(date.toString(), date + " 00:00:00"));
+      case UUID -> new PlaintextSpellings(type, form, 3, value -> uuid((UUID) value, form));
+      case ENUM -> {
+        Optional<Field> code = PlaintextReader.code(type);
+        yield new PlaintextSpellings(type, form, 2, value -> constant((Enum<?>) value, code));
+      }
+      case CHARACTERS, DECIMAL, FLOATING_POINT, DURATION, OTHER -> null;
+    };
   }
 
   private static List<Object> uuid(UUID value, StoredForm form) {
     String text = value.toString();
-    byte[] bytes =
-        ByteBuffer.allocate(16)
-            .putLong(value.getMostSignificantBits())
-            .putLong(value.getLeastSignificantBits())
-            .array();
+    byte[] bytes = PlaintextWriter.bytes(value);
     return List.of(text, text.toUpperCase(Locale.ROOT), form == StoredForm.BYTES ? bytes : text);
   }
 
@@ -89,12 +70,12 @@ public final class PlaintextSpellings {
   private static List<Object> constant(Enum<?> value, Optional<Field> code) {
     if (code.isPresent()) {
       String text = String.valueOf(ReflectionUtils.getField(code.get(), value));
-      return List.of(text, text);
+      return List.of(text);
     }
     return List.of(value.name(), String.valueOf(value.ordinal()));
   }
 
-  /** How many spellings each value has. */
+  /** How many spellings each value has. A value with fewer repeats its first spelling. */
   public int count() {
     return count;
   }
@@ -109,6 +90,7 @@ public final class PlaintextSpellings {
     }
     List<@Nullable Object> stored = new ArrayList<>();
     spellings.apply(value).forEach(each -> stored.add(stored(each)));
+    stored.addAll(Collections.nCopies(count - stored.size(), stored.get(0)));
     return stored;
   }
 

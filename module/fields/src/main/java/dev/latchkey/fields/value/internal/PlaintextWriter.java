@@ -16,7 +16,6 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
-import org.springframework.util.NumberUtils;
 import org.springframework.util.ReflectionUtils;
 import tools.jackson.core.JacksonException;
 
@@ -38,15 +37,13 @@ record PlaintextWriter<T>(PlaintextReader<T> reader) {
   byte[] convert(byte[] serialized, StoredForm form) {
     FieldCodec<T> codec = reader.codec();
     Class<?> type = ClassUtils.resolvePrimitiveIfNecessary(codec.type().getRawClass());
-    if (type == byte[].class || type == String.class) {
+    PlaintextType kind = PlaintextType.of(type);
+    if (kind == PlaintextType.BYTES || kind == PlaintextType.TEXT) {
       return serialized;
     }
     T value = codec.read(serialized);
     if (value instanceof UUID id && form == StoredForm.BYTES) {
-      return ByteBuffer.allocate(UUID_BYTES)
-          .putLong(id.getMostSignificantBits())
-          .putLong(id.getLeastSignificantBits())
-          .array();
+      return bytes(id);
     }
     String text = scalar(type, value);
     if (text != null) {
@@ -78,30 +75,43 @@ record PlaintextWriter<T>(PlaintextReader<T> reader) {
   /** Null if the type has no text of its own in databases. */
   private @Nullable String scalar(Class<?> type, Object value) {
     Conventions conventions = reader.conventions();
-    if (value instanceof char[] characters) {
-      return new String(characters);
+    return switch (PlaintextType.of(type)) {
+      case CHARACTERS -> new String((char[]) value);
+      case CHARACTER, INTEGER, FLOATING_POINT -> value.toString();
+      case DECIMAL -> decimal((BigDecimal) value);
+      case BOOLEAN -> flag((Boolean) value);
+      case ENUM -> constant((Enum<?>) value);
+      case DURATION -> conventions.hasNanosecondDurations() ? nanoseconds((Duration) value) : null;
+      case DATE, OTHER -> new SqlTimes(conventions).write(type, value);
+      case BYTES, TEXT, UUID -> null;
+    };
+  }
+
+  static byte[] bytes(UUID id) {
+    return ByteBuffer.allocate(UUID_BYTES)
+        .putLong(id.getMostSignificantBits())
+        .putLong(id.getLeastSignificantBits())
+        .array();
+  }
+
+  private static String decimal(BigDecimal number) {
+    return Math.abs((long) number.scale()) > PlaintextReader.MAX_DIGITS
+        ? number.toString()
+        : number.toPlainString();
+  }
+
+  private String flag(boolean value) {
+    if (reader.conventions().requireWritten().hasBooleanWords()) {
+      return String.valueOf(value);
     }
-    if (value instanceof BigDecimal number && type == BigDecimal.class) {
-      return Math.abs((long) number.scale()) > PlaintextReader.MAX_DIGITS
-          ? number.toString()
-          : number.toPlainString();
-    }
-    if (type == Character.class || NumberUtils.STANDARD_NUMBER_TYPES.contains(type)) {
-      return value.toString();
-    }
-    if (value instanceof Boolean flag) {
-      return conventions.requireWritten().hasBooleanWords() ? flag.toString() : flag ? "1" : "0";
-    }
-    if (value instanceof Enum<?> constant && type.isEnum()) {
-      return constant(constant);
-    }
-    if (value instanceof Duration duration && conventions.hasNanosecondDurations()) {
-      return BigDecimal.valueOf(duration.getSeconds())
-          .movePointRight(NANO_DIGITS)
-          .add(BigDecimal.valueOf(duration.getNano()))
-          .toPlainString();
-    }
-    return new SqlTimes(conventions).write(type, value);
+    return value ? "1" : "0";
+  }
+
+  private static String nanoseconds(Duration duration) {
+    return BigDecimal.valueOf(duration.getSeconds())
+        .movePointRight(NANO_DIGITS)
+        .add(BigDecimal.valueOf(duration.getNano()))
+        .toPlainString();
   }
 
   @SuppressWarnings("EnumOrdinal") // what the mapping stores
