@@ -59,6 +59,8 @@ class SearchFormsIntegrationTests {
           List<String> differences = new ArrayList<>();
           new SearchForms(database != Database.MARIADB, hasPlaintext)
               .all.forEach((name, form) -> compare(name, form, application, differences));
+          new QuerydslForms()
+              .all.forEach((name, form) -> compare(name, form, application, differences));
           assertThat(differences).withFailMessage(() -> String.join("\n", differences)).isEmpty();
         });
   }
