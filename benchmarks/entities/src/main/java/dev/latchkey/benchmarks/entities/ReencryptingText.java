@@ -111,7 +111,9 @@ public final class ReencryptingText {
         hand[i / 2] = rows / afterRotation(loop);
       }
     }
-    print("%,d rows: by hand %,.0f rows/s, Latchkey %,.0f rows/s, ratio %.2f%n", hand, we);
+    print(
+        "%,d rows: by hand %,.0f rows/s, Latchkey %,.0f rows/s, ratio %.2f%n",
+        hand, we, median(hand) / median(we));
   }
 
   private void count() throws Exception {
@@ -125,7 +127,9 @@ public final class ReencryptingText {
       hand[i] = 1000 * seconds(() -> loop.count((int) key));
       we[i] = 1000 * seconds(() -> ours.count(id, key));
     }
-    print("Counting %,d rows: by hand %,.0f ms, Latchkey %,.0f ms, ratio %.2f%n", hand, we);
+    print(
+        "Counting %,d rows: by hand %,.0f ms, Latchkey %,.0f ms, ratio %.2f%n",
+        hand, we, median(we) / median(hand));
   }
 
   private double afterRotation(Callable<Long> task) throws Exception {
@@ -152,9 +156,8 @@ public final class ReencryptingText {
     return (int) keyset.data().metadata().active().id();
   }
 
-  private void print(String format, double[] hand, double[] we) {
-    System.out.printf(
-        Locale.ROOT, format, rows, median(hand), median(we), median(we) / median(hand));
+  private void print(String format, double[] hand, double[] we, double relativeTime) {
+    System.out.printf(Locale.ROOT, format, rows, median(hand), median(we), relativeTime);
   }
 
   private static double median(double[] values) {
