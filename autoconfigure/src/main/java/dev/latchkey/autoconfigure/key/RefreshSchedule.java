@@ -46,7 +46,7 @@ final class RefreshSchedule implements SmartLifecycle {
 
   private static final Logger logger = LoggerFactory.getLogger(RefreshSchedule.class);
 
-  static final Duration USAGE_INTERVAL = Duration.ofHours(1);
+  private static final Duration USAGE_INTERVAL = Duration.ofHours(1);
 
   /** How often an instance checks, without a request, whether a crash could lose uses. */
   private static final Duration USAGE_CHECK = Duration.ofSeconds(1);
@@ -223,13 +223,13 @@ final class RefreshSchedule implements SmartLifecycle {
   }
 
   /** Shares uses immediately, at intervals, and in between if a crash could soon lose some. */
-  private final class UsageSharing implements Supplier<@Nullable Duration> {
+  final class UsageSharing implements Supplier<@Nullable Duration> {
 
     private final SharedUsage usage;
     private final Pacing pacing = new Pacing(random);
     private Duration left = Duration.ZERO;
 
-    private UsageSharing(SharedUsage usage) {
+    UsageSharing(SharedUsage usage) {
       this.usage = usage;
     }
 

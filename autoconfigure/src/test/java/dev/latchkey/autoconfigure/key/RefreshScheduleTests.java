@@ -183,8 +183,30 @@ class RefreshScheduleTests {
   }
 
   @Test
-  void sharesUsageWhenAnHourHasPassed() {
-    assertThat(RefreshSchedule.USAGE_INTERVAL).isEqualTo(Duration.ofHours(1));
+  void sharesUsageWhenAnHourHasPassed() throws Exception {
+    MemoryKeysetStore counters = new MemoryKeysetStore(Clock.systemUTC());
+    KeysetRegistry registry = new KeysetRegistry(Map.of("orders", PrimitiveFamily.AEAD));
+    RotationService rotation =
+        opened(
+            registry,
+            new TestKeysets(new MemoryKeysetStore(Clock.systemUTC()), new MemoryKeyEncryptionKeys())
+                .countingIn(new UsageTotals(counters)));
+    long active = registry.snapshot("orders").metadata().active().id();
+    RefreshSchedule schedule = new RefreshSchedule(rotation, followers, INTERVAL);
+    RefreshSchedule.UsageSharing sharing =
+        schedule.new UsageSharing(rotation.owned("orders").orElseThrow().usage());
+    Duration delay = sharing.get(); // at startup
+
+    for (int uses = 1; uses <= 2; uses++) {
+      registry.primitive("orders", Aead.class).encrypt(new byte[1], new byte[0]);
+      Duration waited = Duration.ZERO;
+      while (total(counters, active) < uses && waited.toHours() < 2) {
+        waited = waited.plus(delay);
+        delay = sharing.get();
+      }
+
+      assertThat(waited.toMinutes()).as("an hour, less the jitter").isBetween(48L, 60L);
+    }
   }
 
   @Test
