@@ -1,7 +1,7 @@
 package dev.latchkey.autoconfigure;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.autoconfigure.internal.BootVersion;
+import dev.latchkey.autoconfigure.internal.LibraryVersion;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URL;
@@ -21,16 +21,16 @@ import org.springframework.core.io.support.PropertiesLoaderUtils;
  */
 final class BootVersionCheck implements ApplicationListener<ApplicationStartingEvent>, Ordered {
 
-  private static final BootVersion SUPPORTED = new BootVersion("4.1");
+  private static final LibraryVersion SUPPORTED = new LibraryVersion("4.1");
 
-  private static final BootVersion OLDEST_THAT_LINKS = new BootVersion("4.0");
+  private static final LibraryVersion OLDEST_THAT_LINKS = new LibraryVersion("4.0");
 
   @Override
   public void onApplicationEvent(ApplicationStartingEvent event) {
-    check(BootVersion.current(), event.getSpringApplication().getClassLoader());
+    check(LibraryVersion.ofSpringBoot(), event.getSpringApplication().getClassLoader());
   }
 
-  static void check(BootVersion found, ClassLoader loader) {
+  static void check(LibraryVersion found, ClassLoader loader) {
     if (found.isBefore(OLDEST_THAT_LINKS)) {
       throw refusal("Latchkey", SUPPORTED, found);
     }
@@ -39,7 +39,7 @@ final class BootVersionCheck implements ApplicationListener<ApplicationStartingE
         PropertiesLoaderUtils.loadProperties(new UrlResource(file))
             .forEach(
                 (module, version) -> {
-                  BootVersion required = new BootVersion(version.toString());
+                  LibraryVersion required = new LibraryVersion(version.toString());
                   if (found.isBefore(required)) {
                     throw refusal(module.toString(), required, found);
                   }
@@ -50,7 +50,8 @@ final class BootVersionCheck implements ApplicationListener<ApplicationStartingE
     }
   }
 
-  private static LatchkeyException refusal(String what, BootVersion required, BootVersion found) {
+  private static LatchkeyException refusal(
+      String what, LibraryVersion required, LibraryVersion found) {
     return new LatchkeyException(
         "%s requires Spring Boot %s or later, found %s".formatted(what, required, found),
         "Upgrade Spring Boot, or remove %s from the dependencies.".formatted(what));

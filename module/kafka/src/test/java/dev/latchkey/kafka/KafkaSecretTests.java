@@ -7,7 +7,7 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.verify;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.autoconfigure.internal.BootVersion;
+import dev.latchkey.autoconfigure.internal.LibraryVersion;
 import dev.latchkey.client.RotatingCredentials;
 import dev.latchkey.kafka.internal.KafkaLogins;
 import dev.latchkey.secret.RotatingSecret;
@@ -121,7 +121,8 @@ class KafkaSecretTests {
             "spring.kafka.%s.admin.operation-timeout=8s".formatted(group))
         .run(
             context -> {
-              boolean isSeparate = !BootVersion.current().isBefore(new BootVersion("4.2"));
+              boolean isSeparate =
+                  !LibraryVersion.ofSpringBoot().isBefore(new LibraryVersion("4.2"));
               KafkaAdmin admin =
                   isSeparate
                       ? (KafkaAdmin)

@@ -1,7 +1,7 @@
 package dev.latchkey.rabbitmq;
 
 import com.rabbitmq.client.ConnectionFactory;
-import dev.latchkey.autoconfigure.internal.BootVersion;
+import dev.latchkey.autoconfigure.internal.LibraryVersion;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.function.Consumer;
@@ -40,7 +40,7 @@ final class BootRabbit {
   }
 
   private static boolean hasMoved() {
-    return !BootVersion.current().isBefore(new BootVersion("4.2"));
+    return !LibraryVersion.ofSpringBoot().isBefore(new LibraryVersion("4.2"));
   }
 
   /** Applies the properties of {@code spring.rabbitmq} to a factory. */

@@ -1,9 +1,9 @@
 package dev.latchkey.autoconfigure.internal.check;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.autoconfigure.internal.LibraryVersion;
 import dev.latchkey.property.internal.EffectiveProperty;
 import java.net.URL;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -102,7 +102,9 @@ public record RequiredLibrary(
   }
 
   private Optional<LatchkeyException> problemWith(String found) {
-    if (!isBefore(found, lowest) && (tooNew == null || isBefore(found, tooNew))) {
+    LibraryVersion version = new LibraryVersion(found);
+    if (!version.isBefore(new LibraryVersion(lowest))
+        && (tooNew == null || version.isBefore(new LibraryVersion(tooNew)))) {
       return Optional.empty();
     }
     String supported = lowest + " or later" + (tooNew == null ? "" : ", but not " + tooNew);
@@ -112,20 +114,6 @@ public record RequiredLibrary(
             ("Set the version of %s:%s in the dependency management of the build, where it takes"
                     + " precedence over imported BOMs.")
                 .formatted(library.group(), library.artifact())));
-  }
-
-  /** A milestone counts as its release. */
-  private static boolean isBefore(String version, String other) {
-    return Arrays.compare(numbers(version), numbers(other)) < 0;
-  }
-
-  private static double[] numbers(String version) {
-    return Arrays.copyOf(
-        Arrays.stream(version.split("[.-]", -1))
-            .takeWhile(part -> part.matches("\\d+"))
-            .mapToDouble(Double::parseDouble)
-            .toArray(),
-        3);
   }
 
   /**

@@ -1,7 +1,7 @@
 package dev.latchkey.command.migrate;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.autoconfigure.internal.BootVersion;
+import dev.latchkey.autoconfigure.internal.LibraryVersion;
 import dev.latchkey.command.audit.internal.TokenSecrets;
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.OperatorStore;
@@ -89,7 +89,7 @@ public final class MigrateCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     Path directory = project.directory();
-    Optional<BootVersion> boot = BootVersions.of(directory, classPath);
+    Optional<LibraryVersion> boot = BootVersions.of(directory, classPath);
     boolean canApply = canUseStarter(boot);
     ConfigurableEnvironment environment = project.environment();
     SecretRules rules = new SecretRules(PropertyMetadata.on(directory, classPath));
@@ -123,8 +123,8 @@ public final class MigrateCommand implements Callable<Integer> {
   }
 
   /** Without the starter, the application would use the text of a reference as its password. */
-  private boolean canUseStarter(Optional<BootVersion> boot) {
-    if (ignoreBootVersion || boot.isEmpty() || !boot.get().isBefore(new BootVersion("4.0"))) {
+  private boolean canUseStarter(Optional<LibraryVersion> boot) {
+    if (ignoreBootVersion || boot.isEmpty() || !boot.get().isBefore(new LibraryVersion("4.0"))) {
       return true;
     }
     String problem =

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.autoconfigure.internal.BootVersion;
+import dev.latchkey.autoconfigure.internal.LibraryVersion;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.rule.PropertyMetadata;
 import dev.latchkey.command.internal.rule.SecretRules;
@@ -189,7 +189,7 @@ final class MigrateTarget implements Target {
     Path file = Files.write(directory.resolve(name), content);
     try {
       BootVersions.of(directory, "")
-          .ifPresent(boot -> output.add("older: " + boot.isBefore(new BootVersion("4.0"))));
+          .ifPresent(boot -> output.add("older: " + boot.isBefore(new LibraryVersion("4.0"))));
       project.environment();
       Scan scan = Scan.of(directory, false, new SecretRules(new PropertyMetadata()));
       Plan plan = new Plan(project, scan, "secret/shop", null);

@@ -1,6 +1,6 @@
 package dev.latchkey.command.migrate.internal.boot;
 
-import dev.latchkey.autoconfigure.internal.BootVersion;
+import dev.latchkey.autoconfigure.internal.LibraryVersion;
 import dev.latchkey.command.migrate.internal.BuildFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,7 +19,7 @@ public final class BootVersions {
    *
    * @param classPath what the build resolved, which takes precedence
    */
-  public static Optional<BootVersion> of(Path directory, String classPath) {
+  public static Optional<LibraryVersion> of(Path directory, String classPath) {
     return JAR.matcher(classPath)
         .results()
         .map(each -> each.group(1))
@@ -27,7 +27,7 @@ public final class BootVersions {
         .or(() -> MavenBuild.in(directory).bootVersion())
         .or(() -> GradleBuild.in(directory).bootVersion())
         .filter(each -> each.matches("\\d+\\.[\\w.+-]+"))
-        .map(BootVersion::new);
+        .map(LibraryVersion::new);
   }
 
   public static boolean hasBuild(Path directory) throws IOException {
