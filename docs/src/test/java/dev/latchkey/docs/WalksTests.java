@@ -1,0 +1,29 @@
+package dev.latchkey.docs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.regex.Pattern;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The walks in CONTRIBUTING name classes that exist, and link to their sources. */
+class WalksTests {
+
+  private static final Pattern TYPE = Pattern.compile("`([A-Z]\\w+)`(?:]\\(([^)]+)\\))?");
+
+  @ParameterizedTest
+  @ValueSource(strings = {"A reference becomes a property", "A key rotates", "A value reaches its column"})
+  void linksEachTypeToItsDeclaration(String heading) {
+    String[] parts = Page.of("CONTRIBUTING.md").text().split("\n### " + heading + "\n", -1);
+    assertThat(parts).hasSize(2);
+    String walk = parts[1].split("\n#", 2)[0];
+
+    assertThat(TYPE.matcher(walk).results())
+        .isNotEmpty()
+        .allSatisfy(type -> {
+              String name = type.group(1);
+              assertThat(type.group(2)).as("the link of %s", name).contains("/src/main/").endsWith("/" + name + ".java");
+              assertThat(Page.of(type.group(2)).text()).containsPattern("(class|interface|record|enum) " + name + "\\b");
+            });
+  }
+}
