@@ -72,4 +72,11 @@ public record CertificateDescriptor(
       this(action, certificate, null);
     }
   }
+
+  /** Describes a bundle that only trusts, and has no certificate of its own. */
+  public static CertificateDescriptor ofTrustOnly(
+      List<String> trusts, Instant trustConfirmed, List<String> problems) {
+    return new CertificateDescriptor(
+        null, null, null, null, null, null, trusts, trustConfirmed, problems);
+  }
 }

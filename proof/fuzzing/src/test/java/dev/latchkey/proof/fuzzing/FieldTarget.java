@@ -83,7 +83,15 @@ final class FieldTarget implements Target {
   private static final List<Conventions> CONVENTIONS =
       List.of(
           Conventions.JDBC,
-          new Conventions(true, UTC, UTC, ZoneId.of("Europe/Berlin"), true, false, true, false));
+          new Conventions(
+              /* isApplication= */ true,
+              UTC,
+              UTC,
+              ZoneId.of("Europe/Berlin"),
+              /* hasUtcTimes= */ true,
+              /* keepsOffsets= */ false,
+              /* hasNanosecondDurations= */ true,
+              /* hasOrdinals= */ false));
 
   private final ColumnCiphers ciphers;
   private final List<Context> contexts;

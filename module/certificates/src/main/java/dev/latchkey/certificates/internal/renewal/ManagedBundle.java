@@ -150,8 +150,7 @@ final class ManagedBundle {
     Instant confirmed =
         mounts.stream().map(MountIssuers::confirmedAt).min(Comparator.naturalOrder()).orElseThrow();
     if (renewal == null) {
-      return new CertificateDescriptor(
-          null, null, null, null, null, null, trusts, confirmed, problems);
+      return CertificateDescriptor.ofTrustOnly(trusts, confirmed, problems);
     }
     RenewalState state = renewal.state();
     Identity own = state.identity();
@@ -178,7 +177,9 @@ final class ManagedBundle {
     return List.copyOf(ends.values());
   }
 
-  /** What no failed request reports. It goes by the machine's clock, as TLS does. */
+  /**
+   * Lists the problems that no failed request reports. It goes by the machine's clock, as TLS does.
+   */
   private List<String> warnings() {
     Instant now = Instant.now();
     List<String> warnings = new ArrayList<>();

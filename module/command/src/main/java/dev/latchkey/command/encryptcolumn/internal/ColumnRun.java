@@ -72,8 +72,7 @@ record ColumnRun(RowCounter stored, MappedColumn column) {
   /** The time zone of this process says nothing about that of the application. */
   private static Conventions conventions(Environment environment) {
     String zone = environment.getProperty("spring.jpa.properties.hibernate.jdbc.time_zone");
-    return new Conventions(
-        false, zone == null ? null : ZoneId.of(zone), null, null, false, true, false, true);
+    return Conventions.ofTool(zone == null ? null : ZoneId.of(zone));
   }
 
   int overhead() {

@@ -5,7 +5,7 @@ import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the text of a column does not say about the plaintext that was written into it.
+ * The rules by which plaintext was written into a column, which its text does not show.
  *
  * @param isApplication whether the time zone of this JVM is that of the application
  * @param timestamps time zone in which JDBC wrote timestamps; null for that of the JVM
@@ -44,12 +44,42 @@ public record Conventions(
       @Nullable ZoneId instantsWithoutOffset,
       @Nullable ZoneId timesWithoutOffset) {}
 
-  /** Those of code that uses JDBC directly. */
+  /** The conventions of code that uses JDBC directly. */
   public static final Conventions JDBC =
-      new Conventions(
-          true, null, null, null, false, true, false, true, new Written(false, true, null, null));
+      ofJdbc(
+          /* isApplication= */ true,
+          /* timestamps= */ null,
+          new Written(
+              /* hasOrdinals= */ false,
+              /* hasBooleanWords= */ true,
+              /* instantsWithoutOffset= */ null,
+              /* timesWithoutOffset= */ null));
 
-  /** Those of a tool, which does not know how the application writes. */
+  /**
+   * Returns the conventions of a tool, which knows neither the application's time zone nor how the
+   * application writes.
+   *
+   * @param timestamps the time zone that is configured for JDBC, if any
+   */
+  public static Conventions ofTool(@Nullable ZoneId timestamps) {
+    return ofJdbc(/* isApplication= */ false, timestamps, /* written= */ null);
+  }
+
+  private static Conventions ofJdbc(
+      boolean isApplication, @Nullable ZoneId timestamps, @Nullable Written written) {
+    return new Conventions(
+        isApplication,
+        timestamps,
+        /* instants= */ null,
+        /* offsetTimes= */ null,
+        /* hasUtcTimes= */ false,
+        /* keepsOffsets= */ true,
+        /* hasNanosecondDurations= */ false,
+        /* hasOrdinals= */ true,
+        written);
+  }
+
+  /** Creates conventions for reading only, without knowing how the application writes. */
   public Conventions(
       boolean isApplication,
       @Nullable ZoneId timestamps,

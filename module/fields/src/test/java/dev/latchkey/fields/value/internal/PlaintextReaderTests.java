@@ -38,9 +38,16 @@ class PlaintextReaderTests {
 
   private static final Conventions JDBC = Conventions.JDBC;
   private static final Conventions HIBERNATE =
-      new Conventions(true, TOKYO, ZoneOffset.UTC, TOKYO, true, false, true, false);
-  private static final Conventions TOOL =
-      new Conventions(false, null, null, null, false, true, false, true);
+      new Conventions(
+          /* isApplication= */ true,
+          TOKYO,
+          ZoneOffset.UTC,
+          TOKYO,
+          /* hasUtcTimes= */ true,
+          /* keepsOffsets= */ false,
+          /* hasNanosecondDurations= */ true,
+          /* hasOrdinals= */ false);
+  private static final Conventions TOOL = Conventions.ofTool(null);
 
   static Stream<Arguments> certain() {
     LocalDateTime here = LocalDateTime.ofInstant(TIME, ZoneId.systemDefault());
