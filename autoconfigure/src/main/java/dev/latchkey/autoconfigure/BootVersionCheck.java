@@ -57,7 +57,7 @@ final class BootVersionCheck implements ApplicationListener<ApplicationStartingE
         "Upgrade Spring Boot, or remove %s from the dependencies.".formatted(what));
   }
 
-  /** After logging is prepared, so that the refusal is shown. */
+  /** Runs this check after logging is prepared, so that the refusal is shown. */
   @Override
   public int getOrder() {
     return Ordered.HIGHEST_PRECEDENCE + 100;

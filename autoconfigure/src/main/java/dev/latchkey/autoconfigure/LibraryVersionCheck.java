@@ -22,7 +22,7 @@ final class LibraryVersionCheck
     }
   }
 
-  /** After the configuration files are read, and logging is initialized. */
+  /** Runs this check after the configuration files are read and logging is initialized. */
   @Override
   public int getOrder() {
     return Ordered.HIGHEST_PRECEDENCE + 100;

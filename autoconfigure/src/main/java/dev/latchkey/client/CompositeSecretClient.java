@@ -23,7 +23,7 @@ public interface CompositeSecretClient<T> {
   /** Type of the bean. */
   Class<T> type();
 
-  /** What messages call a part, such as {@code client registration}. */
+  /** Returns the term for a part in messages, such as {@code client registration}. */
   String partName();
 
   /**

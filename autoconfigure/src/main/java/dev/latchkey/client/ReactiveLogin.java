@@ -49,13 +49,17 @@ public final class ReactiveLogin {
                         .flatMap(next -> attempt(credentials, next, login, rejects, retries - 1)));
   }
 
-  /** As {@link RotatingCredentials#reject}, on another thread: it takes a lock. */
+  /**
+   * Calls {@link RotatingCredentials#reject} on another thread, because that method takes a lock.
+   */
   public static Mono<Void> reject(RotatingCredentials credentials, UsernamePassword rejected) {
     return Mono.<Void>fromRunnable(() -> credentials.reject(rejected))
         .subscribeOn(Schedulers.boundedElastic());
   }
 
-  /** As {@link RotatingCredentials#afterRejection}; another thread waits for the store. */
+  /**
+   * Calls {@link RotatingCredentials#afterRejection} on another thread, which waits for the store.
+   */
   public static Mono<UsernamePassword> afterRejection(
       RotatingCredentials credentials, UsernamePassword rejected) {
     return Mono.fromSupplier(() -> credentials.afterRejection(rejected))

@@ -59,7 +59,7 @@ public final class Handshakes {
     }
   }
 
-  /** As Netty and Lettuce do. */
+  /** Creates a context from a bundle's managers, as Netty and Lettuce do. */
   private static SSLContext fromManagers(SslBundle bundle) throws GeneralSecurityException {
     SSLContext context = SSLContext.getInstance("TLS");
     context.init(

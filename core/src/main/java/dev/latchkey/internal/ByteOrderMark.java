@@ -3,7 +3,10 @@ package dev.latchkey.internal;
 import java.nio.charset.Charset;
 import java.util.Arrays;
 
-/** What editors on Windows write at the beginning of a UTF-8 file. It is not part of the text. */
+/**
+ * The mark that editors on Windows write at the beginning of a UTF-8 file. It is not part of the
+ * text.
+ */
 public final class ByteOrderMark {
 
   private static final String MARK = "\uFEFF";

@@ -16,7 +16,8 @@ public final class NewerFormatException extends LatchkeyException {
   }
 
   /**
-   * For a document in plaintext, which anyone with write access may have changed.
+   * Creates the exception for a document in plaintext, which anyone with write access may have
+   * changed.
    *
    * @param otherwise what to do in that case
    */

@@ -24,7 +24,7 @@ public final class Shell {
     return template.formatted(Arrays.stream(arguments).map(Shell::quote).toArray());
   }
 
-  /** One word of a command, or a part of one. */
+  /** Quotes an argument as one word of a shell command, or as part of a word. */
   public static String quote(Object argument) {
     String text = argument.toString();
     if (PLAIN.matcher(text).matches()) {

@@ -24,7 +24,7 @@ public final class TextFiles {
 
   private static final int MAX_BYTES = 1 << 20;
 
-  /** UTF-32 comes first, since its mark begins with that of UTF-16. */
+  /** The wide encodings. UTF-32 comes first, since its mark begins with the mark of UTF-16. */
   private static final List<Charset> WIDE =
       List.of(Charset.forName("UTF-32LE"), Charset.forName("UTF-32BE"), UTF_16LE, UTF_16BE);
 
@@ -42,7 +42,7 @@ public final class TextFiles {
     }
   }
 
-  /** The same for a stream, which stays open. */
+  /** Reads the text of a stream, and leaves the stream open. */
   public static String read(InputStream stream, String source) throws IOException {
     byte[] bytes = stream.readNBytes(MAX_BYTES + 1);
     try {

@@ -21,7 +21,7 @@ public interface SecretVersion {
   /** The store's version number, or a count if the store keeps no versions. */
   long version();
 
-  /** When a rotating secret read it, by this machine's clock. */
+  /** Returns when a rotating secret read this version, by this machine's clock. */
   Instant readAt();
 
   /** The lease as it was granted; empty unless the credentials are leased. */

@@ -228,7 +228,8 @@ class DocumentationTests {
   void readmeIsShortAndShowsTheProductBeforeTheTwoCommands() throws IOException {
     String readme = Page.of("README.md").text();
     assertThat(readme.lines().count()).isLessThan(150);
-    assertThat(readme.substring(0, readme.indexOf("mvn "))).containsSubsequence("=${vault@", "@RotatingKey(", "rotation-page.png");
+    assertThat(readme.substring(0, readme.indexOf("mvn ")))
+        .containsSubsequence("=${vault@", "@RotatingKey(", "rotation-page.png");
     assertThat(readme.lines().filter(line -> line.startsWith("    mvn ")).limit(2))
         .satisfiesExactly(
             first ->

@@ -12,7 +12,8 @@ class WalksTests {
   private static final Pattern TYPE = Pattern.compile("`([A-Z]\\w+)`(?:]\\(([^)]+)\\))?");
 
   @ParameterizedTest
-  @ValueSource(strings = {"A reference becomes a property", "A key rotates", "A value reaches its column"})
+  @ValueSource(
+      strings = {"A reference becomes a property", "A key rotates", "A value reaches its column"})
   void linksEachTypeToItsDeclaration(String heading) {
     String[] parts = Page.of("CONTRIBUTING.md").text().split("\n### " + heading + "\n", -1);
     assertThat(parts).hasSize(2);
@@ -20,10 +21,15 @@ class WalksTests {
 
     assertThat(TYPE.matcher(walk).results())
         .isNotEmpty()
-        .allSatisfy(type -> {
+        .allSatisfy(
+            type -> {
               String name = type.group(1);
-              assertThat(type.group(2)).as("the link of %s", name).contains("/src/main/").endsWith("/" + name + ".java");
-              assertThat(Page.of(type.group(2)).text()).containsPattern("(class|interface|record|enum) " + name + "\\b");
+              assertThat(type.group(2))
+                  .as("the link of %s", name)
+                  .contains("/src/main/")
+                  .endsWith("/" + name + ".java");
+              assertThat(Page.of(type.group(2)).text())
+                  .containsPattern("(class|interface|record|enum) " + name + "\\b");
             });
   }
 }

@@ -113,7 +113,7 @@ public final class SourceRegistry {
   }
 
   /**
-   * What was found for a prefix.
+   * The source and the context of a prefix.
    *
    * @param source empty if the store answers
    */

@@ -30,7 +30,7 @@ final class DeclaredKeysets {
 
   private DeclaredKeysets() {}
 
-  /** A test that declares keysets of its own is left as it is. */
+  /** Adds the declarations to a context, unless the test declares keysets of its own. */
   static void addTo(ConfigurableApplicationContext context) {
     ConfigurableEnvironment ofTest = context.getEnvironment();
     ConfigurableEnvironment ofApplication = new StandardEnvironment();

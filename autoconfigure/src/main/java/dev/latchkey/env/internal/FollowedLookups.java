@@ -323,7 +323,7 @@ public final class FollowedLookups {
   }
 
   /**
-   * What requires the attention of a person, each with its fix. Waits for a refresh in progress,
+   * Lists the problems of followed properties, each with its fix. Waits for a refresh in progress,
    * because its beans need no restart. If the refresh hangs, they are reported as outdated.
    */
   public List<Problem> problems() {

@@ -35,14 +35,17 @@ final class FollowedReferences {
 
   private volatile FixedProperties fixed = new FixedProperties(List.of(), Set.of());
 
-  /** What only fixed properties refer to. A property source does not know which property asks. */
+  /**
+   * The references that only fixed properties use. A property source does not know which property
+   * asks.
+   */
   private volatile Set<SecretReference> ofFixed = Set.of();
 
   FollowedReferences(RawProperties properties) {
     this.properties = properties;
   }
 
-  /** Looks at the property sources as they are now. */
+  /** Finds the references in the current property sources. */
   void survey() {
     fixed = FixedProperties.in(ConfigurationPropertySources.from(properties));
     Set<SecretReference> found = new HashSet<>();

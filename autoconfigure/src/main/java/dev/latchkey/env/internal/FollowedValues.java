@@ -38,7 +38,7 @@ final class FollowedValues {
   /** The paths that have changed since startup. */
   private volatile Map<SecretReference, LookupVersion> later = Map.of();
 
-  /** What a thread gets instead while it tries other versions. */
+  /** The versions that a thread sees during a trial. */
   @SuppressWarnings("ThreadLocalUsage") // one for each application, and empty between trials
   private final ThreadLocal<@Nullable Map<SecretReference, LookupVersion>> tried =
       new ThreadLocal<>();

@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** A version of a path that replaces the one of startup. */
+/** A version of a path that replaces the version read at startup. */
 final class LookupVersion {
 
   private final SecretValue value;
@@ -48,7 +48,9 @@ final class LookupVersion {
     return value;
   }
 
-  /** Whether it answers a reference. A missing value is generated as it is at startup. */
+  /**
+   * Whether this version resolves a reference. A missing value is generated as it is at startup.
+   */
   boolean answers(SecretReference reference) {
     return reference.generate() == null || value.has(String.valueOf(reference.field()));
   }
@@ -88,7 +90,7 @@ final class LookupVersion {
         });
   }
 
-  /** Returns empty if it lacks the field. */
+  /** Returns the status of a lookup, or empty if this version lacks the field. */
   Optional<LookupStatus> status(String property, SecretReference reference, boolean generated) {
     String field = reference.field();
     return field != null && !value.has(field)

@@ -38,7 +38,7 @@ final class StartupReader {
 
   private volatile Phase phase = Phase.ON_DEMAND;
 
-  /** What failed once fails startup, even if the first caller ignores it. */
+  /** A failure to read, which fails startup even if the first caller ignores it. */
   private volatile @Nullable LatchkeyException failure;
 
   StartupReader(ConfigurableEnvironment environment, Function<String, SecretSource> sources) {

@@ -15,7 +15,7 @@ final class PastedKeyset {
 
   private PastedKeyset() {}
 
-  /** Whether a text has a keyset in it, as it is or in Base64. */
+  /** Whether a text contains a keyset, literally or in Base64. */
   static boolean isIn(String text) {
     String joined = text.replaceAll("[\\s\\\\]", "");
     return joined.contains(TYPE)

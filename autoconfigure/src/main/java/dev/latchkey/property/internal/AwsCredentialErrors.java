@@ -5,7 +5,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** What the AWS SDK reports without credentials: one line with every place that it tried. */
+/**
+ * Interprets the AWS SDK's error for missing credentials, a single line with every provider that it
+ * tried.
+ */
 public final class AwsCredentialErrors {
 
   private static final String LIST = ") : [";
@@ -15,7 +18,7 @@ public final class AwsCredentialErrors {
       Pattern.compile(
           "(?s)(\\w+?)(?:Credentials?)?Provider\\(.*?\\): (.*?)(?:, (?=\\w+Provider\\()|]$)");
 
-  /** What the providers say that are not configured at all. */
+  /** The messages of providers that are not configured at all. */
   private static final List<String> NOT_CONFIGURED =
       List.of("from system settings", "webIdentityTokenFile must be set", "neither AWS_CONTAINER");
 

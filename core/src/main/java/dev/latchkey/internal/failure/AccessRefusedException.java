@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /** Vault refused a request because of who sent it. Other credentials may succeed. */
 public final class AccessRefusedException extends LatchkeyException {
 
-  /** What Vault refused. */
+  /** The kind of refusal. */
   public enum Kind {
     /** The credentials of an authentication method. */
     LOGIN,

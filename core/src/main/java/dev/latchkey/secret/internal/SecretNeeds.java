@@ -8,14 +8,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
- * What the users of a secret need of each version, such as a field. A version that they cannot use
- * must not replace one that they can.
+ * The requirements that the users of a secret have for each version, such as a field. A version
+ * that they cannot use must not replace one that they can.
  */
 public final class SecretNeeds {
 
   private final Map<Object, Consumer<SecretValue>> checks = new ConcurrentHashMap<>();
 
-  /** A secret that asks for them before it uses another version. */
+  /** A secret that checks these requirements before it uses another version. */
   public interface Holder {
     SecretNeeds needs();
   }

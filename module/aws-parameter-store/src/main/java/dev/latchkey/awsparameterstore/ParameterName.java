@@ -35,7 +35,7 @@ record ParameterName(String text, boolean isHierarchy) {
     return new ParameterName(qualified.replaceFirst("/$", ""), name.endsWith("/"));
   }
 
-  /** The request that reads it. */
+  /** Names the AWS operation that reads this parameter. */
   String operation() {
     return isHierarchy ? "GetParametersByPath" : "GetParameter";
   }
@@ -45,7 +45,7 @@ record ParameterName(String text, boolean isHierarchy) {
     return !isArn() && !text.startsWith("/aws/service/");
   }
 
-  /** What a policy names. */
+  /** Returns the resource that an IAM policy names for this parameter. */
   String resource(String region) {
     return isArn()
         ? text

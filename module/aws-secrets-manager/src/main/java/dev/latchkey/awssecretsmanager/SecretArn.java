@@ -10,13 +10,16 @@ record SecretArn(String text, String region) {
   private static final Pattern ARN =
       Pattern.compile("arn:[a-z-]+:secretsmanager:([a-z0-9-]+):[0-9]{12}:secret:.+");
 
-  /** Empty for a name. */
+  /** Parses the ARN of a secret; returns empty for a plain name. */
   static Optional<SecretArn> of(String secret) {
     Matcher arn = ARN.matcher(secret);
     return arn.matches() ? Optional.of(new SecretArn(secret, arn.group(1))) : Optional.empty();
   }
 
-  /** What a policy names. AWS also accepts an ARN without its six random characters. */
+  /**
+   * Returns the resource that an IAM policy names for this secret. AWS also accepts an ARN without
+   * its six random characters.
+   */
   String resource() {
     return text.matches(".*-[A-Za-z0-9]{6}") ? text : text + "-??????";
   }

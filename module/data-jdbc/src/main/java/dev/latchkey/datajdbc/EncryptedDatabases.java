@@ -46,7 +46,7 @@ final class EncryptedDatabases {
         database, it -> new EncryptedTables(it, strategy.getDialect(), properties, known));
   }
 
-  /** The same, if any are known. */
+  /** Returns the encrypted tables of a strategy's database, if any are known. */
   @Nullable EncryptedTables known(DataAccessStrategy strategy) {
     DataSource database = database(strategy);
     return database == null ? null : databases.get(database);
@@ -58,13 +58,13 @@ final class EncryptedDatabases {
         : null;
   }
 
-  /** What re-encrypts the columns of all aggregates that are known at startup. */
+  /** Creates the jobs that re-encrypt the columns of all aggregates that are known at startup. */
   List<Reencryption<?>> reencryptions() {
     addAll();
     return known.collect();
   }
 
-  /** Compares those columns with their databases, once the tables exist. */
+  /** Compares the encrypted columns with their databases, once the tables exist. */
   void check(TenantRoutes tenants) {
     addAll();
     databases.values().forEach(each -> each.checkAbsentKeysets(tenants));

@@ -17,7 +17,10 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  */
 final class PendingReadBacks implements TransactionExecutionListener {
 
-  /** As a synchronization, it is suspended and discarded with its transaction. */
+  /**
+   * The rows that one transaction has to read back. Spring suspends and discards a synchronization
+   * with its transaction.
+   */
   private static final class Pending implements TransactionSynchronization {
     private final IdentityHashMap<JdbcOperations, ReadBack> rows = new IdentityHashMap<>(2);
     private boolean isRead;
@@ -41,7 +44,10 @@ final class PendingReadBacks implements TransactionExecutionListener {
     }
   }
 
-  /** Adds rows to those of the transaction, or reads them if no commit is known to follow. */
+  /**
+   * Schedules rows to be read back before the commit, or reads them now if no commit is known to
+   * follow.
+   */
   static void add(JdbcOperations database, Consumer<ReadBack> written) {
     Pending pending = pending();
     if (pending != null) {

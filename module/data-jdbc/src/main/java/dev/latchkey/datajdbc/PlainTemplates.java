@@ -58,7 +58,7 @@ final class PlainTemplates implements BeanPostProcessor {
     }
   }
 
-  /** For a mapping context that no other template uses. */
+  /** Refuses encrypted aggregates in a mapping context that no other template uses. */
   static void requireNoEncryptedAggregate(RelationalMappingContext context, String template) {
     context.getPersistentEntities().stream()
         .flatMap(entity -> AnnotatedMembers.of(entity.getType()).stream())

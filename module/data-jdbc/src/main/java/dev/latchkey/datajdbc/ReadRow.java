@@ -38,7 +38,9 @@ record ReadRow(RowDocument row, RelationalPersistentEntity<?> entity) {
         : column.cipher().fromText(stored.toString()); // a driver has its own classes for some text
   }
 
-  /** The same for the rows of its collections, which it contains with single query loading. */
+  /**
+   * Decrypts this row and the rows of its collections, which it contains with single query loading.
+   */
   void decryptWithChildren(RelationalMappingContext context, EncryptedProperties properties) {
     decrypt(context, properties);
     for (RelationalPersistentProperty property : entity) {

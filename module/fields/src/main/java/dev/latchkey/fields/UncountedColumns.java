@@ -25,7 +25,10 @@ final class UncountedColumns implements KeyReferences {
     return uses;
   }
 
-  /** Its name is not stored: it knows only the columns that this instance has used so far. */
+  /**
+   * Registers this counter for a keyset. Its name is not stored, because it knows only the columns
+   * that this instance has used so far.
+   */
   private void guard(String keyset) {
     beans
         .getBeanProvider(RotationService.class)

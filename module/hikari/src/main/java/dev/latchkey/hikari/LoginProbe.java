@@ -30,7 +30,7 @@ final class LoginProbe {
     this.privileges = new PrivilegeWatch(credentials.secret(), clock, this::start);
   }
 
-  /** On a thread of its own, since a login may hang. */
+  /** Starts the probe on a thread of its own, since a login may hang. */
   void start() {
     if (running.compareAndSet(false, true)) {
       DaemonThreads.named("latchkey-probe").newThread(this::run).start();

@@ -26,7 +26,7 @@ class RotatingMailSender extends JavaMailSenderImpl {
     setDefaultFileTypeMap(original.getDefaultFileTypeMap());
   }
 
-  /** Applications use it as the sender's address. */
+  /** Returns the current username, which applications use as the sender's address. */
   @Override
   public String getUsername() {
     return credentials.current().username();

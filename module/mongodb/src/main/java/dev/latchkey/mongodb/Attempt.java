@@ -27,7 +27,7 @@ record Attempt(
     int retries,
     long completed) {
 
-  /** On an open connection, the only sign that its user was dropped. */
+  /** The error code that is the only sign, on an open connection, that its user was dropped. */
   private static final int UNAUTHORIZED = 13;
 
   /** Vault changes a password in the server an instant before it does in its own storage. */

@@ -42,7 +42,10 @@ final class BlockingDriver implements Driver<MongoClient> {
         || MongoIterable.class.isAssignableFrom(type);
   }
 
-  /** Only opening a cursor is repeated, so that a caller gets no document twice. */
+  /**
+   * Executes a call. For a cursor, only the opening is repeated, so that a caller gets no document
+   * twice.
+   */
   @Override
   @SuppressWarnings("unchecked")
   public @Nullable Object execute(Object facade, Call call, Supplier<Attempt> first) {

@@ -5,12 +5,12 @@ import java.io.Closeable;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What differs between the blocking and the reactive driver. */
+/** The operations that differ between the blocking and the reactive driver. */
 interface Driver<C extends Closeable> {
 
   Class<C> type();
 
-  /** What a client was created with; null if the driver has not created it. */
+  /** Returns the settings of a client, or null if the driver has not created the client. */
   @Nullable MongoClientSettings settings(C client);
 
   C create(MongoClientSettings settings);

@@ -82,7 +82,7 @@ final class Generations {
         "Start a new session, or increase latchkey.mongodb.drain.");
   }
 
-  /** Reads the secret again, unless it has moved on already. */
+  /** Reads the secret again, unless a newer generation has replaced the rejected one. */
   Generation afterRejection(Generation rejected) {
     UsernamePassword login = credentials.current();
     if (login.equals(rejected.login())) {

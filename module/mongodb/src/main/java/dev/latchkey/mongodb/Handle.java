@@ -60,7 +60,7 @@ final class Handle implements MethodInterceptor {
     return client.facades().create(method.getReturnType(), next);
   }
 
-  /** The calls from the client to here, and one more. */
+  /** Returns the calls that lead from the client to this handle, followed by another call. */
   private List<Call> with(Call call) {
     List<Call> longer = new ArrayList<>(calls);
     longer.add(call);

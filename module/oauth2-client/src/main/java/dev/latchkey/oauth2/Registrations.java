@@ -69,7 +69,7 @@ final class Registrations {
     return ClientAuthenticationMethod.NONE.equals(registration.getClientAuthenticationMethod());
   }
 
-  /** Null if the registration has no secret of Latchkey's. */
+  /** Returns the credentials of a registration, or null if it has no rotating secret. */
   @Nullable RotatingCredentials credentialsOf(ClientRegistration registration) {
     return credentials.get(registration.getRegistrationId());
   }

@@ -27,10 +27,10 @@ import org.springframework.web.client.HttpClientErrorException;
  */
 abstract class TokenRequests<P, C> implements BeanPostProcessor {
 
-  /** Managers have a setter for it, but no getter. */
+  /** The field with a manager's provider, which has a setter but no getter. */
   private static final String PROVIDER = "authorizedClientProvider";
 
-  /** The standard's code, and those that Keycloak and GitHub use instead. */
+  /** The error codes for a rejected client: from the standard, from Keycloak and from GitHub. */
   private static final Set<String> REJECTIONS =
       Set.of("invalid_client", "unauthorized_client", "incorrect_client_credentials");
 
@@ -75,7 +75,10 @@ abstract class TokenRequests<P, C> implements BeanPostProcessor {
     return declared.toClass() == codeClient.toClass() && codeClient.isAssignableFrom(declared);
   }
 
-  /** For status 401, the blocking client reports {@code invalid_token_response} with a cause. */
+  /**
+   * Whether the provider rejected the client. For status 401, the blocking client reports {@code
+   * invalid_token_response} with a cause.
+   */
   static boolean isRejection(Throwable failure) {
     return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
         .anyMatch(

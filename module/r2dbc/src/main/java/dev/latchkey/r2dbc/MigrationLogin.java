@@ -15,7 +15,7 @@ import org.springframework.core.env.Environment;
  */
 abstract class MigrationLogin<T> implements ReplacingSecretClient<T> {
 
-  /** The URL has a user, or is that of an embedded database. */
+  /** Matches a URL that has a user, or that names an embedded database. */
   private static final Pattern NEEDS_NO_SECRET =
       Pattern.compile("(?i)[?&;,(]user(name)?=|//[^/?;]*@|^jdbc:(h2|tc):");
 
@@ -32,7 +32,7 @@ abstract class MigrationLogin<T> implements ReplacingSecretClient<T> {
     this.environment = environment;
   }
 
-  /** The same details with another login. */
+  /** Copies connection details with another login. */
   abstract T with(T details, UsernamePassword login);
 
   @Override
@@ -45,7 +45,7 @@ abstract class MigrationLogin<T> implements ReplacingSecretClient<T> {
     return type;
   }
 
-  /** Details other than those that Spring Boot makes of its properties are left alone. */
+  /** Accepts only the details that Spring Boot creates from its properties. */
   @Override
   public boolean accepts(T details) {
     String url = property("url");

@@ -23,14 +23,14 @@ import org.springframework.boot.r2dbc.autoconfigure.R2dbcProperties;
  */
 record PoolSettings(Function<String, @Nullable Object> values) {
 
-  /** From {@code spring.r2dbc.pool}. */
+  /** Reads the settings from {@code spring.r2dbc.pool}. */
   static PoolSettings of(R2dbcProperties.Pool properties) {
     BeanWrapper pool = new BeanWrapperImpl(properties);
     return new PoolSettings(
         name -> pool.isReadableProperty(name) ? pool.getPropertyValue(name) : null);
   }
 
-  /** From the options of an {@code r2dbc:pool:} URL. */
+  /** Reads the settings from the options of an {@code r2dbc:pool:} URL. */
   static PoolSettings of(ConnectionFactoryOptions options) {
     return new PoolSettings(name -> options.getValue(Option.valueOf(name)));
   }

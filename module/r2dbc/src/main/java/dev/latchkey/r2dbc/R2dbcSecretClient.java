@@ -77,7 +77,10 @@ final class R2dbcSecretClient implements ReplacingSecretClient<ConnectionFactory
     return factory;
   }
 
-  /** In {@code r2dbc:pool:postgresql://}, the protocol begins with the driver. */
+  /**
+   * Returns the options of the driver below a pool. In {@code r2dbc:pool:postgresql://}, the
+   * protocol begins with the driver.
+   */
   private static ConnectionFactoryOptions belowPool(ConnectionFactoryOptions options) {
     String[] parts = options.getRequiredValue(PROTOCOL).toString().split(":", 2);
     return options

@@ -34,7 +34,7 @@ final class BootRabbit {
 
   private BootRabbit() {}
 
-  /** The qualified name of one of its types. */
+  /** Returns the qualified name of a type in Spring Boot's RabbitMQ module. */
   static String name(String type) {
     return (hasMoved() ? SINCE_4_2 : BEFORE_4_2) + type;
   }

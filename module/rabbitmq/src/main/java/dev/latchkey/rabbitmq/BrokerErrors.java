@@ -7,7 +7,7 @@ import dev.latchkey.internal.failure.Causes;
 import java.util.regex.Pattern;
 import org.springframework.amqp.AmqpAuthenticationException;
 
-/** What the broker reports when credentials are no longer valid. */
+/** Recognizes the broker's errors for credentials that are no longer valid. */
 final class BrokerErrors {
 
   /** If a limit of connections is the reason, the text ends with it. */

@@ -70,7 +70,7 @@ final class LeasedUsers implements AutoCloseable {
     return renewals.get() > 0 && !wasRejected;
   }
 
-  /** What the endpoint shows in {@code attention}. */
+  /** Returns the text that the endpoint shows in {@code attention}. */
   @Nullable String problem() {
     return secrets.status(ScriptedSecret.NAME).orElseThrow().problem();
   }

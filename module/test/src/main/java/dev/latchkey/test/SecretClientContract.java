@@ -28,7 +28,7 @@ import org.springframework.util.ClassUtils;
  */
 public abstract class SecretClientContract {
 
-  /** By name, since that module is built after this one. */
+  /** The engine's class as a name, since its module is built after this module. */
   private static final String ENGINE = "dev.latchkey.client.SecretClientAutoConfiguration";
 
   private static final String CANARY = "canary-7f3b";
@@ -36,7 +36,7 @@ public abstract class SecretClientContract {
   /** More reads of the secret than a login needs. */
   private static final int READS = 4;
 
-  /** As many as the backoff allows in five minutes. */
+  /** The number of leases that the backoff allows in five minutes. */
   private static final int FEW_LEASES = 5;
 
   private static final Duration POLL = Duration.ofMillis(100);

@@ -7,7 +7,7 @@ import org.springframework.core.io.support.SpringFactoriesLoader;
 import org.springframework.util.ClassUtils;
 
 /**
- * What a module needs at the server, besides keysets and secrets. Registered in {@code
+ * Checks a module's requirements at the server, besides keysets and secrets. Registered in {@code
  * META-INF/spring.factories}.
  */
 public interface ModuleChecks {
@@ -27,7 +27,7 @@ public interface ModuleChecks {
   /** One check, which changes nothing. */
   interface Check {
 
-    /** What is checked, such as {@code certificate web}. */
+    /** Names the subject of the check, such as {@code certificate web}. */
     String subject();
 
     /** The lines of the application's policy that the login lacks for it. */

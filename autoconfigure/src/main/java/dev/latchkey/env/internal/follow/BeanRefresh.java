@@ -99,7 +99,10 @@ public final class BeanRefresh {
     }
   }
 
-  /** Those of some beans that can be refreshed, and the scoped beans that may have copied them. */
+  /**
+   * Returns the named beans that can be refreshed, and the scoped beans that may have copied their
+   * values.
+   */
   private List<RefreshableBean> refreshable(Collection<String> names) {
     if (!cloud.refreshes()) {
       return List.of();

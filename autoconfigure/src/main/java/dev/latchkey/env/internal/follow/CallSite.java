@@ -62,7 +62,7 @@ record CallSite(String type, String method) {
     return types.matcher(frame.getClassName()).matches();
   }
 
-  /** Whether it binds {@code @ConfigurationProperties}. */
+  /** Whether the calling code binds {@code @ConfigurationProperties}. */
   boolean isBinder() {
     return type.startsWith("org.springframework.boot.context.properties.");
   }

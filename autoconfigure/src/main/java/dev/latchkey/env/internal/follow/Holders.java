@@ -31,7 +31,7 @@ public final class Holders implements BeanPostProcessor {
   private final ConfigurableListableBeanFactory beans;
   private final Supplier<FixedProperties> fixed;
 
-  /** Empty if the holder got a fallback. */
+  /** The last text that each holder got; empty if the holder got a fallback. */
   private final Map<Holder, Optional<String>> texts = new ConcurrentHashMap<>();
 
   /** The bean that a thread initializes: Spring Cloud binds properties again that way. */

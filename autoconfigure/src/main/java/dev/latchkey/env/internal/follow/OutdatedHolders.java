@@ -9,7 +9,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * What still has an earlier value of a reference.
+ * The beans and other code that still hold an earlier value of a reference.
  *
  * @param properties those that resolve to the reference
  * @param frozen the properties that Latchkey keeps as they were at startup
@@ -20,7 +20,7 @@ public record OutdatedHolders(
     List<Holder> holders,
     List<String> frozen) {
 
-  /** Says who they are, and what helps. */
+  /** Names the holders, and the fix. */
   public String text() {
     SortedSet<String> certain = names(true);
     SortedSet<String> unknown = names(false);

@@ -4,7 +4,7 @@ import dev.latchkey.secret.SecretReference;
 import java.util.Set;
 
 /**
- * What differs between two versions of followed paths. Holds no value.
+ * The difference between two versions of followed paths. Holds no value.
  *
  * @param references those that have another text, or none
  * @param keys the properties that have other values, and the references that only annotations or

@@ -58,7 +58,7 @@ public record KeysetErasure(KeysetStore store, KeyEncryptionKeys keyEncryptionKe
         stored.and(keyEncryptionKeys.end(keyset, fence.retained(), onTrust)).and(fromMemory()));
   }
 
-  /** What {@link #fence} and {@link #erase} may need from an operator, in order. */
+  /** Lists the steps that {@link #fence} and {@link #erase} may need from an operator, in order. */
   public List<ErasureStep> steps(KeysetId keyset) {
     return Stream.of(
             keyEncryptionKeys.stepsToFence(keyset),

@@ -110,7 +110,7 @@ public final class ReferenceNames {
     }
   }
 
-  /** An outdated list may lack a name, so it is refused. */
+  /** A store that refuses reads that may be outdated, because an outdated list may lack a name. */
   private record ProvenReads(KeysetStore store) implements KeysetStore {
 
     @Override

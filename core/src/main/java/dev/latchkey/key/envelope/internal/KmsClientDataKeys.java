@@ -30,7 +30,7 @@ final class KmsClientDataKeys implements DataKeys {
   /** The data key that the first key wrapped or unwrapped last. */
   private volatile @Nullable Sample last;
 
-  /** That of the document in the store. */
+  /** The sample from the stored document. */
   private volatile @Nullable Sample stored;
 
   /**

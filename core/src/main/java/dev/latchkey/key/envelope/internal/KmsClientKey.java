@@ -30,7 +30,10 @@ final class KmsClientKey {
 
   private static final String PROBE = "latchkey probe";
 
-  /** What AWS KMS throws. By name, since Latchkey depends on no client. */
+  /**
+   * The exceptions with which AWS KMS rejects a request. They are names, since Latchkey depends on
+   * no client.
+   */
   private static final Set<String> REJECTING_TYPES =
       Set.of("InvalidCiphertextException", "IncorrectKeyException");
 

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /** Key-encryption keys behind one of Tink's clients. Each URI counts as a key of one version. */
 public final class KmsClientKeys extends EnvelopeKeyEncryptionKeys {
 
-  /** Type of the KMS, in the header of what it wraps. */
+  /** The type of the KMS in the header of a wrapped keyset. */
   static final String TYPE = "tink";
 
   /** A fence separates URIs by spaces. */

@@ -63,7 +63,10 @@ record KeptKeys(PromotionRule rule, KeysetData data, StrandedData stranded) {
         .filter(id -> side.state(id).orElse(null) == KeyState.DESTROY_SCHEDULED);
   }
 
-  /** What is held, with the destroyed keys that only this instance has and that data needs. */
+  /**
+   * Returns the held keyset, plus the destroyed keys that only this instance has and that data
+   * needs.
+   */
   KeysetSnapshot withThoseInMemory(KeysetSnapshot held, Instant storeNow) {
     KeysetSnapshot all = held;
     for (Map.Entry<Long, KeysetSnapshot> key : stranded.onlyInMemory(held.metadata()).entrySet()) {
@@ -79,7 +82,7 @@ record KeptKeys(PromotionRule rule, KeysetData data, StrandedData stranded) {
     return !stranded.onlyInMemory(held).isEmpty();
   }
 
-  /** From when a kept key may be erased. */
+  /** Returns the time from which a kept key may be erased. */
   Instant until(KeyMetadata key) {
     return rule.followedByAll(Objects.requireNonNull(KeyLife.keptSince(key)));
   }

@@ -99,7 +99,7 @@ record KeyRequests(
         .orElse("");
   }
 
-  /** What an operator should know who ended the use of a key: others may still need it. */
+  /** Returns the warning for an operator who ends the use of a key that others may still need. */
   private Optional<String> risk(KeyAction action, @Nullable Long key, RotationPlanner planner) {
     if (key == null || (action != KeyAction.DISABLE && action != KeyAction.SCHEDULE_DESTROY)) {
       return Optional.empty();

@@ -424,7 +424,7 @@ public final class KeysetOwner implements Rotator {
     data.forget(name, by);
   }
 
-  /** What the destruction of a key needs from the store and the KMS, in order. Changes nothing. */
+  /** Lists the steps in the store and the KMS that destroy a key, in order. Changes nothing. */
   public List<ErasureStep> erasureSteps() {
     return destroyer.steps();
   }

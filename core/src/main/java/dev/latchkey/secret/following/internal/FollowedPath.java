@@ -61,7 +61,7 @@ public final class FollowedPath implements AutoCloseable {
     return secret.previous().map(previous -> secret.current());
   }
 
-  /** Whether the version of a value is that of the source, rather than a count. */
+  /** Whether the source supplies the versions of values. Otherwise, Latchkey counts them. */
   public boolean hasVersions() {
     return source.hasVersions();
   }

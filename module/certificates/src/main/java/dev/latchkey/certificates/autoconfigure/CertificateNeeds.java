@@ -13,7 +13,10 @@ import java.time.Duration;
 import java.util.List;
 import org.springframework.core.env.Environment;
 
-/** What the configured certificates need at the server: lines of the policy, mounts and roles. */
+/**
+ * The requirements of the configured certificates at the server: lines of the policy, mounts and
+ * roles.
+ */
 final class CertificateNeeds implements VaultEngine, ModuleChecks {
 
   @Override

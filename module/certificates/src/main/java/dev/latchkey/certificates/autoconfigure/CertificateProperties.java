@@ -24,7 +24,7 @@ record CertificateProperties(@DefaultValue Map<String, Entry> certificates) {
 
   static final String GROUP = "latchkey.certificates";
 
-  /** What the bundles need at the server. It requires no beans. */
+  /** Reads the definitions of the bundles, for the policy and the checks. It requires no beans. */
   static List<CertificateDefinition> needsIn(Environment environment) {
     return Binder.get(environment)
         .bindOrCreate("latchkey", CertificateProperties.class)

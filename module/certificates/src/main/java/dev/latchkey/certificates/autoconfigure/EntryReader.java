@@ -38,7 +38,10 @@ record EntryReader(String name, CertificateProperties.Entry entry, Environment e
     return definition(onlyTrusts() ? null : request(names()));
   }
 
-  /** For the policy and the checks: a name may be a placeholder that only an instance resolves. */
+  /**
+   * Reads the definition without the certificate's names, which may be placeholders that only an
+   * instance resolves.
+   */
   CertificateDefinition readWithoutNames() {
     return definition(
         onlyTrusts() ? null : request(new Names(null, List.of(), List.of(), List.of())));
@@ -60,7 +63,7 @@ record EntryReader(String name, CertificateProperties.Entry entry, Environment e
         SslOptions.of(entry.ciphers(), entry.enabledProtocols()));
   }
 
-  /** Returns this reader if the name of its bundle is valid, and that of nothing else. */
+  /** Returns this reader if the name of its bundle is valid and unique. */
   EntryReader withNameAmong(Set<String> all) {
     if (!NAME.matcher(name).matches()) {
       throw new LatchkeyException(

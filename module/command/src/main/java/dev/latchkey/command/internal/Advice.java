@@ -39,7 +39,7 @@ public final class Advice {
     this.options = options;
   }
 
-  /** For a running subcommand. */
+  /** Creates the advice for a running subcommand. */
   static Advice of(CommandSpec command) {
     Map<String, List<String>> options = new LinkedHashMap<>();
     for (OptionSpec each : command.commandLine().getParseResult().matchedOptions()) {
@@ -112,7 +112,10 @@ public final class Advice {
             + Launcher.line(write);
   }
 
-  /** That a directory below the project is a project of its own, and what to run for it. */
+  /**
+   * Says that a directory below the project is a project of its own, and which command to run for
+   * it.
+   */
   public String forModule(String module) {
     String parent = options.getOrDefault(PROJECT, List.of("")).get(0);
     String directory = parent.isEmpty() ? module : parent.replaceFirst("[/\\\\]*$", "/") + module;

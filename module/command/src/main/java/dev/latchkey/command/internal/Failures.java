@@ -35,7 +35,7 @@ final class Failures {
     err.flush();
   }
 
-  /** Empty for a defect of the command. */
+  /** Returns the explanation of a failure, or empty for a defect of the command. */
   static Optional<LatchkeyException> explained(Throwable ex) {
     return cause(ex, LatchkeyException.class)
         .or(

@@ -27,7 +27,7 @@ public record Invocation(Launcher launcher, Map<String, String> variables) {
         .execute(arguments);
   }
 
-  /** That of a running subcommand. */
+  /** Returns the invocation of a running subcommand. */
   static Invocation of(CommandSpec command) {
     return ((Factory) command.root().commandLine().getFactory()).invocation;
   }

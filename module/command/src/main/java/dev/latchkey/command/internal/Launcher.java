@@ -22,7 +22,7 @@ public interface Launcher {
     return true;
   }
 
-  /** A program that takes the arguments as they are. */
+  /** Creates a launcher for a program that takes its arguments unchanged. */
   static Launcher of(String... program) {
     return arguments -> line(Stream.concat(Stream.of(program), arguments.stream()).toList());
   }

@@ -16,7 +16,7 @@ public enum PolicyKind {
   /** A JSON document as it is printed for IAM, or a line. */
   private static final Pattern PART = Pattern.compile("(?ms)^\\{$.*?^}$|^[^\\r\\n]+$");
 
-  /** Those that a text has. */
+  /** Lists the kinds of policies in a text. */
   public static List<PolicyKind> in(String policies) {
     return Stream.of(values()).filter(each -> !each.partOf(policies).isEmpty()).toList();
   }

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.cloud.CloudPlatform;
 
 /**
- * What decides which files and documents of a configuration are active.
+ * The profiles and the platform that decide which files and documents of a configuration are
+ * active.
  *
  * @param profiles none for those that the configuration activates itself
  * @param platform null for the one that Spring Boot detects
@@ -35,7 +36,7 @@ public record Selection(List<String> profiles, @Nullable CloudPlatform platform)
     return names;
   }
 
-  /** As in {@code spring.config.activate.on-cloud-platform}. */
+  /** Returns a platform's name in {@code spring.config.activate.on-cloud-platform}. */
   static String name(CloudPlatform platform) {
     return platform.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }

@@ -35,7 +35,7 @@ final class TokenFiles {
             .toList();
   }
 
-  /** Whether a text is a path that leads to one of them. */
+  /** Whether a text is a path to a token file. */
   boolean contains(String path) {
     try {
       Path file = Path.of(path.replaceFirst("^file:", "")).toRealPath();

@@ -36,7 +36,7 @@ final class VaultVariables {
   private static final List<String> OF_CONNECTION = List.of("ssl", "retry");
   private static final String BUNDLE = "latchkey.vault.ssl.bundle";
 
-  /** Those of Vault and of OpenBao, each of which has an address of its own. */
+  /** The prefixes of Vault's and OpenBao's variables. Each prefix has an address of its own. */
   private static final List<String> PREFIXES = List.of("VAULT_", "BAO_");
 
   private static final Pattern GUARDED =

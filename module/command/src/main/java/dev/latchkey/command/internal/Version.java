@@ -10,7 +10,7 @@ import picocli.CommandLine.IVersionProvider;
 /** The version of the command, which Maven writes into the jar. */
 public final class Version implements IVersionProvider {
 
-  /** Empty if the command does not run from a jar. */
+  /** Returns the command's version, or empty if the command does not run from a jar. */
   public static Optional<String> current() {
     try (InputStream stream =
         Version.class.getResourceAsStream(

@@ -14,7 +14,7 @@ public final class MappingContexts {
     all.add(context);
   }
 
-  /** The first one that knows an entity, or else the first one. */
+  /** Returns the first mapping context that knows an entity, or else the first of all contexts. */
   public Optional<RelationalMappingContext> of(Class<?> entity) {
     return all.stream()
         .filter(context -> context.hasPersistentEntityFor(entity))

@@ -23,7 +23,7 @@ import java.lang.annotation.Target;
 @Target({})
 public @interface Formerly {
 
-  /** The same as the attribute declares now. */
+  /** The default, which means that the former value equals the attribute's current value. */
   String UNCHANGED = "<unchanged>";
 
   /** The {@link #bindTo} of ciphertexts that were not bound to their row. */

@@ -48,7 +48,7 @@ public final class ColumnUses {
     counted.add(List.of(keyset, column.toLowerCase(Locale.ROOT)));
   }
 
-  /** The same, with what its counter calls the rows. */
+  /** Records that a column is counted, with the counter's name for its rows. */
   public void count(String keyset, String column, String what) {
     count(keyset, column);
     counters.add(what);

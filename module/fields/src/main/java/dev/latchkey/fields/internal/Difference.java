@@ -22,7 +22,7 @@ record Difference(String path, boolean changesMeaning) {
     return first == null || (!first.changesMeaning && isLoss(second)) ? second : first;
   }
 
-  /** The same difference, seen from what contains it. */
+  /** Returns this difference as seen from the object that contains the value. */
   Difference in(String owner) {
     return new Difference(owner + path, changesMeaning);
   }

@@ -30,7 +30,7 @@ import org.springframework.util.StringUtils;
  */
 record JsonField(Field field, Class<?> owner, @Nullable JsonField parent) {
 
-  /** Whether an annotation says that it is not stored. */
+  /** Whether an annotation excludes this field from the JSON. */
   boolean isIgnored() {
     String name =
         annotations(JsonProperty.class)

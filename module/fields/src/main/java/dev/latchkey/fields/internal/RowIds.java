@@ -8,7 +8,7 @@ import org.springframework.util.ClassUtils;
 /** The text by which a ciphertext is bound to its row. */
 public final class RowIds {
 
-  /** What {@code Object.toString} returns, also as part of the text of a record or a list. */
+  /** Matches the result of {@code Object.toString}, also inside the text of a record or a list. */
   private static final Pattern IDENTITY = Pattern.compile("(\\[*+[\\w.$]++;?)@\\p{XDigit}{1,8}\\b");
 
   private static final Pattern ARRAY = Pattern.compile("\\[+([ZBCSIJFD]|L.+;)");

@@ -50,7 +50,7 @@ final class Scalars {
     return loader == null || loader.equals(ClassLoader.getPlatformClassLoader());
   }
 
-  /** The type by which an application knows a value: that of UTF-8 is {@code Charset}. */
+  /** Returns the type by which an application knows a value, such as {@code Charset} for UTF-8. */
   static Class<?> publicType(Object value) {
     if (value instanceof Enum<?> constant) {
       return constant.getDeclaringClass();
@@ -61,7 +61,7 @@ final class Scalars {
         .orElse(value.getClass());
   }
 
-  /** Whether it is null, or as good as null. */
+  /** Whether a value is null, or equivalent to null. */
   static boolean isAbsent(@Nullable Object value) {
     return ObjectUtils.isEmpty(value) || ABSENT.contains(value);
   }

@@ -15,7 +15,10 @@ import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
  */
 public record WriteChecks(boolean readsBack, LongSupplier nanoTime, Executor background) {
 
-  /** Its one thread exists only while it has work, so it never holds more than one connection. */
+  /**
+   * Creates the checks with one thread, which exists only while it has work, so they never hold
+   * more than one connection.
+   */
   public static WriteChecks of(boolean readsBack) {
     CustomizableThreadFactory threads = new CustomizableThreadFactory("latchkey-columns-");
     threads.setDaemon(true);

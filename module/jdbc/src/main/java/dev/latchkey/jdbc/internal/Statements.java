@@ -25,7 +25,7 @@ record Statements(
   /** Ends waiting for a server that is gone. */
   private static final int NETWORK_MILLIS = 10_000;
 
-  /** What is done with a connection. */
+  /** A task that uses a connection. */
   interface Work<T> {
     T with(Connection connection) throws SQLException;
   }

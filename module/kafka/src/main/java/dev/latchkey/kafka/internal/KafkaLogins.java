@@ -46,7 +46,10 @@ public final class KafkaLogins {
     this.credentials = credentials;
   }
 
-  /** What to add to a configuration. It keeps the reporters that it has, or Kafka's default. */
+  /**
+   * Returns the properties to add to a client's configuration. The client keeps its own reporters,
+   * or Kafka's default.
+   */
   public static Map<String, Object> configuration(
       RotatingCredentials credentials, Map<String, Object> own) {
     Object configured =
@@ -63,7 +66,10 @@ public final class KafkaLogins {
     return Map.of(REPORTERS, reporters, KEY, new KafkaLogins(credentials));
   }
 
-  /** Null if the configuration is the application's own. */
+  /**
+   * Finds the instance in a client's configuration; returns null if the configuration is the
+   * application's own.
+   */
   public static @Nullable KafkaLogins in(Map<String, ?> configuration) {
     return (KafkaLogins) configuration.get(KEY);
   }

@@ -142,7 +142,7 @@ public record TestKeysets(
     return owner;
   }
 
-  /** What is written there has always been published. */
+  /** Creates a store in memory whose keys count as published long ago. */
   private static KeysetStore memory() {
     return new MemoryKeysetStore(Clock.fixed(Instant.EPOCH, ZoneOffset.UTC));
   }

@@ -36,7 +36,7 @@ public record PromotionRule(
     @Nullable Duration maxStaleness,
     Duration drain) {
 
-  /** What can happen if a key becomes active before every instance knows it. */
+  /** The warning for a key that becomes active before every instance knows it. */
   static final String RISK =
       "an instance that does not know the new key yet cannot decrypt or verify the data"
           + " that other instances encrypt or sign with it, until its next refresh";
@@ -63,7 +63,7 @@ public record PromotionRule(
         .orElse(latest);
   }
 
-  /** What prevents the promotion now, or null. */
+  /** Returns the reason why the spare cannot be promoted yet, or null. */
   @Nullable Block tooEarly(KeyMetadata spare, KeyMetadata active, Instant storeNow) {
     Instant promotable = promotableFrom(spare, active);
     if (!storeNow.isBefore(promotable)) {

@@ -52,7 +52,7 @@ final class ForeignSessions {
     openSsl.established(session);
   }
 
-  /** Whether a session may be that of a peer whose issuer is no longer trusted. */
+  /** Whether a session may belong to a peer whose issuer is no longer trusted. */
   boolean hasLostIssuer() {
     return hasLostIssuer;
   }

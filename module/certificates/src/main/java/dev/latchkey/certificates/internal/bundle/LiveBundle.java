@@ -112,7 +112,7 @@ public final class LiveBundle implements SslBundle {
     }
   }
 
-  /** Whether a key store is that of any generation of this bundle. */
+  /** Whether a key store belongs to any generation of this bundle. */
   boolean owns(KeyStore store) {
     try {
       return store.isKeyEntry(alias(name));

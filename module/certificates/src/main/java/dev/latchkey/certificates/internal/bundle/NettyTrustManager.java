@@ -21,7 +21,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Also checks the peers of resumed sessions, about which Netty asks. A server that took the
+ * A trust manager for Netty that also checks the peers of resumed sessions. A server that took the
  * managers once keeps its sessions in the tickets of its clients, out of reach of an update.
  */
 final class NettyTrustManager extends LiveTrustManager
@@ -53,8 +53,8 @@ final class NettyTrustManager extends LiveTrustManager
   }
 
   /**
-   * It is too late for a full handshake. So a session is not refused only because it has outlasted
-   * its certificate: the peer may have a new one.
+   * Checks the issuer of a resumed session, when it is too late for a full handshake. So a session
+   * is not refused only because it has outlasted its certificate: the peer may have a new one.
    */
   @SuppressWarnings("JavaUtilDate") // of the JDK's interface
   private void requireTrustedIssuer(X509Certificate[] chain, SSLEngine engine)

@@ -26,7 +26,10 @@ final class OpenSslSessions {
   private long pausedAt;
   private final AtomicLong updates = new AtomicLong();
 
-  /** By name, since some libraries have a copy of Netty in another package. */
+  /**
+   * Whether a session belongs to Netty's OpenSSL engine. Compares names, since some libraries have
+   * a copy of Netty in another package.
+   */
   static boolean owns(SSLSession session) {
     SSLSessionContext cache = session.getSessionContext();
     return cache != null && cache.getClass().getName().contains("netty.handler.ssl.");

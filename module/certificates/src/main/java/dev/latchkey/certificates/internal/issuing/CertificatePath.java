@@ -18,9 +18,9 @@ final class CertificatePath {
   private CertificatePath() {}
 
   /**
-   * The certificate, followed by its issuer, that of the issuer, and so on. The first certificate
-   * of an issuer determines its parent, since peers may trust only that root. Among the
-   * certificates from that parent, the path has the one that is valid for longest.
+   * Returns the certificate, followed by its chain of issuers. The first certificate of an issuer
+   * determines its parent, since peers may trust only that root. Among the certificates from that
+   * parent, the path has the one that is valid for longest.
    */
   static List<X509Certificate> of(X509Certificate leaf, List<X509Certificate> cas) {
     Comparator<List<X509Certificate>> lasting =

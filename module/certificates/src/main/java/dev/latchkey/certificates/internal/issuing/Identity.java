@@ -63,12 +63,15 @@ public final class Identity {
         .toList();
   }
 
-  /** Its issuer, followed by those above it, as far as the authority knows them. */
+  /** Returns the certificate's chain of issuers, as far as the authority knows them. */
   public List<X509Certificate> cas() {
     return chain.subList(1, chain.size());
   }
 
-  /** Its {@link #cas() CAs}, followed by those that complete a chain which ends below its root. */
+  /**
+   * Returns the certificate's {@link #cas() CAs}, followed by the known CAs that complete the chain
+   * to its root.
+   */
   public List<X509Certificate> cas(List<X509Certificate> known) {
     List<X509Certificate> above =
         CertificatePath.of(

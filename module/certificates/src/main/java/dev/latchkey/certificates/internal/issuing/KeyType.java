@@ -68,7 +68,7 @@ public enum KeyType {
     }
   }
 
-  /** As in the property {@code key-type}, such as {@code ec-256}. */
+  /** Returns the value of the property {@code key-type}, such as {@code ec-256}. */
   @Override
   public String toString() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');

@@ -22,7 +22,7 @@ import tools.jackson.databind.JsonNode;
 /** The PKI secrets engines of a Vault or OpenBao server. */
 public final class PkiEngine implements CertificateAuthority {
 
-  /** What the engine says if the issuer that a role refers to cannot sign. */
+  /** The engine's messages for a role whose issuer cannot sign. */
   private static final List<String> UNUSABLE_ISSUER =
       List.of(
           "unable to find PKI issuer",
@@ -184,7 +184,10 @@ public final class PkiEngine implements CertificateAuthority {
                         path("roles", request))));
   }
 
-  /** After {@code root/rotate}, the next CA is in this list, but in no chain yet. */
+  /**
+   * Lists the issuers of a mount. After {@code root/rotate}, the next CA is in this list, but in no
+   * chain yet.
+   */
   @Override
   public List<Issuer> issuers(String mount, String property) {
     VaultAnswer list =

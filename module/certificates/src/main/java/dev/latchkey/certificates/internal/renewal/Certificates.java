@@ -119,7 +119,7 @@ public final class Certificates implements RotatingCertificates, ProblemSource, 
     return requireNonNull(bundles.get(name)).caEnds();
   }
 
-  /** Empty for a bundle that only trusts. */
+  /** Returns the renewal of a bundle, or empty for a bundle that only trusts. */
   Optional<Renewal> renewal(String name) {
     return Optional.ofNullable(renewals.get(name));
   }

@@ -142,7 +142,7 @@ public final class MountIssuers implements Followed {
         .map(last -> CaEnd.trusted(last, mount));
   }
 
-  /** What is wrong with the issuers that were read last, each with its fix. */
+  /** Lists the problems of the issuers that were read last, each with its fix. */
   List<String> findings() {
     if (!trusted.isEmpty()) {
       return leftOvers;

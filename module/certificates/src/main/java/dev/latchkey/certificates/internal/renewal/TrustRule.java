@@ -27,7 +27,7 @@ final class TrustRule {
   private final Set<X509Certificate> excluded = new HashSet<>();
 
   /**
-   * What a mount is trusted for.
+   * The certificates of a mount that are trusted, and the mount's problems.
    *
    * @param problems each with its fix
    */

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a report shows.
+ * The result of an audit, as reports show it.
  *
  * @param directory the project's directory, to which the names of files are relative
  * @param accepted how many more secrets the baseline accepts

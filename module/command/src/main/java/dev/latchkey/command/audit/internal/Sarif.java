@@ -91,7 +91,10 @@ final class Sarif {
         .replace("%2F", "/");
   }
 
-  /** Empty, or a path that ends with a slash. In a work tree or submodule, .git is a file. */
+  /**
+   * Returns the directory's path in its repository: empty, or ending with a slash. In a work tree
+   * or submodule, .git is a file.
+   */
   private static String pathInRepository(Path directory) {
     for (Path root = directory; root != null; root = root.getParent()) {
       if (Files.exists(root.resolve(".git"))) {

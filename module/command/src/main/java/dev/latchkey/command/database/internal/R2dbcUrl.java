@@ -26,8 +26,8 @@ final class R2dbcUrl {
   }
 
   /**
-   * The same hosts, database, schema and TLS mode as a JDBC URL. Any other URL, also one of an
-   * unknown database, stays as it is.
+   * Converts an R2DBC URL to a JDBC URL with the same hosts, database, schema and TLS mode. Any
+   * other URL, also one of an unknown database, stays as it is.
    */
   static String toJdbc(String url) {
     Matcher parts = URL.matcher(url);

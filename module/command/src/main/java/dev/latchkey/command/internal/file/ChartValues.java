@@ -4,7 +4,7 @@ import dev.latchkey.command.internal.file.Setting.Form;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** In the values of a Helm chart, "secret" usually means a Secret of Kubernetes. */
+/** Rules for the values of a Helm chart, where "secret" usually means a Secret of Kubernetes. */
 final class ChartValues {
 
   private static final Pattern FILE = Pattern.compile("(?:.*[._-])?values(?:[._-].*)?\\.ya?ml");

@@ -12,7 +12,10 @@ final class Comments {
   /** The marks of properties, YAML, shell scripts, INI files, JSON and batch files. */
   static final Pattern MARK = Pattern.compile("[ \\t]*+(?:[#!;][#!; \\t]*+|// |::|(?i:@?rem) )");
 
-  /** After a value, most comments are prose: only a short note whose value has a digit counts. */
+  /**
+   * Matches a comment after a value. Most such comments are prose, so only a short note whose value
+   * has a digit counts.
+   */
   private static final Pattern TRAILING =
       Pattern.compile(
           "[ \\t]#[ \\t]?((?:\\w{1,30}+ ){0,4}[\\w.-]{1,100}+ ?[:=] ?(?=\\S{0,64}\\d)\\S{1,256}+)["

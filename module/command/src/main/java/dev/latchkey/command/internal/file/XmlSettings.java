@@ -47,14 +47,17 @@ final class XmlSettings {
     return reader.settings;
   }
 
-  /** In a comment, a sentence that follows a tag is not the value of that element. */
+  /**
+   * Finds the settings in comments, where a sentence that follows a tag is not the value of that
+   * element.
+   */
   static List<Setting> ofComments(String text) {
     return of(text).stream()
         .map(each -> each.value().contains(" ") ? each.withForm(Form.TEXT) : each)
         .toList();
   }
 
-  /** Returns the offset after what it has read. */
+  /** Reads the markup at an offset, and returns the offset after that markup. */
   private int readAt(int start) {
     if (text.startsWith("<!--", start)) {
       return indexOf("-->", start + 4) + 3;

@@ -34,7 +34,7 @@ final class Examples {
   private static final Set<String> ADJECTIVES =
       Words.set("example sample hidden dummy fake mock unused");
 
-  /** What a placeholder can say about its subject. */
+  /** The words with which a placeholder describes its subject. */
   private static final Set<String> KINDS =
       Words.set("api access client signing private jwt auth admin db user app test oauth2 for");
 

@@ -17,7 +17,9 @@ final class Hints<T> {
 
   private static final int BITS = 5;
 
-  /** By the lowest bits of the first two characters, which are the same in both cases. */
+  /**
+   * The hints by the lowest bits of their first two characters, which do not depend on letter case.
+   */
   private final List<List<Hint<T>>> byStart =
       new ArrayList<>(Collections.nCopies(1 << (2 * BITS), List.of()));
 

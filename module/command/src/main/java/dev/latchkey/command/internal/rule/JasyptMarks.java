@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What a project has chosen to write around jasypt's ciphertexts instead of {@code ENC(…)}. */
+/** The marks that a project writes around jasypt's ciphertexts instead of {@code ENC(…)}. */
 record JasyptMarks(List<String> prefixes, List<String> suffixes) {
 
   private static final Pattern WITH_DEFAULT = Pattern.compile("\\$\\{[^:{}]++:(.*)}");

@@ -10,20 +10,23 @@ import java.util.regex.Pattern;
 /** Judges the string literals of sources that have the name of a secret. */
 final class Literals {
 
-  /** What a constant can put before its own name, and still be the secret itself. */
+  /** Words that can precede a constant's own name in a value that is still a secret. */
   private static final Set<String> INVENTED = Words.set("my super top very some default dev test");
 
-  /** What a message has, and a passphrase rarely does. */
+  /** Words that are common in messages, and rare in passphrases. */
   private static final Set<String> GRAMMAR = Words.set("must should cannot not please enter is");
 
   private static final Pattern PROPERTY = Pattern.compile("[a-z]++(?:\\.[a-z-]++){3,}+");
 
-  /** So many letters without a separator are rarely the name of something. */
+  /** The length from which letters without a separator are rarely a name. */
   private static final int LONG = 24;
 
   private Literals() {}
 
-  /** In sources, most constants with words are the names of fields and headers, or messages. */
+  /**
+   * Judges a constant that consists of words. Most such constants are messages, or names of fields
+   * and headers.
+   */
   static Verdict ofWords(Name name, String value) {
     boolean repeats = name.isRepeatedIn(value);
     if (name.isOfText() || (repeats && Values.isIdentifier(value) && value.matches(".*[.:].*"))) {
@@ -67,7 +70,10 @@ final class Literals {
             && !Collections.disjoint(words, GRAMMAR));
   }
 
-  /** As {@code JWT_KEY = "jwt"} and {@code PROVISION_SECRET = "provisionDeviceSecret"} do. */
+  /**
+   * Whether a constant names an entry, as {@code JWT_KEY = "jwt"} and {@code PROVISION_SECRET =
+   * "provisionDeviceSecret"} do.
+   */
   private static boolean namesEntry(Name name, List<String> value) {
     if (value.isEmpty() || name.isOfProperty()) {
       return false;

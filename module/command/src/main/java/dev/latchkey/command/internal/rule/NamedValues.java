@@ -29,7 +29,9 @@ final class NamedValues {
               + "]*+)\\\\?\"|'([^'\\n"
               + "]*+)'|\\{([^{}\\s]++)}(?=;|$)|([^\\s\"'&;,]++)");
 
-  /** As in {@code --secret id=m2}, and in the name of a resource such as {@code db-v2}. */
+  /**
+   * Matches options, as in {@code --secret id=m2}, and names of resources, such as {@code db-v2}.
+   */
   private static final Pattern OPTIONS =
       Pattern.compile("^(?:id|src|source|type)=|^[a-z]++\\d?(?:[-_][a-z]++\\d?)++$");
 
@@ -39,7 +41,7 @@ final class NamedValues {
   private final Matcher name;
   private final Matcher value;
 
-  /** Everything before it has been searched. */
+  /** The offset up to which the text has been searched. */
   private int position;
 
   private NamedValues(String text) {

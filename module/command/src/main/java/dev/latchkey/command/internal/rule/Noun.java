@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What a single word of a name says that a value is. */
+/** The kind of value that a single word of a name indicates. */
 enum Noun {
   PASSWORD(
       """

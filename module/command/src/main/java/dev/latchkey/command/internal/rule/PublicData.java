@@ -34,7 +34,10 @@ final class PublicData {
     return DECLARED.matcher(value).matches();
   }
 
-  /** Only for values without the name of a secret: a password can begin like an image. */
+  /**
+   * Whether a value is encoded public data. Call this only for values without the name of a secret:
+   * a password can begin like an image.
+   */
   static boolean isEncoded(String value) {
     Matcher head = BASE64_HEAD.matcher(value);
     return ENCODED.matcher(value).lookingAt()

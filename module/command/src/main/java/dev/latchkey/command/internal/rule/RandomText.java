@@ -7,15 +7,20 @@ import java.util.regex.Pattern;
 /** Recognizes text that a generator of keys made. */
 final class RandomText {
 
-  /** After an {@code @}, it is the version of something. */
+  /** Matches a possible token, except after an {@code @}, where the text is a version. */
   private static final Pattern TOKEN = Pattern.compile("(?<![@A-Za-z0-9+/=])[A-Za-z0-9+/=]{20,}+");
 
-  /** As in {@code Tls12MasterSecret}, {@code src/main/i18n} and {@code expireAfter=3600s}. */
+  /**
+   * Matches words with numbers, such as {@code Tls12MasterSecret}, {@code src/main/i18n} and {@code
+   * expireAfter=3600s}.
+   */
   private static final Pattern WORDS_AND_NUMBERS =
       Pattern.compile(
           "(?:[a-z]{3,}+4j\\d?|[A-Z]?[a-z]{2,}+\\d{0,4}+|[A-Z]{2,5}(?=[A-Z][a-z]{3})|(?:Up|Id|Of|To|By|In|On)(?=[A-Z][a-z]{2})|i18n|v\\d|=\\d++[smhd]$|[/=]\\d*+)++");
 
-  /** As in {@code PBKDF2WithHmacSHA256}, and in an alphabet. */
+  /**
+   * Matches well-known texts that look random, such as {@code PBKDF2WithHmacSHA256} and alphabets.
+   */
   private static final Pattern KNOWN =
       Pattern.compile("(?i:hmac|sha(?:1|256|384|512))|With|Padding|abcdef");
 
@@ -35,7 +40,7 @@ final class RandomText {
 
   private static final Pattern HEX = Pattern.compile("[0-9a-f]++|[0-9A-F]++");
 
-  /** What follows a letter or a digit in a key, but rarely in a name. */
+  /** Matches a change between kinds of characters that is common in keys, and rare in names. */
   private static final Pattern CHANGE = Pattern.compile("\\d[A-Za-z]");
 
   private static final Pattern KEY = Pattern.compile("[\\w+/=.~-]{16,}+");
@@ -100,7 +105,10 @@ final class RandomText {
         && entropy(token) >= RANDOM * Math.log(Math.min(alphabet, token.length()));
   }
 
-  /** As {@code MaxMetaspaceSize=2048M} is. A key has digits in several places. */
+  /**
+   * Whether a token consists mostly of words, as {@code MaxMetaspaceSize=2048M} does. A key has
+   * digits in several places.
+   */
   private static boolean isMostlyWords(String token) {
     int inWords = WORD.matcher(token).results().mapToInt(each -> each.end() - each.start()).sum();
     return NUMBER.matcher(token).results().count() == 1 && inWords * 2 >= token.length();

@@ -25,7 +25,9 @@ record ServerPasswords(Set<String> values) {
             .collect(Collectors.toUnmodifiableSet()));
   }
 
-  /** The same finding, but not as an example if its value is one of these. */
+  /**
+   * Returns the finding, no longer marked as an example if its value is the password of a server.
+   */
   PlaintextSecret confirm(PlaintextSecret found, Setting setting) {
     return found.isExample()
             && values.contains(setting.value().substring(found.start(), found.end()))

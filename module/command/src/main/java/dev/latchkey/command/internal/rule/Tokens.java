@@ -23,7 +23,7 @@ public final class Tokens {
   private static final Pattern ENCODED_PEM =
       Pattern.compile("LS0tLS1CRUdJTi(?:[A-Za-z0-9+/]{40,}+\\s*+)++[A-Za-z0-9+/=]*+");
 
-  /** So many characters encode the label. */
+  /** The number of characters that encode the label. */
   private static final int ENCODED_HEAD = 52;
 
   private static final Pattern PEM_END = Pattern.compile("-----END [A-Z0-9 ]{1,40}-----");

@@ -5,23 +5,23 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** What a value under the name of a secret is. */
+/** The classification of a value that has the name of a secret. */
 enum Verdict {
   SECRET,
-  /** It looks like something else, but could be a secret: the report counts it. */
+  /** The value looks like something else, but could be a secret: the report counts it. */
   EXAMPLE,
   NONE;
 
   private static final Pattern HEADER =
       Pattern.compile("X(?:-[A-Z][a-z]++)++-\\d{1,3}|(?i)x-[a-z-]++|authorization|bearer ?");
 
-  /** The name of a Secret, or of a key in one. */
+  /** Matches the name of a Kubernetes Secret, or of a key in a Secret. */
   private static final Pattern RESOURCE = Pattern.compile("[a-z]++(?:[-_.][a-z]++)*+");
 
   private static final Pattern NAMED_RESOURCE =
       Pattern.compile("[a-z._-]*[-_.](?:credentials|creds|secrets|tls|certs?)|creds");
 
-  /** What follows {@code PASSWORD=} in a command: a variable, and then the program. */
+  /** Matches the text after {@code PASSWORD=} in a command: a variable, and then the program. */
   private static final Pattern COMMAND = Pattern.compile("\\$\\$?[A-Z]++_[A-Z_]++ ");
 
   private static final Pattern MARKED = Pattern.compile("[:#@?%~^_$]++[A-Za-z_.-]++\\W*+");
@@ -65,7 +65,9 @@ enum Verdict {
         || (name.last(0).startsWith("credential") && name.isOfText() && Values.isWords(value));
   }
 
-  /** What cannot be a secret if only its position suggests a name for it. */
+  /**
+   * Whether a value is too weak to count as a secret if only its position suggests a name for it.
+   */
   private static boolean isTooWeak(Name name, String value) {
     return Values.isRegularExpression(value) || (name.isOfToken() && value.length() < MIN_TOKEN);
   }

@@ -25,7 +25,7 @@ final class Words {
     return words;
   }
 
-  /** As the capitals K in {@code apiKey} and {@code APIKey} do. */
+  /** Whether a character begins a word, as the K in {@code apiKey} and {@code APIKey} does. */
   private static boolean beginsWord(String text, int index) {
     return isIn(text.charAt(index), 'A', 'Z')
         && (!isIn(text.charAt(index - 1), 'A', 'Z')

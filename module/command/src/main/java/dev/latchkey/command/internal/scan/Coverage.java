@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What a scan has read, and what it has not.
+ * The files that a scan has read, and the files that it has left out.
  *
  * @param read how many files of each kind were read
  * @param leftOut the directories of tools, tests, and what the user has excluded

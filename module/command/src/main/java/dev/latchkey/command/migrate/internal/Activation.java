@@ -52,7 +52,10 @@ record Activation(@Nullable String profile, List<String> expressions, String pla
         .toList();
   }
 
-  /** Where the secrets of the document belong below those of its file without a profile. */
+  /**
+   * Returns the folder for the document's secrets, relative to the secrets of its file without a
+   * profile.
+   */
   String folder() {
     String condition =
         String.join("|", expressions)

@@ -57,19 +57,22 @@ public final class Deployments {
         || environment.getProperty("latchkey.store.type", "").strip().equalsIgnoreCase("file");
   }
 
-  /** Those with the address of a Vault server. */
+  /** Selects the deployments that have the address of a Vault server. */
   public List<Selection> withVault() {
     return readable.stream().filter(Deployment::hasVault).map(Deployment::selection).toList();
   }
 
-  /** Those that are not known to have another store, that of the user first. */
+  /**
+   * Selects the deployments that are not known to have another store, with the user's selection
+   * first.
+   */
   List<Selection> withTargetStore() {
     List<Selection> others =
         readable.stream().filter(this::hasOtherStore).map(Deployment::selection).toList();
     return selections.stream().filter(each -> !others.contains(each)).toList();
   }
 
-  /** Those that use a setting, and could not resolve a reference in it. */
+  /** Lists the deployments that use a setting, and could not resolve a reference in it. */
   List<Deployment> brokenByMoving(Setting setting, Activation activation) {
     return readable.stream()
         .filter(each -> hasOtherStore(each) && each.uses(setting, activation))
@@ -103,7 +106,7 @@ public final class Deployments {
       return environment.containsProperty("latchkey.vault.uri");
     }
 
-    /** Why it cannot resolve a reference, as a clause. */
+    /** Says why this deployment cannot resolve a reference, as a clause. */
     String obstacle() {
       return selection + (namesStore() ? " has another store" : " has no latchkey.vault.uri");
     }

@@ -62,7 +62,7 @@ record ImportLocation(String text, String importer) {
   }
 
   /**
-   * What to do if the command does not read this location.
+   * Returns the advice for a location that the command does not read.
    *
    * @param path path of the application in the store
    */

@@ -31,7 +31,7 @@ final class LoadedProperties {
 
   private LoadedProperties() {}
 
-  /** Empty if Spring Boot cannot read the text. */
+  /** Loads the properties in a text; returns empty if Spring Boot cannot read the text. */
   static Optional<LoadedProperties> of(TextFile file, String text) {
     boolean isYaml = file.kind() == FileKind.YAML;
     PropertySourceLoader loader =

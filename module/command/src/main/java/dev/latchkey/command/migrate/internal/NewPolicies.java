@@ -84,7 +84,7 @@ public final class NewPolicies {
     read.forEach(uncovered::remove);
   }
 
-  /** What to do by hand about each path that is in none of the policies. */
+  /** Lists a manual step for each path that is in none of the policies. */
   public List<String> manual() {
     return uncovered.stream()
         .map(
@@ -94,7 +94,10 @@ public final class NewPolicies {
         .toList();
   }
 
-  /** Each policy once, and then the commands that write them. Empty if there is none. */
+  /**
+   * Shows each policy once, followed by the commands that write the policies. Empty if there is
+   * none.
+   */
   public String describe() {
     StringBuilder text = new StringBuilder();
     policies.forEach((policy, users) -> text.append("\n%s:\n\n%s".formatted(title(users), policy)));

@@ -15,7 +15,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** What has secrets, but is not the configuration of the application, or cannot be changed. */
+/**
+ * The files with secrets that are not the application's configuration, or that cannot be changed.
+ */
 record OtherFiles(Scan scan, ApplicationFiles application, Advice advice) {
 
   /** The secrets of further files are only counted. */
@@ -38,7 +40,7 @@ record OtherFiles(Scan scan, ApplicationFiles application, Advice advice) {
         .toList();
   }
 
-  /** What an operator has to do about the rest. */
+  /** Lists the manual steps for the remaining secrets. */
   List<String> manual() {
     List<String> manual = new ArrayList<>();
     scan.files().keySet().stream()

@@ -46,7 +46,7 @@ record ValuePart(String value, int start, int end) {
         : new Placeholder(placeholder.name(), fallback.replace(REFERENCE_TEXT, text()));
   }
 
-  /** The outermost ones, and those in their fallbacks. */
+  /** Finds the outermost placeholders, and the placeholders in their fallbacks. */
   private static List<Placeholder> placeholders(String text) {
     List<Placeholder> all = new ArrayList<>();
     for (Placeholder each : Placeholders.in(text)) {

@@ -20,7 +20,7 @@ public final class AnnotatedMembers {
 
   private AnnotatedMembers() {}
 
-  /** Those of a class and of its supertypes. */
+  /** Lists the annotated members of a class and of its supertypes. */
   public static List<Member> of(Class<?> type) {
     List<Member> members = new ArrayList<>();
     ReflectionUtils.doWithFields(type, members::add);
@@ -79,7 +79,7 @@ public final class AnnotatedMembers {
         && !Modifier.isTransient(field.getModifiers());
   }
 
-  /** For messages, such as {@code Customer.iban}. */
+  /** Names a member for messages, such as {@code Customer.iban}. */
   public static String name(Member member) {
     return member.getDeclaringClass().getSimpleName() + "." + member.getName();
   }

@@ -23,7 +23,8 @@ public record ColumnCiphers(
   }
 
   /**
-   * Those of a tool, which accept plaintext only for columns that ask for it, without a warning.
+   * Creates the ciphers for a tool. They accept plaintext only for columns that ask for it, without
+   * a warning.
    */
   public static ColumnCiphers of(KeysetRegistry keysets) {
     return new ColumnCiphers(
@@ -54,7 +55,7 @@ public record ColumnCiphers(
         new ValueCipher<>(name, codec, contexts, reader, null, false, true, inexact), declared);
   }
 
-  /** The same column in another mode, unless a property sets its mode. */
+  /** Returns the column's cipher in another mode, unless a property sets the mode. */
   public <T> ValueCipher<T> with(ValueCipher<T> cipher, Plaintext declared) {
     Plaintext mode = plaintext.mode(cipher.name(), declared);
     return cipher.with(plaintext.reads(cipher.name(), mode), mode == Plaintext.WRITE);

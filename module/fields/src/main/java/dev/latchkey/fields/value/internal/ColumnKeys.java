@@ -95,7 +95,10 @@ public final class ColumnKeys {
             id -> measureOverhead(keysets.snapshot(keyset()).activeParameters()));
   }
 
-  /** With a throwaway key of the same kind, so that it does not count as a use. */
+  /**
+   * Measures the bytes that encryption adds. Uses a throwaway key of the same kind, so that no use
+   * is counted.
+   */
   private static int measureOverhead(Parameters parameters) {
     try {
       return TinkKeys.overhead(parameters);

@@ -29,7 +29,7 @@ final class ConfiguredModes {
   private final Set<String> columns = new ConcurrentSkipListSet<>();
 
   /**
-   * Creates them from properties.
+   * Creates the modes from properties.
    *
    * @param modes by table and column, in the order of their precedence
    */

@@ -20,13 +20,15 @@ public final class Context {
     this.flaw = flaw;
   }
 
-  /** That of all rows of a column. */
+  /** Creates the context that all rows of a column share. */
   public static Context of(ColumnKeys keys, String table, String column) {
     return new Context(
         keys, (table + '\0' + column).toLowerCase(Locale.ROOT).getBytes(UTF_8), null);
   }
 
-  /** That of one row. If the ID does not identify a row, the result only decrypts. */
+  /**
+   * Returns the context of one row. If the ID does not identify a row, the result only decrypts.
+   */
   public Context boundTo(@Nullable Object id) {
     String text = RowIds.text(id);
     byte[] row = ('\0' + text).stripTrailing().getBytes(UTF_8);

@@ -72,7 +72,7 @@ record PlaintextReader<T>(FieldCodec<T> codec, Conventions conventions) {
     }
   }
 
-  /** Null if the type has no text of its own in databases. */
+  /** Parses a value; returns null if the type has no text of its own in databases. */
   private @Nullable Object scalar(Class<?> type, String padded) {
     PlaintextType kind = PlaintextType.of(type);
     if (kind == PlaintextType.CHARACTERS) {

@@ -33,7 +33,7 @@ public final class PlaintextSpellings {
     this.spellings = spellings;
   }
 
-  /** Null for a type whose text is uncertain, as that of a decimal is. */
+  /** Returns the spellings of a type, or null if its text is uncertain, as for a decimal. */
   public static @Nullable PlaintextSpellings of(Class<?> type, StoredForm form) {
     return switch (PlaintextType.of(type)) {
       case TEXT, CHARACTER, INTEGER ->

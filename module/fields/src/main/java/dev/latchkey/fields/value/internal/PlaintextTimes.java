@@ -55,7 +55,10 @@ record PlaintextTimes(Conventions conventions) {
   /** The parts of the text. Without a date it is the first day of 1970, as in JDBC. */
   private record Parts(LocalDateTime local, boolean hasTime, @Nullable ZoneOffset offset) {}
 
-  /** Null if the type is not a date or time, or the text is not that of SQL. */
+  /**
+   * Parses a date or time; returns null for another type, or for a text that is not in SQL's
+   * format.
+   */
   @Nullable Object read(Class<?> type, String text) {
     boolean isLegacy = Date.class.isAssignableFrom(type) || Calendar.class.isAssignableFrom(type);
     if (!isLegacy && !LOCAL.contains(type) && !ZONED.contains(type)) {
@@ -94,7 +97,10 @@ record PlaintextTimes(Conventions conventions) {
         parsed.query(offset()));
   }
 
-  /** With a calendar, as drivers do it: before 1582 it differs from {@code java.time}. */
+  /**
+   * Creates a timestamp with a calendar, as drivers do. Before 1582, the result differs from {@code
+   * java.time}.
+   */
   private Timestamp timestamp(Parts parts) {
     if (!conventions.isApplication()) {
       throw new UnfaithfulValueException(

@@ -29,8 +29,8 @@ record PlaintextWriter<T>(PlaintextReader<T> reader) {
   private static final int UUID_BYTES = 16;
 
   /**
-   * What the column stores for the bytes that would be encrypted. Text, bytes and JSON remain as
-   * they are, so that nothing is lost that this version of their class does not know.
+   * Converts a serialized value to the plaintext that the column stores. Text, bytes and JSON
+   * remain as they are, so that nothing is lost that this version of their class does not know.
    *
    * @throws UnfaithfulValueException if the form of the plaintext is not known
    */
@@ -72,7 +72,7 @@ record PlaintextWriter<T>(PlaintextReader<T> reader) {
     }
   }
 
-  /** Null if the type has no text of its own in databases. */
+  /** Formats a value; returns null if the type has no text of its own in databases. */
   private @Nullable String scalar(Class<?> type, Object value) {
     Conventions conventions = reader.conventions();
     return switch (PlaintextType.of(type)) {

@@ -38,7 +38,7 @@ record SqlTimes(Conventions conventions) {
   private static final String DATE = "yyyy-MM-dd";
   private static final String TIME = "HH:mm:ss";
 
-  /** Null if the type is not a date or time. */
+  /** Formats a date or time; returns null for another type. */
   @Nullable String write(Class<?> type, Object value) {
     ZoneId jdbc = conventions.timestamps();
     if (value instanceof LocalDate date) {
@@ -79,7 +79,10 @@ record SqlTimes(Conventions conventions) {
         type == Time.class ? TIME : DATE + " " + TIME);
   }
 
-  /** With a calendar, as drivers do it: before 1582 it differs from {@code java.time}. */
+  /**
+   * Formats a timestamp with a calendar, as drivers do. Before 1582, the result differs from {@code
+   * java.time}.
+   */
   private String timestamp(Timestamp time, String pattern) {
     SimpleDateFormat format = new SimpleDateFormat(pattern, Locale.ROOT);
     format.setTimeZone(

@@ -21,7 +21,7 @@ public enum StoredForm {
   /** The least that a ciphertext adds: a key prefix of 5 bytes, a nonce and a tag. */
   public static final int LEAST_OVERHEAD = 5 + 12 + 16;
 
-  /** What a ciphertext of AES256_CTR_HMAC_SHA256 adds, the most of all templates. */
+  /** The bytes that AES256_CTR_HMAC_SHA256 adds to a value, the most of all templates. */
   public static final int MOST_OVERHEAD = 5 + 16 + 32;
 
   /** The bytes of a blind index: a key prefix and a digest. */
@@ -41,7 +41,7 @@ public enum StoredForm {
     return declared == TEXT && hasMarker(stored) ? TEXT : BYTES;
   }
 
-  /** What the size of a column counts. */
+  /** Names the unit of a column's size. */
   public String unit() {
     return unit;
   }
@@ -101,7 +101,8 @@ public enum StoredForm {
   }
 
   /**
-   * The same for text that may be a ciphertext in Base64, as an application's own code wrote it.
+   * Returns the key prefix of a text that may be a ciphertext in Base64, as an application's own
+   * code wrote it.
    */
   static byte[] prefixWithoutMarker(byte[] text) {
     return text.length > 0 && text[0] == 'A' ? prefixAt(text, 0) : new byte[0];

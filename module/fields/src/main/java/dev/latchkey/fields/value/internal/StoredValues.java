@@ -96,7 +96,7 @@ public record StoredValues(
     return cipher().contexts().get(0).keys().keyset().equals(keyset());
   }
 
-  /** Re-encrypts a column with them. */
+  /** Creates the job that re-encrypts the column. */
   public <I> Reencryption<I> in(JdbcColumn<I> column) {
     return Reencryption.of(
         this, form == StoredForm.TEXT ? column.asMarkedText(StoredForm.MARKER) : column);

@@ -44,7 +44,7 @@ public record ValueCipher<T>(
     return new ValueCipher<>(name, codec, contexts, plaintext, reads, writes, isUse, inexact);
   }
 
-  /** The same for a job or a check, whose reading keeps no key in use. */
+  /** Returns a cipher for a job or a check, whose reads do not count as uses of a key. */
   public ValueCipher<T> uncounted() {
     return new ValueCipher<>(
         name, codec, contexts, plaintext, plaintextReads, writesPlaintext, false, inexact);
@@ -54,7 +54,7 @@ public record ValueCipher<T>(
     return plaintextReads != null;
   }
 
-  /** What is written is bound to. */
+  /** Returns the associated data to which new ciphertexts are bound. */
   public byte[] associatedData() {
     return written().associatedData().clone();
   }
@@ -104,7 +104,7 @@ public record ValueCipher<T>(
     return stored;
   }
 
-  /** The room that a value takes when it is written. */
+  /** Returns the size of a value in its column. */
   public long size(T value, StoredForm form) {
     if (writesPlaintext) {
       return form == StoredForm.TEXT ? toText(value).codePoints().count() : toBytes(value).length;
@@ -159,9 +159,8 @@ public record ValueCipher<T>(
   }
 
   /**
-   * What a column should store instead: the same bytes, which are never parsed, encrypted as values
-   * are written now. Returns {@code stored} itself if it is that already, or if it is plaintext and
-   * plaintext is written.
+   * Re-encrypts a stored value as values are written now, without parsing its bytes. Returns {@code
+   * stored} itself if it is that already, or if it is plaintext and plaintext is written.
    */
   byte[] reencrypt(byte[] stored, StoredForm form) {
     if (isPlaintext(stored, form)) {
@@ -176,8 +175,8 @@ public record ValueCipher<T>(
   }
 
   /**
-   * What a column should store instead, without encryption. Returns {@code stored} itself if it is
-   * plaintext.
+   * Converts a stored value to the plaintext that the column should store instead. Returns {@code
+   * stored} itself if it is plaintext.
    */
   byte[] decrypt(byte[] stored, StoredForm form) {
     return isPlaintext(stored, form)

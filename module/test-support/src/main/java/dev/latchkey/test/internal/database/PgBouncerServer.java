@@ -21,7 +21,7 @@ public final class PgBouncerServer {
 
   public static final String PASSWORD = "bounced-password";
 
-  /** How many server connections it opens to each database. */
+  /** The number of server connections that PgBouncer opens to each database. */
   public static final int POOL_SIZE = 6;
 
   private static final String CONFIGURATION =

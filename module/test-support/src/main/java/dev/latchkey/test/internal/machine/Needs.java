@@ -36,7 +36,7 @@ final class Needs {
     this.ofInitializers = ofInitializers;
   }
 
-  /** What is missing, and how to get it. */
+  /** Names the missing requirement behind a failure, and how to get it. */
   Optional<String> unmetIn(Throwable failure) {
     List<Throwable> causes =
         Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES).toList();

@@ -6,6 +6,6 @@ import java.util.Optional;
 /** A service that lets Latchkey's own build run its tests with another server than OpenBao. */
 public interface OtherVault {
 
-  /** The binary of the server, or empty for the usual one. */
+  /** Returns the server's binary, or empty for the default server. */
   Optional<Path> binary();
 }

@@ -8,7 +8,10 @@ import java.util.List;
 /** Installs packages from PyPI into the build directory, and runs Python with them. */
 public final class Python {
 
-  /** On Windows, {@code python3} is usually a link to the Microsoft Store. */
+  /**
+   * The name of the interpreter. On Windows, {@code python3} is usually a link to the Microsoft
+   * Store.
+   */
   private static final String PROGRAM = File.separatorChar == '\\' ? "python" : "python3";
 
   private Python() {}

@@ -41,7 +41,7 @@ final class DeniedRequests {
     this.token = token;
   }
 
-  /** Has a request checked before it is first sent. */
+  /** Registers a request whose permission is checked before the request is first sent. */
   void expect(HttpMethod method, String path) {
     doubtful.putIfAbsent(Request.of(method, path), true);
   }

@@ -22,7 +22,7 @@ final class LoginBackoff {
    */
   private static final Duration IF_INVALID = Duration.ofMinutes(64);
 
-  /** What the methods with a lockout respond to a login that counts toward it. */
+  /** Vault's responses to a failed login that counts toward a lockout. */
   private static final List<String> INVALID = List.of("invalid", "ldap operation failed");
 
   /** Other rejections do not count. During a lock, Vault does not look at the credentials. */

@@ -26,7 +26,7 @@ public record LoginMethod(
           + " credentials, find the lock with `vault read sys/locked-users`, and remove it with"
           + " `vault write -f sys/locked-users/ACCESSOR/unlock/ALIAS`.";
 
-  /** By name, since some need libraries that may be absent. */
+  /** The login methods without a lockout, by name, since some need libraries that may be absent. */
   private static final List<String> NEVER_LOCKED =
       List.of("Aws", "Azure", "ClientCertificate", "Gcp", "GitHub", "Jwt", "Kubernetes", "Pcf");
 

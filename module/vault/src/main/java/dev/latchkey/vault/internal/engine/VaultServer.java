@@ -10,7 +10,7 @@ public interface VaultServer {
   /** The connection with the application's login; empty if the application does not use Vault. */
   Optional<VaultConnection> connection();
 
-  /** Finds the connection among those of an application. */
+  /** Finds an application's connection to Vault. */
   static Optional<VaultConnection> of(Connections connections) {
     return connections.all().stream()
         .filter(VaultServer.class::isInstance)

@@ -18,7 +18,7 @@ record StsEndpoint(URI uri, @Nullable String region) {
   private static final URI GLOBAL = URI.create("https://sts.amazonaws.com/");
   private static final String GLOBAL_REGION = "us-east-1";
 
-  /** Also endpoints for FIPS and in a VPC. */
+  /** Matches regional endpoints, including endpoints for FIPS and in a VPC. */
   private static final Pattern REGIONAL =
       Pattern.compile("(?:^|\\.)sts(?:-fips)?\\.([a-z]+(?:-[a-z]+)+-\\d+)\\.");
 

@@ -87,7 +87,10 @@ record EngineReader(VaultConnection connection, VaultLeases leases, UsedRules us
     return Optional.of(SecretValue.keyValue(path, data(answer, errors), 0, null, proof.proves()));
   }
 
-  /** Only a KV engine can say with authority that a path has no value. */
+  /**
+   * Reads a path of an engine other than KV, which cannot say with authority that a path has no
+   * value.
+   */
   private SecretValue dynamic(Mount mount, String path) {
     ReadProof proof = connection.proofs().current();
     VaultAnswer answer = connection.get(path, null, proof.index(), ResponseLimit.SECRET);

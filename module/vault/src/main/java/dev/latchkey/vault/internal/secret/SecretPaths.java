@@ -15,10 +15,10 @@ import java.util.stream.Stream;
 /** Which paths hold secrets, in which mount, and how an operator writes to them. */
 record SecretPaths(VaultConnection connection, Mounts mounts) {
 
-  /** What Vault mounts itself; it holds tokens, policies and entities, not secrets. */
+  /** The mounts of Vault itself, which hold tokens, policies and entities, not secrets. */
   private static final Set<String> VAULTS_OWN = Set.of("auth", "cubbyhole", "identity", "sys");
 
-  /** The types of those mounts: the path may begin with a namespace. */
+  /** The types of Vault's own mounts, for paths that begin with a namespace. */
   private static final Set<String> VAULTS_OWN_TYPES =
       Set.of(
           "auth",
@@ -114,7 +114,10 @@ record SecretPaths(VaultConnection connection, Mounts mounts) {
                         PercentEncoding.encode(field))));
   }
 
-  /** What to do if a path is that of Vault's API, such as {@code secret/data/db}. */
+  /**
+   * Returns the advice for a path that is written as in Vault's API, such as {@code
+   * secret/data/db}.
+   */
   static Optional<String> withoutData(Mount mount, String path) {
     return mount.isVersionedKeyValue() && mount.rest(path).startsWith("data/")
         ? Optional.of(

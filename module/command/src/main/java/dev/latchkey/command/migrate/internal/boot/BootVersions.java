@@ -15,7 +15,8 @@ public final class BootVersions {
   private BootVersions() {}
 
   /**
-   * Empty if the project does not say, for example because a parent from a repository does.
+   * Returns the project's version of Spring Boot; empty if the project does not name it, for
+   * example because a parent from a repository does.
    *
    * @param classPath what the build resolved, which takes precedence
    */

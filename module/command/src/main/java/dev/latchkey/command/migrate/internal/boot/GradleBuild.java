@@ -33,7 +33,9 @@ record GradleBuild(String text) {
   private static final Pattern COMMENT =
       Pattern.compile("(?m)(?:^|(?<=\\s))(?:(?://|#).*|/\\*(?s:.*?)\\*/)");
 
-  /** What follows the ID of Boot's plugin, or the coordinates of one of its artifacts. */
+  /**
+   * Matches the text after the ID of Boot's plugin, or after the coordinates of a Boot artifact.
+   */
   private static final Pattern DECLARATION =
       Pattern.compile(
           "org\\.springframework\\.boot(?:(?::spring-boot[\\w-]*)?:(?=[\\d$]|[\"']\\s*\\+)"

@@ -75,8 +75,8 @@ record MavenBuild(List<Element> poms) {
   }
 
   /**
-   * That of an artifact of Spring Boot, else of a property for a parent, else what Spring Cloud
-   * implies.
+   * Finds the version of Spring Boot: in a Boot artifact, else in a property for a parent, else
+   * from the version of Spring Cloud.
    */
   Optional<String> bootVersion() {
     return versions("org.springframework.boot")
@@ -98,7 +98,10 @@ record MavenBuild(List<Element> poms) {
         .findFirst();
   }
 
-  /** Those of imported BOMs, then of parents, then of plugins and dependencies. */
+  /**
+   * Lists the versions of a group: in imported BOMs, then in parents, then in plugins and
+   * dependencies.
+   */
   private Stream<String> versions(String group) {
     return Stream.of("dependencyManagement", "parent", "build", "dependencies")
         .flatMap(section -> poms.stream().flatMap(pom -> children(pom, section)))

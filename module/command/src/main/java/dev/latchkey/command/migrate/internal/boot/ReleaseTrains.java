@@ -26,7 +26,10 @@ final class ReleaseTrains {
 
   private ReleaseTrains() {}
 
-  /** Empty for a train that is not known to be too old. */
+  /**
+   * Returns the version of Spring Boot for a release train; empty if the train is not known to be
+   * too old.
+   */
   static Optional<String> bootVersion(String train) {
     return BOOT.entrySet().stream()
         .filter(each -> train.startsWith(each.getKey() + "."))

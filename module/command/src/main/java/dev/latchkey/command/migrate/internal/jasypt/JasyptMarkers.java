@@ -7,7 +7,9 @@ import java.util.Optional;
 import java.util.Set;
 import org.springframework.core.env.Environment;
 
-/** What jasypt's starter expects around an encrypted value, in any profile of a project. */
+/**
+ * The markers that jasypt's starter expects around an encrypted value, in any profile of a project.
+ */
 public record JasyptMarkers(Set<String> prefixes, Set<String> suffixes) {
 
   public static JasyptMarkers of(List<Setting> settings, Environment environment) {
@@ -28,7 +30,7 @@ public record JasyptMarkers(Set<String> prefixes, Set<String> suffixes) {
     return values;
   }
 
-  /** What is between the markers, if the whole value is encrypted. */
+  /** Returns the text between the markers, if the whole value is encrypted. */
   public Optional<String> ciphertext(String value) {
     String text = value.strip();
     for (String prefix : prefixes) {
