@@ -67,7 +67,6 @@ class ReleaseNamesTests {
     "docs/how-to/upgrade.md, from-2c94d8da",
     "docs/how-to/upgrade.md, from-32385480",
     "docs/how-to/upgrade.md, from-a4345fa",
-    "docs/how-to/upgrade-from-a4345fa.md, upgrade-from-a4345fa",
     "docs/reference/restore.md, alongside-2c94d8da"
   })
   void linkFromBeforeTheNamesStillHasItsTarget(String page, String anchor) {

@@ -99,8 +99,10 @@ class PolicyCommandTests {
     Files.writeString(
         project.resolve("src/main/resources/application.yml"),
         "{spring.application.name: shop, latchkey.keysets.orders.template: AES256_GCM}");
+    String nextKeyset = "path \"secret/data/latchkey/shop/receipts\"";
 
-    DocumentedOutput.assertIn("set-up-vault.md", Run.of("policy", "--project", project).out());
+    assertThat(Files.readString(Path.of("../../docs/reference/policies.md")))
+        .contains("```hcl\n" + Run.of("policy", "--project", project).out() + nextKeyset);
   }
 
   @Test
