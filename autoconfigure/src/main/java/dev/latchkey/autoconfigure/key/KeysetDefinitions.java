@@ -78,6 +78,7 @@ final class KeysetDefinitions {
                   || keyset.importPassword() != null
                   || keyset.importAlias() != null
                   || keyset.importKid() != null
+                  || keyset.importSampleToken() != null
                   || !keyset.imported().isEmpty()
                   || keyset.importAssociatedData() != null) {
                 ImportFrom.of(
@@ -91,7 +92,8 @@ final class KeysetDefinitions {
                             keyset.importPassword(),
                             keyset.importAlias(),
                             keyset.importKid(),
-                            keyset.importShortSecret()),
+                            keyset.importShortSecret(),
+                            keyset.importSampleToken()),
                         keyset.access().owns())
                     .ifPresent(from -> imports.put(name, from));
               }

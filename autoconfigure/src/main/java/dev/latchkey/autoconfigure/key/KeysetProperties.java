@@ -80,6 +80,8 @@ record KeysetProperties(
    *     JWK.
    * @param importShortSecret Whether to import a secret that is shorter than the hash of its
    *     algorithm. Such a secret can be guessed, so rotate soon.
+   * @param importSampleToken One of today's tokens, which may have expired. The import fails, and
+   *     names the setting to correct, unless the imported key verifies it.
    * @param importKey Key that decrypts the imported Tink keyset: 'transit:' and the name of a
    *     Transit key, or the name of a bean of type com.google.crypto.tink.Aead. If not set, the
    *     imported keyset is expected in cleartext.
@@ -108,6 +110,7 @@ record KeysetProperties(
       @Nullable String importAlias,
       @Nullable String importKid,
       @DefaultValue("false") boolean importShortSecret,
+      @Nullable String importSampleToken,
       @Nullable String importKey,
       @Nullable String importAssociatedData,
       @Name("import") @DefaultValue Map<String, String> imported,

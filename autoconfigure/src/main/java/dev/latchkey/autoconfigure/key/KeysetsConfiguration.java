@@ -86,7 +86,7 @@ final class KeysetsConfiguration {
             beans,
             new StoreContext(environment, time.clock(), null))) {
       RotationService rotation = opener.open(definitions.all().stream().map(imports::add).toList());
-      imports.report(name -> rotation.find(name).orElseThrow().status().metadata(), problems);
+      imports.report(rotation.registry()::snapshot, problems);
       imports.moveReferences(rotation);
       return logged(rotation);
     }

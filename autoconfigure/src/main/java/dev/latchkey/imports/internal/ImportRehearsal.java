@@ -2,14 +2,14 @@ package dev.latchkey.imports.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.KeysetId;
-import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.internal.KeysetEditor;
+import dev.latchkey.key.internal.KeysetSnapshot;
 import dev.latchkey.store.StoreContext;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
 
@@ -34,10 +34,11 @@ public final class ImportRehearsal {
   /**
    * Starts a keyset with the imported keys.
    *
+   * @param doubts receives a warning for each guess
    * @return why that is not possible here, though startup may succeed; empty if it is
    * @throws LatchkeyException if startup would fail on this machine
    */
-  public Optional<String> start(KeysetId keyset, KeysetTemplate template) {
+  public Optional<String> start(KeysetId keyset, KeysetTemplate template, Consumer<String> doubts) {
     if (from.hasPath() && !from.exists(context.environment())) {
       throw new LatchkeyException(
           "%s.import-from: '%s' does not exist".formatted(from.property(), from),
@@ -49,29 +50,39 @@ public final class ImportRehearsal {
     try (ImportedStore store = store()) {
       Optional<String> obstacle = store == null ? Optional.empty() : store.whyUnreadable(keyset);
       if (obstacle.isEmpty()) {
-        KeysetEditor ignored =
-            new KeysetImport(from, store, null, context.environment())
-                .start(keyset, template, Duration.ZERO);
+        KeysetImport source = new KeysetImport(from, store, null, context.environment());
+        KeysetEditor ignored = source.start(keyset, template, Duration.ZERO);
+        source.doubts().forEach(doubts);
       }
       return obstacle;
     }
   }
 
-  /** The IDs of the source's keys that a keyset lacks; empty if they cannot be read here. */
-  public Optional<Set<Long>> missingIn(KeysetMetadata held) {
+  /**
+   * Compares a keyset with the source; empty if that cannot be read here.
+   *
+   * @throws LatchkeyException if a sample token is set, and the source does not verify it
+   */
+  public Optional<ImportOutcome> compare(KeysetSnapshot held, KeysetTemplate template) {
     if (!isOpenable()) {
       return Optional.empty();
     }
     try (ImportedStore store = store()) {
       return Optional.of(
-          new KeysetImport(from, store, null, context.environment()).missingIn(held));
+          new KeysetImport(from, store, null, context.environment()).compare(held, template));
     } catch (LatchkeyException ex) {
+      if (from.options().sampleToken() != null) {
+        throw ex;
+      }
       return Optional.empty(); // startup only warns, since the keyset exists
     }
   }
 
   private boolean isOpenable() {
-    return from.hasPath() && from.key() == null;
+    // A property is often set only where the application runs, so it is read only on request.
+    boolean requested =
+        from.kind() == ImportFrom.Kind.PROPERTY && from.options().sampleToken() != null;
+    return (from.hasPath() || requested) && from.key() == null;
   }
 
   private @Nullable ImportedStore store() {

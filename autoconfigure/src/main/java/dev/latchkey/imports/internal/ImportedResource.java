@@ -12,6 +12,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.core.env.PropertyResolver;
 import org.springframework.core.io.ClassPathResource;
 
@@ -19,15 +21,25 @@ import org.springframework.core.io.ClassPathResource;
 @AccessesKeyMaterial
 record ImportedResource(ImportFrom from, PropertyResolver properties) {
 
+  private static final Logger logger = LoggerFactory.getLogger(ImportedResource.class);
+
+  private static final Set<PosixFilePermission> WRITABLE =
+      Set.copyOf(PosixFilePermissions.fromString("----w--w-"));
+
   private static final int MAX_BYTES = 1 << 20;
 
   /** A group may read it, since platforms mount secrets for a non-root user that way. */
   private static final Set<PosixFilePermission> FORBIDDEN =
       Set.copyOf(PosixFilePermissions.fromString("----w-rwx"));
 
-  /** All bytes; the caller wipes them after use. */
+  /**
+   * All bytes; the caller wipes them after use.
+   *
+   * @param forTokens whether anyone may read the file. The previous version of the application
+   *     already uses such a key, often from a volume with that mode
+   */
   @AccessesKeyMaterial
-  byte[] read() {
+  byte[] read(boolean forTokens) {
     if (from.kind() == ImportFrom.Kind.PROPERTY) {
       return property().getBytes(StandardCharsets.UTF_8);
     }
@@ -38,7 +50,7 @@ record ImportedResource(ImportFrom from, PropertyResolver properties) {
     }
     try {
       if (from.kind() == ImportFrom.Kind.FILE && from.inTheClear()) {
-        refuseWhenOpenToOthers(from.path());
+        refuseWhenOpenToOthers(from.path(), forTokens);
       }
       try (InputStream stream = open()) {
         byte[] bytes = stream.readNBytes(MAX_BYTES);
@@ -87,16 +99,23 @@ record ImportedResource(ImportFrom from, PropertyResolver properties) {
         : new ClassPathResource(from.location()).getInputStream();
   }
 
-  private static void refuseWhenOpenToOthers(Path file) throws IOException {
+  private void refuseWhenOpenToOthers(Path file, boolean forTokens) throws IOException {
     if (!file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
       return;
     }
     Set<PosixFilePermission> mode = Files.getPosixFilePermissions(file);
-    if (mode.stream().anyMatch(FORBIDDEN::contains)) {
+    if (mode.stream().anyMatch(forTokens ? WRITABLE::contains : FORBIDDEN::contains)) {
       throw new LatchkeyException(
           "%s contains a cleartext keyset and is accessible to other users (mode %s)"
               .formatted(file, PosixFilePermissions.toString(mode)),
-          "Restrict it to its owner:%n%n    chmod 600 %s".formatted(Shell.quote(file)));
+          "On Kubernetes, give the volume 'defaultMode: 0440' and the pod an 'fsGroup'. Elsewhere, restrict it to its owner:%n%n    chmod 600 %s"
+              .formatted(Shell.quote(file)));
+    }
+    if (mode.contains(PosixFilePermission.OTHERS_READ)) {
+      logger.warn(
+          "{} is readable by other users (mode {}). Unless it is in a container of its own, rotate the keyset soon",
+          from,
+          PosixFilePermissions.toString(mode));
     }
   }
 }

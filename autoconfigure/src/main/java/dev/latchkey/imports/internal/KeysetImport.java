@@ -12,15 +12,21 @@ import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.internal.AccessesKeyMaterial;
+import dev.latchkey.key.internal.JwkSets;
 import dev.latchkey.key.internal.KeysetEditor;
 import dev.latchkey.key.internal.KeysetSnapshot;
+import dev.latchkey.key.internal.TokenKey;
 import dev.latchkey.key.internal.tink.ExistingKeys;
 import dev.latchkey.key.internal.tink.TinkKeyset;
 import dev.latchkey.store.internal.ImportProblems;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -39,6 +45,8 @@ final class KeysetImport {
   private final @Nullable ImportedStore store;
   private final @Nullable Supplier<Aead> key;
   private final PropertyResolver properties;
+
+  private final Set<String> doubts = new CopyOnWriteArraySet<>();
 
   /** IDs of the keys that the keyset was to start with; null if the keyset existed. */
   private volatile @Nullable Set<Long> keyIds;
@@ -61,6 +69,7 @@ final class KeysetImport {
   KeysetEditor start(KeysetId id, KeysetTemplate template, Duration propagation) {
     try {
       if (store != null) {
+        refuseSampleToken();
         KeysetSnapshot moved = store.load(id);
         store.requireSamePrimitives(moved, template);
         keyIds = keyIds(moved);
@@ -81,9 +90,13 @@ final class KeysetImport {
   }
 
   private <T> T withKeys(KeysetTemplate template, Function<ExistingKeys, T> use) {
-    byte[] content = new ImportedResource(from, properties).read();
+    byte[] content = new ImportedResource(from, properties).read(isForTokens(template.name()));
     try {
-      return use.apply(keys(content, template.family()));
+      ExistingKeys keys = keys(content, template.family());
+      if (!(keys instanceof ImportedJwtKeys)) {
+        refuseSampleToken();
+      }
+      return use.apply(keys);
     } finally {
       Arrays.fill(content, (byte) 0);
     }
@@ -96,53 +109,140 @@ final class KeysetImport {
     }
     boolean exact = from.kind() == ImportFrom.Kind.PROPERTY;
     return ImportedJwtKeys.read(
-            new KeySource(name, from.property(), from.options(), exact), content, family)
+            new KeySource(name, from.property(), from.options(), exact, doubts::add),
+            content,
+            family)
         .orElseGet(() -> TinkKeyset.inTheClear(name, content));
   }
 
-  private Set<Long> readKeyIds(KeysetMetadata held) {
-    return store != null
-        ? keyIds(store.load(new KeysetId(held.owner(), held.name())))
-        : withKeys(KeysetTemplate.of(held.active().template()), ExistingKeys::keyIds);
+  private void refuseSampleToken() {
+    if (from.options().sampleToken() != null) {
+      throw new LatchkeyException(
+          "%s is not a secret, a JWK or a private key, which import-sample-token checks"
+              .formatted(from),
+          "Remove %s.import-sample-token. A keyset keeps its algorithms and key IDs."
+              .formatted(from.property()));
+    }
+  }
+
+  private static boolean isForTokens(String template) {
+    return template.startsWith("JWT_");
   }
 
   private static Set<Long> keyIds(KeysetSnapshot moved) {
     return moved.metadata().keys().stream().map(KeyMetadata::id).collect(Collectors.toSet());
   }
 
-  /** The IDs of the imported keys that a keyset does not hold, not even as destroyed ones. */
-  Set<Long> missingIn(KeysetMetadata held) {
+  /** The guesses that reading the source has taken so far. */
+  List<String> doubts() {
+    return List.copyOf(doubts);
+  }
+
+  /** Compares the source, as it is configured now, with a keyset. */
+  ImportOutcome compare(KeysetSnapshot keyset, KeysetTemplate template) {
+    KeysetMetadata held = keyset.metadata();
     Set<Long> started = keyIds;
-    Set<Long> missing = new TreeSet<>(started != null ? started : readKeyIds(held));
+    // Another instance may have imported the same key for tokens first, with other settings.
+    if (started != null && (store != null || key != null || !isForTokens(template.name()))) {
+      return outcome(started, held, Optional.empty());
+    }
+    if (store != null) {
+      return outcome(
+          keyIds(store.load(new KeysetId(held.owner(), held.name()))), held, Optional.empty());
+    }
+    return withKeys(
+        template,
+        keys ->
+            outcome(
+                keys.keyIds(),
+                held,
+                keys instanceof ImportedJwtKeys tokens
+                    ? tokens.differenceFrom(keyset, template)
+                    : Optional.empty()));
+  }
+
+  private ImportOutcome outcome(
+      Set<Long> imported, KeysetMetadata held, Optional<String> difference) {
+    Set<Long> missing = new TreeSet<>(imported);
     missing.removeIf(id -> held.state(id).isPresent());
-    return missing;
+    return new ImportOutcome(
+        missing, difference.map(it -> ignoredSetting(held.name(), it)), doubts());
+  }
+
+  private String ignoredSetting(String keyset, String difference) {
+    return ("Keyset %s imported the key of %s %s: that change is NOT applied to the key. If today's tokens need it, import the key into a keyset with another name."
+            + " If it is only meant for new keys, remove %s.import-from and the other import-* properties")
+        .formatted(keyset, from, difference, from.property());
   }
 
   /**
    * Reports the outcome once the keyset is open. Only its keys show whether it started with the
    * imported ones: another instance may have created it first.
    */
-  void report(KeysetMetadata held, ImportProblems problems) {
-    Set<Long> missing;
+  void report(KeysetSnapshot keyset, KeysetTemplate template, ImportProblems problems) {
+    KeysetMetadata held = keyset.metadata();
+    ImportOutcome outcome;
     try {
-      missing = missingIn(held);
+      outcome = compare(keyset, template);
     } catch (RuntimeException ex) {
-      logger.warn(
-          "Keyset {} already exists; could not check whether it holds the keys of {}: {}."
-              + " Keep {} until the check succeeds. To skip this check, remove {}.import-from",
-          held.name(),
-          from,
-          ex instanceof LatchkeyException ? ex.getMessage() : ex.getClass().getSimpleName(),
-          from,
-          from.property());
+      reportUnchecked(held.name(), ex, problems);
       return;
     }
-    if (!missing.isEmpty()) {
-      String problem = problem(held.name(), missing);
-      logger.warn("{}", problem);
-      problems.add(problem);
+    outcome.doubts().forEach(doubt -> reportDoubt(held.name(), doubt, problems));
+    Optional<String> ignored =
+        outcome.missing().isEmpty()
+            ? outcome.ignoredSetting()
+            : Optional.of(problem(held, outcome.missing()));
+    if (ignored.isPresent()) {
+      logger.warn("{}", ignored.get());
+      problems.add(ignored.get());
       return;
     }
+    reportImported(held);
+    if (from.options().sampleToken() != null) {
+      logger.info("Keyset {}: the imported key verifies import-sample-token", held.name());
+    }
+    if (keyIds != null && store == null) {
+      reportThumbprint(keyset);
+    }
+  }
+
+  private static void reportDoubt(String keyset, String doubt, ImportProblems problems) {
+    logger.warn("Keyset {}: {}", keyset, doubt);
+    problems.addDoubt(keyset, doubt);
+  }
+
+  private void reportUnchecked(String keyset, RuntimeException failure, ImportProblems problems) {
+    if (from.options().sampleToken() != null && failure instanceof LatchkeyException known) {
+      reportDoubt(keyset, known.getMessage() + ". " + known.action(), problems);
+      return;
+    }
+    logger.warn(
+        "Keyset {} already exists; could not check whether it holds the keys of {}: {}."
+            + " Keep {} until the check succeeds. To skip this check, remove {}.import-from",
+        keyset,
+        from,
+        failure instanceof LatchkeyException
+            ? failure.getMessage()
+            : failure.getClass().getSimpleName(),
+        from,
+        from.property());
+  }
+
+  private void reportThumbprint(KeysetSnapshot keyset) {
+    TokenKey.of(keyset.handle().getPrimary())
+        .filter(active -> active.kid() == null)
+        .flatMap(active -> JwkSets.kidOfTokens(active, keyset.handle()))
+        .ifPresent(
+            kid ->
+                logger.info(
+                    "Keyset {}: the 'kid' of the imported key is its thumbprint, {}. If verifiers know it by another name, import it with {}.import-kid",
+                    keyset.metadata().name(),
+                    kid,
+                    from.property()));
+  }
+
+  private void reportImported(KeysetMetadata held) {
     if (keyIds != null) {
       logger.info(
           "Keyset {} starts with the keys of {}. Remove {}.import-from once every environment has imported them",
@@ -168,26 +268,31 @@ final class KeysetImport {
           from,
           from.kind() == ImportFrom.Kind.CLASSPATH
               ? "Remove it from the application's archive once every environment has imported them"
-              : "%s: shred -u '%s'"
-                  .formatted(
-                      held.active().template().startsWith("JWT_")
-                          ? "Delete it once you no longer need to roll back the application"
-                          : "Delete it",
-                      from.path()));
+              : !Files.isWritable(from.path())
+                  ? "Remove the file, or the volume that provides it, once you no longer need to roll back the application"
+                  : "%s: shred -u '%s'"
+                      .formatted(
+                          isForTokens(held.active().template())
+                              ? "Delete it once you no longer need to roll back the application"
+                              : "Delete it",
+                          from.path()));
     }
   }
 
-  private String problem(String keyset, Set<Long> missing) {
+  private String problem(KeysetMetadata held, Set<Long> missing) {
     return "Keyset %s exists and does NOT hold key(s) %s of %s: nothing was imported. Keep %s. %s"
         .formatted(
-            keyset,
+            held.name(),
             missing.stream().map(String::valueOf).collect(Collectors.joining(", ")),
             from,
             from,
             from.isStore()
                 ? "Data encrypted with these keys needs them: import them into a new path or table."
                     + " If no such data is needed, remove %s.import-from".formatted(from.property())
-                : "Data encrypted with these keys needs them: import them into a keyset with another"
-                    + " name, and remove %s.import-from".formatted(from.property()));
+                : (isForTokens(held.active().template())
+                        ? "Today's tokens need these keys"
+                        : "Data encrypted with these keys needs them")
+                    + ": import them into a keyset with another name, and remove %s.import-from"
+                        .formatted(from.property()));
   }
 }

@@ -3,11 +3,11 @@ package dev.latchkey.imports.internal;
 import com.google.crypto.tink.Aead;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.KeysetId;
-import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.internal.KeysetEditor;
 import dev.latchkey.key.internal.KeysetOrigin;
+import dev.latchkey.key.internal.KeysetSnapshot;
 import dev.latchkey.key.rotation.internal.KeysetDefinition;
 import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.key.rotation.internal.RotationService;
@@ -61,13 +61,16 @@ public final class KeysetImports implements AutoCloseable {
     }
     Origin origin =
         new Origin(
-            from, from.isStore() ? new ImportedStore(from, context, beans) : null, key(from));
+            from,
+            from.isStore() ? new ImportedStore(from, context, beans) : null,
+            key(from),
+            definition.template());
     origins.put(definition.id().name(), origin);
     return definition.startingFrom(origin);
   }
 
   /** Reports the outcome of each import once the keysets are open. */
-  public void report(Function<String, KeysetMetadata> held, ImportProblems problems) {
+  public void report(Function<String, KeysetSnapshot> held, ImportProblems problems) {
     origins.forEach((name, origin) -> origin.report(held.apply(name), problems));
   }
 
@@ -120,10 +123,16 @@ public final class KeysetImports implements AutoCloseable {
     private final ImportFrom from;
     private final @Nullable ImportedStore store;
     private final @Nullable Supplier<Aead> key;
+    private final KeysetTemplate configured;
     private volatile @Nullable KeysetImport started;
     private volatile boolean skipped;
 
-    Origin(ImportFrom from, @Nullable ImportedStore store, @Nullable Supplier<Aead> key) {
+    Origin(
+        ImportFrom from,
+        @Nullable ImportedStore store,
+        @Nullable Supplier<Aead> key,
+        KeysetTemplate configured) {
+      this.configured = configured;
       this.from = from;
       this.store = store;
       this.key = key;
@@ -156,19 +165,19 @@ public final class KeysetImports implements AutoCloseable {
       return new KeysetImport(from, store, key, context.environment());
     }
 
-    void report(KeysetMetadata held, ImportProblems problems) {
+    void report(KeysetSnapshot held, ImportProblems problems) {
       if (skipped) {
         return;
       }
       KeysetImport done = started;
       if (done != null) {
-        done.report(held, problems);
+        done.report(held, configured, problems);
       } else if (from.exists(context.environment())) {
-        open().report(held, problems);
+        open().report(held, configured, problems);
       } else {
         logger.info(
             "Keyset {} already exists: ignoring {}.import-from; remove it once every environment has imported the keys",
-            held.name(),
+            held.metadata().name(),
             from.property());
       }
     }

@@ -3,22 +3,30 @@ package dev.latchkey.store.internal;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemKind;
 import dev.latchkey.internal.problem.ProblemSource;
+import dev.latchkey.internal.problem.Subject;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** The imports that startup had to leave out. They stay so until the configuration changes. */
+/** What startup found about imports. It stays so until the configuration changes. */
 public final class ImportProblems implements ProblemSource {
 
   private static final ProblemKind IMPORT_IGNORED = ProblemKind.warning("import-ignored");
+  private static final ProblemKind IMPORT_UNCERTAIN = ProblemKind.warning("import-uncertain");
 
-  private final List<String> texts = new CopyOnWriteArrayList<>();
+  private final List<Problem> found = new CopyOnWriteArrayList<>();
 
+  /** Adds an import, or a setting of one, that startup had to leave out. */
   public void add(String problem) {
-    texts.add(problem);
+    found.add(IMPORT_IGNORED.problem(problem));
+  }
+
+  /** Adds a reason why a keyset may have imported the wrong key. */
+  public void addDoubt(String keyset, String doubt) {
+    found.add(IMPORT_UNCERTAIN.problem(doubt).about(Subject.keyset(keyset)));
   }
 
   @Override
   public List<Problem> problems() {
-    return texts.stream().map(IMPORT_IGNORED::problem).toList();
+    return List.copyOf(found);
   }
 }

@@ -107,6 +107,8 @@ class MaskingTests {
     "LATCHKEY_KEYSETS_ORDERS_IMPORT_VAULT_TOKEN, hvs.1, true",
     "sun.java.command, x --latchkey.keysets.orders.import.vault.token=hvs.1, true",
     "latchkey.keysets.orders.import.vault.uri, http://localhost, false",
+    "LATCHKEY_KEYSETS_TOKENS_IMPORTSAMPLETOKEN, a.b.c, true",
+    "latchkey.keysets.tokens.import-password, changeit, true",
     "latchkey.keysets.vault.template, AES256_GCM, false",
     "latchkey.kms.pkcs11.pin, 1234, true",
     "latchkey.kms.pkcs11.pin-file, /run/secrets/hsm-pin, false"

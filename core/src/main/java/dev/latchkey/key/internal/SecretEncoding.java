@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** How an application turns the text of its secret into the bytes of a key. */
 @AccessesKeyMaterial
@@ -13,7 +14,10 @@ public enum SecretEncoding {
   /** The text itself, in UTF-8. */
   TEXT,
 
-  /** Base64 in either alphabet, with or without padding and line breaks. */
+  /**
+   * Base64 in either alphabet, with or without padding and line breaks, and any other text that
+   * JJWT's decoders accept.
+   */
   BASE64,
 
   /**
@@ -26,23 +30,40 @@ public enum SecretEncoding {
 
   /** The bytes; empty if the text is not in this encoding. */
   public Optional<byte[]> decode(String text) {
+    return switch (this) {
+      case TEXT -> Optional.of(text.getBytes(UTF_8));
+      case BASE64 ->
+          validBase64(text)
+              .or(() -> LenientBase64.STANDARD.decode(text))
+              .or(() -> LenientBase64.FOR_URLS.decode(text));
+      case LEGACY_BASE64 -> Optional.of(LenientBase64.STANDARD.decodeLegacy(text));
+      case HEX -> ifValid(() -> HexFormat.of().parseHex(text.strip()));
+    };
+  }
+
+  /** The bytes of valid Base64 in either alphabet, with or without padding and line breaks. */
+  public static Optional<byte[]> validBase64(String text) {
+    return ifValid(
+        () ->
+            Base64.getDecoder()
+                .decode(text.replaceAll("\\s", "").replace('-', '+').replace('_', '/')));
+  }
+
+  private static Optional<byte[]> ifValid(Supplier<byte[]> decoder) {
     try {
-      return Optional.of(
-          switch (this) {
-            case TEXT -> text.getBytes(UTF_8);
-            case BASE64 ->
-                Base64.getDecoder()
-                    .decode(text.replaceAll("\\s", "").replace('-', '+').replace('_', '/'));
-            case LEGACY_BASE64 -> completeGroups(text.replaceAll("[^A-Za-z0-9+/=]", ""));
-            case HEX -> HexFormat.of().parseHex(text.strip());
-          });
+      return Optional.of(decoder.get());
     } catch (IllegalArgumentException ex) {
       return Optional.empty();
     }
   }
 
-  private static byte[] completeGroups(String digits) {
-    return Base64.getDecoder().decode(digits.substring(0, digits.length() / 4 * 4));
+  /**
+   * Whether the bytes of {@link #BASE64} depend on the application's decoder: a {@code -} or {@code
+   * _} at an end is a digit of Base64 for URLs, but JJWT's standard decoder ignores it.
+   */
+  public static boolean dependsOnAlphabet(String text) {
+    return (text.contains("-") || text.contains("_"))
+        && LenientBase64.STANDARD.decode(text).isPresent();
   }
 
   /**
@@ -50,6 +71,6 @@ public enum SecretEncoding {
    * whatever its length and padding.
    */
   public static boolean isOnlyText(String text) {
-    return !text.strip().matches("[A-Za-z0-9+/=_\\r\\n-]+") && BASE64.decode(text).isEmpty();
+    return !text.strip().matches("[A-Za-z0-9+/=_\\r\\n-]+") && validBase64(text).isEmpty();
   }
 }

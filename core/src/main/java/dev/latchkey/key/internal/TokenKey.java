@@ -66,8 +66,12 @@ public final class TokenKey {
 
   /** The key of an entry; empty unless it is for HS, RS, PS or ES. */
   public static Optional<TokenKey> of(KeysetHandle.Entry entry) {
-    return algorithm(entry.getKey().getParameters())
-        .map(name -> new TokenKey(Integer.toUnsignedLong(entry.getId()), entry.getKey(), name));
+    return of(Integer.toUnsignedLong(entry.getId()), entry.getKey());
+  }
+
+  /** The same for a key that is not in a keyset yet. */
+  public static Optional<TokenKey> of(long id, Key key) {
+    return algorithm(key.getParameters()).map(name -> new TokenKey(id, key, name));
   }
 
   private static Optional<String> algorithm(Parameters parameters) {

@@ -120,6 +120,30 @@ class CheckImportsTests {
     assertThat(check.out()).contains("No problems");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "app.secret, text, 0, the key verifies import-sample-token",
+    "app.secret, base64, 1, tokens.import-encoding=text",
+    "app.elsewhere, text, 0, is not checked"
+  })
+  void checksASampleToken(String property, String encoding, int code, String result)
+      throws IOException {
+    String signature = "CdTx3mgnmY-NHlPhWVFw1JDs2HqzauXrPed09xsmWeU";
+    Run check =
+        checkWith(
+            """
+            app.secret=%s
+            latchkey.keysets.tokens.template=JWT_HS256
+            latchkey.keysets.tokens.import-from=property:%s
+            latchkey.keysets.tokens.import-encoding=%s
+            latchkey.keysets.tokens.import-sample-token=eyJhbGciOiJIUzI1NiJ9.e30.%s
+            """
+                .formatted("canary".repeat(8), property, encoding, signature));
+
+    assertThat(check.out()).contains(result).doesNotContain("canary", signature);
+    assertThat(check.code()).isEqualTo(code);
+  }
+
   private Run checkWith(String properties) throws IOException {
     Files.writeString(
         project.resolve("application.properties"),

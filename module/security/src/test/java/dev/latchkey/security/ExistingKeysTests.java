@@ -1,5 +1,17 @@
 package dev.latchkey.security;
 
+import static dev.latchkey.security.Takeovers.PROPERTY;
+import static dev.latchkey.security.Takeovers.TOKENS;
+import static dev.latchkey.security.Takeovers.application;
+import static dev.latchkey.security.Takeovers.issue;
+import static dev.latchkey.security.Takeovers.keyIds;
+import static dev.latchkey.security.Takeovers.published;
+import static dev.latchkey.security.Takeovers.resource;
+import static dev.latchkey.security.Takeovers.rsa;
+import static dev.latchkey.security.Takeovers.secret;
+import static dev.latchkey.security.Takeovers.sign;
+import static dev.latchkey.security.Takeovers.subject;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -7,55 +19,34 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.junit.jupiter.api.Named.named;
 import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
-import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
-import com.nimbusds.jose.JWSHeader;
-import com.nimbusds.jose.crypto.factories.DefaultJWSSignerFactory;
 import com.nimbusds.jose.jwk.Curve;
 import com.nimbusds.jose.jwk.JWK;
-import com.nimbusds.jose.jwk.JWKMatcher;
-import com.nimbusds.jose.jwk.JWKSelector;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.OctetSequenceKey;
 import com.nimbusds.jose.jwk.RSAKey;
 import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import com.nimbusds.jose.jwk.gen.OctetSequenceKeyGenerator;
-import com.nimbusds.jose.jwk.source.ImmutableJWKSet;
-import com.nimbusds.jose.proc.JWSVerificationKeySelector;
-import com.nimbusds.jose.proc.SecurityContext;
 import com.nimbusds.jose.util.Base64URL;
-import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
-import com.nimbusds.jwt.proc.DefaultJWTProcessor;
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.autoconfigure.RotatingKeyAutoConfiguration;
-import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
-import dev.latchkey.imports.internal.jwt.ImportedJwtKeys;
-import dev.latchkey.imports.internal.jwt.KeyOptions;
-import dev.latchkey.imports.internal.jwt.KeySource;
-import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.store.StoreContext;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.KeyStore;
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -65,22 +56,15 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
-import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
-import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.env.MapPropertySource;
-import org.springframework.core.io.ClassPathResource;
 import org.springframework.security.oauth2.jwt.BadJwtException;
-import org.springframework.security.oauth2.jwt.JwtClaimsSet;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
-import org.springframework.security.oauth2.jwt.JwtEncoder;
-import org.springframework.security.oauth2.jwt.JwtEncoderParameters;
 
 /**
  * Takes over the key of an application that signs with Nimbus alone. OpenSSL wrote the files in
@@ -89,8 +73,6 @@ import org.springframework.security.oauth2.jwt.JwtEncoderParameters;
 @ExtendWith(OutputCaptureExtension.class)
 class ExistingKeysTests {
 
-  private static final String TOKENS = "latchkey.keysets.tokens.";
-  private static final String PROPERTY = "import-from=property:app.jwt.secret";
   private static final String SECRET = "canary".repeat(16);
   private static final String PASSWORD = "import-password=changeit";
 
@@ -204,6 +186,9 @@ class ExistingKeysTests {
     String pem = new String(resource("rsa-pkcs8.pem"), UTF_8);
     return Stream.of(
         named("PKCS#1", resource("rsa-pkcs1.pem")),
+        named("PKCS#1 in DER", resource("rsa-pkcs1.der")),
+        named("PKCS#1 without its frame", Base64.getEncoder().encode(resource("rsa-pkcs1.der"))),
+        named("after a comment in Latin-1", ("Schlüssel\n" + pem).getBytes(ISO_8859_1)),
         named("DER", resource("rsa-pkcs8.der")),
         named("with a certificate", resource("rsa-with-certificate.pem")),
         named("encrypted", resource("rsa-encrypted.pem")),
@@ -218,15 +203,8 @@ class ExistingKeysTests {
   @ParameterizedTest
   @MethodSource("formats")
   void readsTheSameKeyFromEachFormat(byte[] content) throws Exception {
-    assertThat(keyIds(content)).isEqualTo(keyIds(rsa().toJSONString().getBytes(UTF_8)));
-  }
-
-  private static Set<Long> keyIds(byte[] content) {
-    KeyOptions options = new KeyOptions(null, "changeit", null, null, false);
-    return ImportedJwtKeys.read(
-            new KeySource("file", "tokens", options, false), content, PrimitiveFamily.JWT_SIGNATURE)
-        .orElseThrow()
-        .keyIds();
+    assertThat(keyIds(content, "changeit"))
+        .isEqualTo(keyIds(rsa().toJSONString().getBytes(UTF_8), null));
   }
 
   @Test
@@ -409,79 +387,5 @@ class ExistingKeysTests {
 
   private static String[] with(String first, String[] others) {
     return Stream.concat(Stream.of(first), Stream.of(others)).toArray(String[]::new);
-  }
-
-  private static ApplicationContextRunner application(
-      String template, String value, String... properties) {
-    Map<String, Object> all = new HashMap<>();
-    all.put("latchkey.store.type", "memory");
-    all.put("latchkey.security.jwt.keyset", "tokens");
-    all.put(TOKENS + "template", "JWT_" + template);
-    all.put("app.jwt.secret", "${elsewhere}");
-    all.put("elsewhere", value);
-    Stream.of(properties).map(it -> it.split("=", 2)).forEach(it -> all.put(TOKENS + it[0], it[1]));
-    return new ApplicationContextRunner()
-        .withConfiguration(
-            AutoConfigurations.of(
-                KeysetAutoConfiguration.class,
-                RotatingKeyAutoConfiguration.class,
-                KeysetSecurityAutoConfiguration.class,
-                ApplicationTokensAutoConfiguration.class))
-        .withInitializer(
-            it ->
-                it.getEnvironment()
-                    .getPropertySources()
-                    .addFirst(new MapPropertySource("app", all)));
-  }
-
-  private static String issue(ApplicationContext context) {
-    JwtClaimsSet claims = JwtClaimsSet.builder().subject("new").build();
-    return context
-        .getBean(JwtEncoder.class)
-        .encode(JwtEncoderParameters.from(claims))
-        .getTokenValue();
-  }
-
-  private static List<JWK> published(ApplicationContext context) {
-    return context
-        .getBean("latchkeyJwkSource", PublicKeys.class)
-        .get(new JWKSelector(new JWKMatcher.Builder().build()), null);
-  }
-
-  private static String sign(JWK key, JWSAlgorithm algorithm, @Nullable String kid)
-      throws JOSEException {
-    SignedJWT token =
-        new SignedJWT(
-            new JWSHeader.Builder(algorithm).keyID(kid).build(),
-            new JWTClaimsSet.Builder().subject("old").build());
-    token.sign(new DefaultJWSSignerFactory().createJWSSigner(key, algorithm));
-    return token.serialize();
-  }
-
-  /** Verifies as Spring's resource server does. */
-  private static String subject(String token, List<JWK> keys) throws Exception {
-    DefaultJWTProcessor<SecurityContext> processor = new DefaultJWTProcessor<>();
-    processor.setJWSKeySelector(
-        new JWSVerificationKeySelector<>(
-            SignedJWT.parse(token).getHeader().getAlgorithm(),
-            new ImmutableJWKSet<>(new JWKSet(keys))));
-    return processor.process(token, null).getSubject();
-  }
-
-  private static JWK secret(byte[] bytes) {
-    return new OctetSequenceKey.Builder(bytes).build();
-  }
-
-  private static RSAKey rsa() throws Exception {
-    KeyStore store = KeyStore.getInstance("PKCS12");
-    try (InputStream stream = new ClassPathResource("keys/rsa.p12").getInputStream()) {
-      store.load(stream, "changeit".toCharArray());
-    }
-    RSAKey key = RSAKey.load(store, "jwt", "changeit".toCharArray());
-    return new RSAKey.Builder(key.toRSAPublicKey()).privateKey(key.toRSAPrivateKey()).build();
-  }
-
-  private static byte[] resource(String name) throws IOException {
-    return new ClassPathResource("keys/" + name).getContentAsByteArray();
   }
 }

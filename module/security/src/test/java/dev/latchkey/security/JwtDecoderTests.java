@@ -9,6 +9,7 @@ import com.nimbusds.jose.crypto.MACSigner;
 import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKMatcher;
 import com.nimbusds.jose.jwk.JWKSelector;
+import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.source.JWKSource;
 import com.nimbusds.jose.proc.SecurityContext;
 import com.nimbusds.jwt.JWTClaimsSet;
@@ -16,6 +17,7 @@ import com.nimbusds.jwt.SignedJWT;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetAccess;
 import dev.latchkey.key.PrimitiveFamily;
+import dev.latchkey.key.internal.JwkSets;
 import dev.latchkey.key.internal.KeysetSnapshot;
 import dev.latchkey.key.internal.TinkKeys;
 import dev.latchkey.key.live.internal.KeysetRegistry;
@@ -186,6 +188,19 @@ class JwtDecoderTests {
     assertThatExceptionOfType(BadJwtException.class)
         .isThrownBy(() -> macs.decoder(KEYSET).decode(token))
         .withMessageContaining("Jwt expired at");
+  }
+
+  @Test
+  void keepsSigningWithoutAKidForVerifiersThatCachedASetWithoutNames() throws Exception {
+    RotatingKeyset raw = new RotatingKeyset("JWT_ES256_RAW");
+    JWKSet cached = JWKSet.parse(JwkSets.of(raw.registry().snapshot(KEYSET)));
+
+    raw.rotate("JWT_ES256");
+
+    assertThat(
+            Takeovers.subject(
+                token(new SecurityBeans(raw.registry()).encoder(KEYSET)), cached.getKeys()))
+        .isEqualTo("a");
   }
 
   @Test

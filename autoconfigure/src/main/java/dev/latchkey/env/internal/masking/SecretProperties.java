@@ -27,6 +27,9 @@ public final class SecretProperties {
   private static final Pattern LOGIN =
       Pattern.compile("latchkey(keysets\\w*import(ed)?)?(vault|kmspkcs11)");
 
+  private static final Pattern OF_IMPORTED_KEY =
+      Pattern.compile("latchkeykeysets\\w*import(password|sampletoken)");
+
   private static final List<String> CREDENTIALS =
       List.of(
           "token",
@@ -141,7 +144,8 @@ public final class SecretProperties {
 
   private static boolean isCredential(String name) {
     String bare = bare(name);
-    return LOGIN.matcher(bare).lookingAt() && CREDENTIALS.stream().anyMatch(bare::endsWith);
+    return OF_IMPORTED_KEY.matcher(bare).matches()
+        || (LOGIN.matcher(bare).lookingAt() && CREDENTIALS.stream().anyMatch(bare::endsWith));
   }
 
   /** Returns the form that all spellings of a name have in common. */

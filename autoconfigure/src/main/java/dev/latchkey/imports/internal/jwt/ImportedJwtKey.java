@@ -5,9 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.crypto.tink.Key;
 import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.internal.AccessesKeyMaterial;
+import dev.latchkey.key.internal.TokenKey;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
+import java.security.ProviderException;
 import java.security.interfaces.ECPrivateKey;
 import java.security.interfaces.RSAPrivateCrtKey;
 import java.util.Comparator;
@@ -21,7 +23,7 @@ final class ImportedJwtKey {
 
   private static final int MINIMUM_RSA_BITS = 2048;
 
-  private static final String OWN_DECODER =
+  static final String OWN_DECODER =
       " Start with new keys, and let a JwtDecoder of your own accept the old tokens too, until they"
           + " have expired.";
 
@@ -67,7 +69,7 @@ final class ImportedJwtKey {
           "contains a key whose 'alg' is not " + String.join(", ", possible),
           "Correct or remove 'alg'. Mark a key that is not for signatures with \"use\": \"enc\".");
     }
-    String wanted = configured.name().substring("JWT_".length(), "JWT_RS256".length());
+    String wanted = algorithmOf(configured);
     boolean usual = possible.size() == 1 || (!active && !possible.contains(wanted));
     String algorithm = named != null ? named : usual ? possible.get(0) : wanted;
     if (!possible.contains(algorithm) || template(algorithm).family() != configured.family()) {
@@ -79,6 +81,16 @@ final class ImportedJwtKey {
               + ".");
     }
     return algorithm;
+  }
+
+  /** Whether the source or the template names an algorithm for this type of key. */
+  boolean suits(KeysetTemplate configured) {
+    return algorithms()
+        .contains(Objects.requireNonNullElse(key.algorithm(), algorithmOf(configured)));
+  }
+
+  private static String algorithmOf(KeysetTemplate template) {
+    return template.name().substring("JWT_".length(), "JWT_RS256".length());
   }
 
   private List<String> algorithms() {
@@ -111,7 +123,32 @@ final class ImportedJwtKey {
         .orElseThrow();
   }
 
+  /** Whether this key made the signature of a token, whatever the settings say. */
+  boolean hasSigned(SampleToken token) {
+    return algorithms().contains(token.algorithm())
+        && token.isSignedBy(forTokens(token.algorithm()));
+  }
+
+  TokenKey forTokens(String algorithm) {
+    return TokenKey.of(id(), convert(algorithm)).orElseThrow();
+  }
+
+  /** The setting that gives this key another algorithm. */
+  String howToUse(String algorithm) {
+    return key.algorithm() != null
+        ? "Set the 'alg' of the JWK to %s.".formatted(algorithm)
+        : "Set %1$s.template=" + template(algorithm).name().replace("_RAW", "") + ".";
+  }
+
   Key toTink(String algorithm) {
+    if (key.material() instanceof SecretKey secret) {
+      requireLength(
+          secret.getEncoded().length, Integer.parseInt(algorithm.substring(2)) / 8, algorithm);
+    }
+    return convert(algorithm);
+  }
+
+  private Key convert(String algorithm) {
     int bits = Integer.parseInt(algorithm.substring(2));
     JwtKeyConverter converter = new JwtKeyConverter(bits, key.kid());
     try {
@@ -122,10 +159,8 @@ final class ImportedJwtKey {
         requireSize(rsa.getModulus().bitLength());
         return algorithm.startsWith("PS") ? converter.pss(rsa) : converter.pkcs1(rsa);
       }
-      byte[] secret = Objects.requireNonNull(key.material().getEncoded());
-      requireLength(secret.length, bits / 8, algorithm);
-      return converter.hmac(secret);
-    } catch (GeneralSecurityException ex) {
+      return converter.hmac(Objects.requireNonNull(key.material().getEncoded()));
+    } catch (GeneralSecurityException | ArithmeticException | ProviderException ex) {
       throw source.refuse(
           "contains a key that Tink rejects for " + algorithm,
           "Tink needs a NIST curve, or an RSA exponent of at least 65537." + OWN_DECODER);

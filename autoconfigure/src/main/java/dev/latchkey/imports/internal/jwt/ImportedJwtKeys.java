@@ -8,6 +8,7 @@ import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.internal.AccessesKeyMaterial;
 import dev.latchkey.key.internal.KeysetEditor;
+import dev.latchkey.key.internal.KeysetSnapshot;
 import dev.latchkey.key.internal.TinkKeys;
 import dev.latchkey.key.internal.tink.ExistingKeys;
 import java.security.GeneralSecurityException;
@@ -66,6 +67,7 @@ public final class ImportedJwtKeys implements ExistingKeys {
   public KeysetEditor start(KeysetId keyset, KeysetTemplate template, Duration propagation) {
     requireImportable(template);
     TinkKeys.register(template.family());
+    requireSampleAccepted(template);
     KeysetHandle.Builder handle = KeysetHandle.newBuilder();
     List<KeyMetadata> described = new ArrayList<>();
     for (ImportedJwtKey key : keys) {
@@ -85,6 +87,21 @@ public final class ImportedJwtKeys implements ExistingKeys {
     } catch (GeneralSecurityException ex) {
       throw source.refuse("contains a key that cannot sign", "Export the key again.");
     }
+  }
+
+  /**
+   * How a keyset that already holds the active key differs from these settings.
+   *
+   * @throws dev.latchkey.LatchkeyException if the settings do not match the sample token
+   */
+  public Optional<String> differenceFrom(KeysetSnapshot held, KeysetTemplate template) {
+    requireImportable(template);
+    requireSampleAccepted(template);
+    return new TakeoverChecks(source, keys, template).differenceFrom(held);
+  }
+
+  private void requireSampleAccepted(KeysetTemplate template) {
+    SampleToken.of(source).ifPresent(new TakeoverChecks(source, keys, template)::requireAccepted);
   }
 
   private void requireImportable(KeysetTemplate template) {

@@ -16,12 +16,21 @@ import java.util.List;
 import java.util.Map;
 import javax.crypto.spec.SecretKeySpec;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.json.JsonReadFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Reads a JWK or a JWK set (RFC 7517), without requiring a JOSE library of the application. */
 @AccessesKeyMaterial
 final class JsonWebKeys {
+
+  private static final JsonMapper JSON =
+      JsonMapper.builder()
+          .enable(
+              JsonReadFeature.ALLOW_JAVA_COMMENTS,
+              JsonReadFeature.ALLOW_YAML_COMMENTS,
+              JsonReadFeature.ALLOW_TRAILING_COMMA)
+          .build();
 
   private final KeySource source;
 
@@ -32,31 +41,68 @@ final class JsonWebKeys {
   /** The keys for signatures, beginning with the key that signs today. */
   List<ExistingKey> read(String json) {
     JsonNode root = parse(json);
-    Map<String, ExistingKey> keys = new LinkedHashMap<>();
-    for (JsonNode key : root.has("keys") ? root.path("keys").values() : List.of(root)) {
-      if (!key.path("use").asString("sig").equals("enc")) {
+    JsonNode members = root.has("keys") ? root.path("keys") : root;
+    Map<String, JsonNode> keys = new LinkedHashMap<>();
+    for (JsonNode key : members.isArray() ? members.values() : List.of(members)) {
+      if (!key.path("use").stringValue("sig").equals("enc")) {
         String kid = key.path("kid").stringValue(null);
-        String name = kid == null || keys.containsKey(kid) ? "#" + (keys.size() + 1) : kid;
-        keys.put(
-            name, new ExistingKey(material(key, name), kid, key.path("alg").stringValue(null)));
+        keys.put(kid == null || keys.containsKey(kid) ? "#" + (keys.size() + 1) : kid, key);
       }
     }
+    String active = active(keys);
     List<ExistingKey> ordered = new ArrayList<>();
-    ordered.add(keys.remove(source.choose(keys.keySet())));
-    ordered.addAll(keys.values());
+    keys.forEach(
+        (name, key) -> {
+          if (name.equals(active) || allows(key, "sign") || allows(key, "verify")) {
+            ordered.add(
+                name.equals(active) ? 0 : ordered.size(),
+                new ExistingKey(
+                    material(key, name),
+                    key.path("kid").stringValue(null),
+                    key.path("alg").stringValue(null)));
+          }
+        });
     return ordered;
+  }
+
+  /**
+   * Some libraries ignore {@code key_ops}, so the only key or a named key may sign in spite of it.
+   */
+  private String active(Map<String, JsonNode> keys) {
+    List<String> signing =
+        keys.entrySet().stream()
+            .filter(key -> allows(key.getValue(), "sign"))
+            .map(Map.Entry::getKey)
+            .toList();
+    String active =
+        source.choose(
+            signing.isEmpty() || source.options().alias() != null ? keys.keySet() : signing);
+    if (!signing.contains(active)) {
+      source.doubt(
+          "contains key %s, which signs although its 'key_ops' lacks \"sign\"".formatted(active),
+          "If that key signs today's tokens, correct its 'key_ops'. Otherwise, import the key that does into a keyset with another name.");
+    }
+    return active;
+  }
+
+  private static boolean allows(JsonNode key, String operation) {
+    JsonNode operations = key.path("key_ops");
+    return !operations.isArray()
+        || operations.valueStream().anyMatch(each -> operation.equals(each.stringValue(null)));
   }
 
   private JsonNode parse(String json) {
     try {
-      return JsonMapper.shared().readTree(json);
+      return JSON.readTree(json);
     } catch (JacksonException ex) {
-      throw source.refuse("is not valid JSON", "Export the JWK or the JWK set again.");
+      throw source.refuse(
+          "contains a JWK, but is not valid JSON",
+          "Remove any text or quotes around the JSON, or export the JWK or the JWK set again. If this text itself is the secret, set %1$s.import-encoding=text.");
     }
   }
 
   private Key material(JsonNode key, String name) {
-    String type = key.path("kty").asString("");
+    String type = key.path("kty").stringValue("");
     if (!List.of("oct", "RSA", "EC").contains(type)) {
       throw source.refuse(
           "contains key %s, whose 'kty' is not oct, RSA or EC".formatted(name),
@@ -96,7 +142,7 @@ final class JsonWebKeys {
   }
 
   private ECParameterSpec curve(JsonNode key, String name) {
-    return switch (key.path("crv").asString("")) {
+    return switch (key.path("crv").stringValue("")) {
       case "P-256" -> EllipticCurves.getNistP256Params();
       case "P-384" -> EllipticCurves.getNistP384Params();
       case "P-521" -> EllipticCurves.getNistP521Params();
@@ -112,8 +158,7 @@ final class JsonWebKeys {
   }
 
   private byte[] bytes(JsonNode key, String member, String name) {
-    return SecretEncoding.BASE64
-        .decode(key.path(member).stringValue(""))
+    return SecretEncoding.validBase64(key.path(member).stringValue(""))
         .filter(bytes -> bytes.length > 0)
         .orElseThrow(
             () ->

@@ -4,6 +4,7 @@ import dev.latchkey.key.internal.SecretEncoding;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.StringUtils;
 
 /**
  * The properties that say how to read a key for tokens.
@@ -13,13 +14,19 @@ import org.jspecify.annotations.Nullable;
  * @param alias selects the key that signs, by its alias in a key store or its kid in a JWK set
  * @param kid the header of today's tokens, if the source does not contain it
  * @param shortSecret whether a secret may be shorter than its algorithm requires
+ * @param sampleToken one of today's tokens, which the key must verify
  */
 public record KeyOptions(
     @Nullable SecretEncoding encoding,
     @Nullable String password,
     @Nullable String alias,
     @Nullable String kid,
-    boolean shortSecret) {
+    boolean shortSecret,
+    @Nullable String sampleToken) {
+
+  public KeyOptions {
+    sampleToken = StringUtils.hasText(sampleToken) ? sampleToken : null;
+  }
 
   /** The name of the first property that is set, such as {@code import-kid}. */
   public Optional<String> firstSet() {
@@ -28,7 +35,8 @@ public record KeyOptions(
             password != null ? "import-password" : "",
             alias != null ? "import-alias" : "",
             kid != null ? "import-kid" : "",
-            shortSecret ? "import-short-secret" : "")
+            shortSecret ? "import-short-secret" : "",
+            sampleToken != null ? "import-sample-token" : "")
         .filter(name -> !name.isEmpty())
         .findFirst();
   }

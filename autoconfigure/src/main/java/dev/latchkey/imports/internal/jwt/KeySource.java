@@ -2,6 +2,7 @@ package dev.latchkey.imports.internal.jwt;
 
 import dev.latchkey.LatchkeyException;
 import java.util.Collection;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,8 +11,10 @@ import org.jspecify.annotations.Nullable;
  * @param name describes the source in messages
  * @param property prefix of the keyset's properties, such as {@code latchkey.keysets.tokens}
  * @param exact whether the content is exactly the value; a file may end with an editor's line break
+ * @param doubts receives a warning for each guess that may have led to the wrong key
  */
-public record KeySource(String name, String property, KeyOptions options, boolean exact) {
+public record KeySource(
+    String name, String property, KeyOptions options, boolean exact, Consumer<String> doubts) {
 
   /**
    * A problem of the source. It has no cause, since a parser's message may quote the key.
@@ -21,6 +24,13 @@ public record KeySource(String name, String property, KeyOptions options, boolea
    */
   LatchkeyException refuse(String problem, String action) {
     return new LatchkeyException(name + " " + problem, action.replace("%1$s", property));
+  }
+
+  /** Reports a guess, in the form of {@link #refuse}, unless a sample token will prove it. */
+  void doubt(String problem, String action) {
+    if (options.sampleToken() == null) {
+      doubts.accept("%s %s. %s".formatted(name, problem, action.replace("%1$s", property)));
+    }
   }
 
   /** Which of the source's keys signs today. */

@@ -84,7 +84,7 @@ public final class TinkKeyset implements ExistingKeys {
       throw new LatchkeyException(
           "%s is not a Tink keyset".formatted(source),
           "It must be an unchanged Tink keyset in JSON or binary format. A keyset for tokens also"
-              + " takes a JWK, a JWK set, a PEM private key or a PKCS#12 key store.");
+              + " takes a JWK, a JWK set, a PEM private key or a PKCS#12 key store. A secret must be text in UTF-8: encode other bytes in Base64.");
     }
   }
 

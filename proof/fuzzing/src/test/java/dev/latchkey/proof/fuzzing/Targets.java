@@ -8,6 +8,7 @@ enum Targets {
   MIGRATE,
   AUDIT,
   KEYSETS,
+  KEYS,
   FIELDS,
   REFERENCES,
   STORE,
@@ -23,6 +24,7 @@ enum Targets {
       case MIGRATE -> new MigrateTarget(directory);
       case AUDIT -> new AuditTarget(directory);
       case KEYSETS -> new KeysetTarget();
+      case KEYS -> new KeyFileTarget();
       case FIELDS -> new FieldTarget();
       case REFERENCES -> new ReferenceTarget();
       case STORE -> new StoreTarget(directory);

@@ -235,7 +235,7 @@ public final class CheckCommand implements Callable<Integer> {
                 "generation "
                     + held.generation()
                     + (keyset.access().owns() && kms.signs(held) ? ", signs in the KMS" : "")
-                    + imported.requireIn(held.metadata()))
+                    + imported.requireIn(held))
         .or(
             () ->
                 keyset.createIfAbsent() ? Optional.of(imported.origin(backend)) : Optional.empty())

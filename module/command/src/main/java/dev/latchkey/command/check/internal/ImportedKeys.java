@@ -6,27 +6,31 @@ import dev.latchkey.autoconfigure.internal.ConfiguredPolicies;
 import dev.latchkey.command.internal.Environments;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.imports.internal.ImportFrom;
+import dev.latchkey.imports.internal.ImportOutcome;
 import dev.latchkey.imports.internal.ImportRehearsal;
 import dev.latchkey.imports.internal.jwt.KeyOptions;
 import dev.latchkey.key.KeysetId;
-import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.document.internal.KeysetRepository;
+import dev.latchkey.key.internal.KeysetSnapshot;
 import dev.latchkey.key.internal.SecretEncoding;
 import dev.latchkey.store.Backend;
 import dev.latchkey.store.StoreContext;
 import dev.latchkey.store.StorePolicies.Keyset;
 import dev.latchkey.store.internal.UnnamedApplication;
 import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
+import org.springframework.util.StringUtils;
 
 /** Determines where the keys of a keyset come from. */
 final class ImportedKeys {
@@ -56,14 +60,17 @@ final class ImportedKeys {
   String origin(Backend store) {
     Optional<ImportRehearsal> rehearsal = rehearsal();
     if (text("import-from").isPresent()) {
-      return "imported by the first startup"
-          + rehearsal
-              .map(it -> it.start(keyset.id(), template()))
+      List<String> doubts = new ArrayList<>();
+      Optional<String> obstacle =
+          rehearsal
+              .map(it -> it.start(keyset.id(), template(), doubts::add))
               .orElse(
                   Optional.of(
-                      "import-from or import-password has a placeholder that only the application resolves"))
+                      "a property of the import has a placeholder that only the application resolves"));
+      return "imported by the first startup"
+          + obstacle
               .map("; whether that will succeed is not checked: "::concat)
-              .orElse("");
+              .orElseGet(() -> remarks(doubts));
     }
     return !store.type().equals("file") && isInEmbeddedStore()
         ? ("created by the first startup, with other keys than the embedded store has. To"
@@ -77,16 +84,16 @@ final class ImportedKeys {
    *
    * @throws LatchkeyException if the keyset lacks keys of its source
    */
-  String requireIn(KeysetMetadata held) {
+  String requireIn(KeysetSnapshot held) {
     Optional<ImportRehearsal> rehearsal = rehearsal();
     if (text("import-from").isEmpty()) {
       return "";
     }
-    Optional<Set<Long>> missing = rehearsal.flatMap(it -> it.missingIn(held));
-    if (missing.isEmpty()) {
+    Optional<ImportOutcome> outcome = rehearsal.flatMap(it -> it.compare(held, template()));
+    if (outcome.isEmpty()) {
       return "; whether it has the keys of import-from is not checked";
     }
-    if (!missing.get().isEmpty()) {
+    if (!outcome.get().missing().isEmpty()) {
       throw new LatchkeyException(
           "it exists with other keys than those of %s.import-from, so nothing is imported"
               .formatted(prefix()),
@@ -94,7 +101,17 @@ final class ImportedKeys {
               + " those keys, and import them into a new keyset, path or table. If no such data"
               + " is needed, remove the property.");
     }
-    return "; it has the keys of import-from";
+    return outcome
+        .get()
+        .ignoredSetting()
+        .map("; WARNING: "::concat)
+        .orElseGet(() -> "; it has the keys of import-from" + remarks(outcome.get().doubts()));
+  }
+
+  private String remarks(List<String> doubts) {
+    return text("import-sample-token").filter(StringUtils::hasText).isPresent()
+        ? "; the key verifies import-sample-token"
+        : doubts.stream().map("; WARNING: "::concat).collect(Collectors.joining());
   }
 
   private boolean isInEmbeddedStore() {
@@ -114,7 +131,15 @@ final class ImportedKeys {
    */
   private Optional<ImportRehearsal> rehearsal() {
     Optional<String> source = text("import-from");
-    if (Stream.of(source, text("import-password"))
+    Optional<String> sample = text("import-sample-token");
+    Optional<String> secret =
+        source
+            .filter(it -> sample.isPresent() && it.startsWith("property:"))
+            .map(
+                it ->
+                    properties.resolvePlaceholders(
+                        "${" + it.substring("property:".length()) + "}"));
+    if (Stream.of(source, text("import-password"), sample, secret)
         .flatMap(Optional::stream)
         .anyMatch(it -> it.contains("${"))) {
       return Optional.empty();
@@ -133,7 +158,8 @@ final class ImportedKeys {
                 text("import-password").orElse(null),
                 text("import-alias").orElse(null),
                 text("import-kid").orElse(null),
-                bind("import-short-secret", Bindable.of(Boolean.class)).orElse(false)),
+                bind("import-short-secret", Bindable.of(Boolean.class)).orElse(false),
+                sample.orElse(null)),
             keyset.access().owns())
         .map(from -> new ImportRehearsal(from, project.directory(), context));
   }
