@@ -6,6 +6,9 @@ import org.jspecify.annotations.Nullable;
  * An error that a user can act on: what happened and where ({@link #getMessage()}), and how to fix
  * it ({@link #action()}). Neither text ever contains a secret, a token or key bytes.
  *
+ * <p>If the connection to a server broke, the original failure is a suppressed exception of the
+ * cause. As a cause, Spring MVC and WebFlux would mistake it for a client that has disconnected.
+ *
  * @since 0.1
  */
 public class LatchkeyException extends RuntimeException {
@@ -17,7 +20,7 @@ public class LatchkeyException extends RuntimeException {
   }
 
   public LatchkeyException(String description, String action, @Nullable Throwable cause) {
-    super(description, cause);
+    super(description, ServerConnectionException.insteadOf(cause, description));
     this.action = action;
   }
 

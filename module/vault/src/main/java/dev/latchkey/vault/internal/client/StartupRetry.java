@@ -2,6 +2,7 @@ package dev.latchkey.vault.internal.client;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
+import dev.latchkey.internal.failure.Causes;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -67,7 +68,7 @@ public final class StartupRetry {
   }
 
   private static boolean isTlsFailure(@Nullable Throwable failure) {
-    return failure != null && (failure instanceof SSLException || isTlsFailure(failure.getCause()));
+    return failure != null && Causes.of(failure).anyMatch(SSLException.class::isInstance);
   }
 
   /** Adds the response to the failure of a login, so that it is retried as any other request. */
