@@ -16,4 +16,15 @@ public final class Backoff {
   public static long doubled(long first, long times, long longest) {
     return times >= Long.numberOfLeadingZeros(first) ? longest : Math.min(first << times, longest);
   }
+
+  /** Waits, and returns false if the thread is interrupted. The thread then stays interrupted. */
+  public static boolean sleep(Duration delay) {
+    try {
+      Thread.sleep(delay.toMillis());
+      return true;
+    } catch (InterruptedException ex) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
 }

@@ -2,16 +2,13 @@ package dev.latchkey.key.envelope.internal;
 
 import com.google.crypto.tink.Aead;
 import com.google.crypto.tink.KmsClient;
-import dev.latchkey.internal.DaemonThreads;
+import dev.latchkey.internal.TimedCalls;
 import dev.latchkey.key.internal.AccessesKeyMaterial;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
@@ -24,7 +21,7 @@ final class KmsCalls {
 
   private final KmsClient client;
   private final Duration deadline;
-  private final ThreadFactory threads = DaemonThreads.named("latchkey-kms");
+  private final TimedCalls calls = TimedCalls.unlimited("latchkey-kms");
   private final Map<String, Aead> keys = new ConcurrentHashMap<>();
 
   KmsCalls(KmsClient client, Duration deadline) {
@@ -43,10 +40,8 @@ final class KmsCalls {
   }
 
   byte[] send(String uri, Call call) throws GeneralSecurityException {
-    FutureTask<byte[]> task = new FutureTask<>(() -> call.with(key(uri)));
-    threads.newThread(task).start();
     try {
-      return task.get(deadline.toMillis(), TimeUnit.MILLISECONDS);
+      return calls.within(deadline, () -> call.with(key(uri)));
     } catch (TimeoutException ex) {
       keys.remove(uri);
       throw new GeneralSecurityException("DEADLINE_EXCEEDED", ex);
@@ -54,12 +49,8 @@ final class KmsCalls {
       Thread.currentThread().interrupt();
       throw new GeneralSecurityException("interrupted", ex);
     } catch (ExecutionException ex) {
-      if (ex.getCause() instanceof Error error) {
-        throw error;
-      }
+
       throw new GeneralSecurityException("the client failed", ex.getCause());
-    } finally {
-      task.cancel(true);
     }
   }
 

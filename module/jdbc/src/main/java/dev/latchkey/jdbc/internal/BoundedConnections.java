@@ -1,15 +1,12 @@
 package dev.latchkey.jdbc.internal;
 
-import dev.latchkey.internal.DaemonThreads;
+import dev.latchkey.internal.TimedCalls;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.sql.DataSource;
 
@@ -19,44 +16,37 @@ final class BoundedConnections implements AutoCloseable {
   /** Bounds how long callers who hold every connection can delay a refresh. */
   private static final int CONNECTION_SECONDS = 2;
 
-  private final ExecutorService threads =
-      Executors.newCachedThreadPool(DaemonThreads.named("latchkey-jdbc"));
+  private final TimedCalls calls = TimedCalls.unlimited("latchkey-jdbc");
 
   Connection take(DataSource dataSource) throws SQLException {
     CompletableFuture<Connection> result = new CompletableFuture<>();
-    Future<?> attempt =
-        threads.submit(
-            () -> {
-              try {
-                Connection connection = dataSource.getConnection();
-                if (!result.complete(connection)) {
-                  connection.close();
-                }
-              } catch (SQLException | RuntimeException ex) {
-                result.completeExceptionally(ex);
-              }
-              return null;
-            });
     try {
-      return result.get(CONNECTION_SECONDS, TimeUnit.SECONDS);
+      return calls.within(
+          Duration.ofSeconds(CONNECTION_SECONDS),
+          () -> {
+            Connection connection = dataSource.getConnection();
+            if (!result.complete(connection)) {
+              connection.close();
+            }
+            return connection;
+          });
     } catch (ExecutionException ex) {
       throw ex.getCause() instanceof SQLException cause ? cause : new SQLException(ex.getCause());
     } catch (InterruptedException ex) {
       Thread.currentThread().interrupt();
-      return abandoned(result, attempt, "interrupted");
+      return abandoned(result, "interrupted");
     } catch (TimeoutException ex) {
       return abandoned(
           result,
-          attempt,
           "the DataSource has no free connection within %s s".formatted(CONNECTION_SECONDS));
     }
   }
 
   /** The connection may have arrived in the meantime. */
-  private static Connection abandoned(
-      CompletableFuture<Connection> result, Future<?> attempt, String why) throws SQLException {
+  private static Connection abandoned(CompletableFuture<Connection> result, String why)
+      throws SQLException {
     if (result.completeExceptionally(new TimeoutException())) {
-      attempt.cancel(true);
+
       throw new SQLTransientConnectionException(why);
     }
     return result.join();
@@ -64,6 +54,6 @@ final class BoundedConnections implements AutoCloseable {
 
   @Override
   public void close() {
-    threads.shutdownNow();
+    calls.close();
   }
 }
