@@ -57,12 +57,6 @@ final class Consistency {
 
   /** Returns false if the thread is interrupted. */
   private static boolean pause(int retry) {
-    try {
-      Thread.sleep(Backoff.doubled(FIRST_DELAY, retry, LONGEST_DELAY).toMillis());
-      return true;
-    } catch (InterruptedException ex) {
-      Thread.currentThread().interrupt();
-      return false;
-    }
+    return Backoff.sleep(Backoff.doubled(FIRST_DELAY, retry, LONGEST_DELAY));
   }
 }

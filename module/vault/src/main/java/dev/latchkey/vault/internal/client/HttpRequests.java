@@ -54,7 +54,8 @@ public record HttpRequests(HttpClient client, Duration timeout)
 
   Response send(HttpMethod method, URI uri, HttpHeaders headers, byte[] body, ResponseLimit limit)
       throws IOException {
-    HttpRequest.Builder request = HttpRequest.newBuilder(uri).timeout(timeout);
+    Duration allowed = limit.timeout(timeout);
+    HttpRequest.Builder request = HttpRequest.newBuilder(uri).timeout(allowed);
     if (!method.equals(HttpMethod.GET)) {
       request.method(method.name(), BodyPublishers.ofByteArray(body));
     }
@@ -71,7 +72,7 @@ public record HttpRequests(HttpClient client, Duration timeout)
       HttpHeaders received = new HttpHeaders();
       response.headers().map().forEach(received::addAll);
       BoundedBody rest = response.body(); // null if a proxy refuses a tunnel
-      Duration left = timeout.minusNanos(System.nanoTime() - start);
+      Duration left = allowed.minusNanos(System.nanoTime() - start);
       return new Response(
           response.statusCode(), received, rest != null ? rest.await(left) : new byte[0]);
     } catch (InterruptedException ex) {

@@ -23,6 +23,12 @@ final class Unreachable {
       if (cause instanceof UnresolvedAddressException || cause instanceof UnknownHostException) {
         return unavailable(address, "unknown host", CHECK, failure);
       }
+      if (cause instanceof InterruptedException) {
+        return new StoreUnavailableException(
+            "A request to %s was interrupted".formatted(address),
+            "Try again, unless the application is shutting down.",
+            failure);
+      }
       if (cause instanceof BoundedBody.TooLongException tooLong) {
         return new StoreUnavailableException(
             "%s sends %s".formatted(address, tooLong.getMessage()),

@@ -143,9 +143,12 @@ record SigningKeyVersions(TransitSigningKey key, JsonNode data) {
 
   private String exportable() {
     return ("The Transit key %s is exportable, or allows plaintext backups, so its private keys can"
-            + " leave the server. That cannot be undone: delete the Transit key (%s), and Latchkey"
-            + " replaces its keys. If they may have been exported, then send {\"action\":"
-            + " \"compromise\"}.")
+            + " leave the server. That cannot be undone. To replace it while signing continues:"
+            + " (1) Set the keyset's property 'private-keys' to 'local', and deploy."
+            + " (2) Send {\"action\": \"rotate\"} twice, each time once the next key is ready."
+            + " If keys may have been exported, send {\"action\": \"compromise\"} instead."
+            + " (3) Once the active key is local on every instance, delete the Transit key: %s."
+            + " (4) Set the property to 'kms' again, deploy, and rotate.")
         .formatted(key, key.commandsToDelete());
   }
 }

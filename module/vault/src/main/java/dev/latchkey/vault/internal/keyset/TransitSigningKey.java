@@ -38,7 +38,7 @@ record TransitSigningKey(
 
   /** Reads from the active node: after a restore, a standby keeps the key from before. */
   SigningKeyVersions read() {
-    VaultAnswer answer = new ActiveNode(connection).get(path(), ResponseLimit.METADATA);
+    VaultAnswer answer = new ActiveNode(connection).get(path(), ifRsa(ResponseLimit.RSA_KEY));
     if (answer.isNotFound()) {
       return versions(MissingNode.getInstance());
     }
@@ -63,14 +63,14 @@ record TransitSigningKey(
     VaultAnswer answer;
     int attempts = 0;
     do {
-      answer = connection.post(path, Map.of(), ResponseLimit.METADATA);
+      answer = connection.post(path, Map.of(), ifRsa(ResponseLimit.NEW_RSA_KEY));
     } while (answer.status() == 500 && ++attempts < ROTATE_ATTEMPTS);
     return changed(answer, "rotate", path).latestKey();
   }
 
   private SigningKeyVersions create() {
     VaultAnswer answer =
-        connection.post(path(), Map.of("type", type(algorithm)), ResponseLimit.METADATA);
+        connection.post(path(), Map.of("type", type(algorithm)), ifRsa(ResponseLimit.NEW_RSA_KEY));
     if (answer.isDenied()) {
       throw new LatchkeyException(
           "The Transit key %s does not exist in %s, and the application may not create it"
@@ -81,6 +81,10 @@ record TransitSigningKey(
                   connection.howToGrant(ruleToCreate(path(), algorithm))));
     }
     return changed(answer, "create", path());
+  }
+
+  private ResponseLimit ifRsa(ResponseLimit slow) {
+    return algorithm.keyAlgorithm().equals("RSA") ? slow : ResponseLimit.METADATA;
   }
 
   private SigningKeyVersions changed(VaultAnswer answer, String attempt, String path) {
