@@ -4,6 +4,7 @@ import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.SigningAlgorithm;
 import dev.latchkey.key.SigningKey;
 import java.security.PublicKey;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -30,13 +31,36 @@ public interface SigningKeys {
   /**
    * Creates a key that cannot be exported. Other instances may do so at the same time, and the
    * keyset may not exist yet.
+   *
+   * <p>If a call fails after the KMS has created the key, the next call should complete that key
+   * instead of creating another one.
    */
   SigningKey create(KeysetId keyset, SigningAlgorithm algorithm);
 
   /**
+   * Ensures that {@link #create} completes no key that exists by now. Called after a compromise,
+   * since an attacker may have signed with such a key.
+   */
+  default void abandonIncomplete(KeysetId keyset) {}
+
+  /**
+   * How long the KMS may not know a new key, or deny its use, if it is eventually consistent.
+   * Meanwhile, {@link #create} and {@link #sign} throw {@link
+   * dev.latchkey.StoreUnavailableException}. Latchkey waits for such a key, and takes it neither
+   * for lost nor for destroyed.
+   *
+   * <p>Instances then use each other's new keys instead of creating one each, and {@linkplain
+   * #discard discard} none. Such a KMS must list only keys that it has stored durably.
+   */
+  default Duration consistencyDelay() {
+    return Duration.ZERO;
+  }
+
+  /**
    * Signs a message with exactly this key. Called on the threads of the application: sends at most
    * one request if it succeeds, and holds no lock meanwhile. A server should receive only the
-   * {@linkplain SigningAlgorithm#digest digest}.
+   * {@linkplain SigningAlgorithm#digest digest}. If the KMS is unavailable, Latchkey repeats the
+   * call once, unless the call took a second or more.
    *
    * @return the signature, as {@link SigningAlgorithm#newSignature()} verifies it
    */
@@ -44,12 +68,23 @@ public interface SigningKeys {
 
   /**
    * The keys of a keyset that exist in the KMS and fit an algorithm, oldest first, whichever
-   * instance created them. Called at each refresh.
+   * instance created them.
    *
    * <p>Latchkey replaces a key that is missing here. If the KMS cannot say with authority which
    * keys exist, this method throws.
    */
   List<Listed> list(KeysetId keyset, SigningAlgorithm algorithm);
+
+  /**
+   * Like {@link #list(KeysetId, SigningAlgorithm)}, but current only for some keys. Called at each
+   * refresh. Override it if a search is expensive: look up those keys, and take the others from an
+   * earlier search.
+   *
+   * @param known the keys that Latchkey asks about, some of which may be those of another KMS
+   */
+  default List<Listed> list(KeysetId keyset, SigningAlgorithm algorithm, List<SigningKey> known) {
+    return list(keyset, algorithm);
+  }
 
   /**
    * Destroys a key permanently, and verifies the result. If the key no longer exists, only reports
@@ -60,6 +95,17 @@ public interface SigningKeys {
    * @throws OperatorNeededException if an operator must do a part of it, or it has to wait
    */
   Erased destroy(KeysetId keyset, SigningKey key, List<SigningKey> needed);
+
+  /**
+   * Like {@link #destroy(KeysetId, SigningKey, List)}, for a KMS that cannot verify every
+   * destruction.
+   *
+   * @param onTrust whether an operator has confirmed what the application cannot verify
+   */
+  default Erased destroy(
+      KeysetId keyset, SigningKey key, List<SigningKey> needed, boolean onTrust) {
+    return destroy(keyset, key, needed);
+  }
 
   /**
    * Removes a key that this instance created and that no keyset will ever contain, if the

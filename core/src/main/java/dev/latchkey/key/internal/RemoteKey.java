@@ -1,7 +1,5 @@
 package dev.latchkey.key.internal;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.google.crypto.tink.Key;
 import com.google.crypto.tink.Parameters;
 import com.google.crypto.tink.PrivateKey;
@@ -19,7 +17,6 @@ import dev.latchkey.key.SigningKey;
 import dev.latchkey.key.document.SigningKeys;
 import java.security.GeneralSecurityException;
 import java.util.Optional;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,11 +76,6 @@ public final class RemoteKey extends Key implements PrivateKey {
               + " KMS.",
           ex);
     }
-  }
-
-  /** Signs a random text and discards the signature, to prove that the key works. */
-  public void prove(SigningKeys kms, KeysetId keyset) {
-    byte[] ignored = sign(kms, keyset, ("latchkey proof " + UUID.randomUUID()).getBytes(UTF_8));
   }
 
   private byte[] encoded(byte[] der, SignaturePublicKey key) throws GeneralSecurityException {

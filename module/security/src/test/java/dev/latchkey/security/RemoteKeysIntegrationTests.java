@@ -9,6 +9,7 @@ import dev.latchkey.WriteConflictException;
 import dev.latchkey.autoconfigure.internal.ConfiguredPolicies;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.RotationPolicy;
+import dev.latchkey.key.rotation.internal.KeysetDefinition;
 import dev.latchkey.store.Backend;
 import dev.latchkey.test.BaoCluster;
 import dev.latchkey.test.BaoServer;
@@ -40,6 +41,8 @@ class RemoteKeysIntegrationTests {
   /** Nothing waits, so the test refreshes all instances before they sign. */
   private static final RotationPolicy POLICY =
       new RotationPolicy(null, Duration.ZERO, Duration.ZERO, true, null, null, Duration.ZERO);
+
+  private static final KeysetDefinition LOCAL = Issuer.local("JWT_ES256", POLICY);
 
   private final BaoCluster cluster = BaoCluster.ofOne();
   private final BaoServer server = cluster.active();
@@ -182,10 +185,28 @@ class RemoteKeysIntegrationTests {
     first.owner.refresh();
     assertThat(first.attention()).singleElement().asString().contains("is exportable");
 
+    deploy(LOCAL);
+    rotate();
+    rotate();
     server.post(KEY + "/config", Map.of("deletion_allowed", true));
     server.delete(KEY);
-    assertThat(oracle.check(instances)).isZero();
+    deploy(LOCAL.creatingKeysInKms());
+    rotate();
     allSign();
+    assertThat(instances.get(0).location(instances.get(0).active())).startsWith("transit/");
+  }
+
+  private void deploy(KeysetDefinition definition) throws Exception {
+    for (int i = 0; i < instances.size(); i++) {
+      instances.set(i, started(definition));
+      assertThat(oracle.check(instances)).isEqualTo(3);
+    }
+  }
+
+  private void rotate() throws Exception {
+    instances.get(0).perform(KeyAction.ROTATE, null, true);
+    instances.forEach(each -> each.owner.refresh());
+    assertThat(oracle.check(instances)).isEqualTo(3);
   }
 
   private void allSign() throws Exception {
@@ -218,14 +239,14 @@ class RemoteKeysIntegrationTests {
   }
 
   private Issuer started() {
+    return started(LOCAL.creatingKeysInKms());
+  }
+
+  private Issuer started(KeysetDefinition definition) {
     Backend backend = Backend.create(environment());
     backends.add(backend);
     Issuer issuer =
-        new Issuer(
-                Issuer.local("JWT_ES256", POLICY).creatingKeysInKms(),
-                backend.keysets(),
-                backend.keyEncryptionKeys(),
-                Clock.systemUTC())
+        new Issuer(definition, backend.keysets(), backend.keyEncryptionKeys(), Clock.systemUTC())
             .opened();
     backend.startupIsOver();
     return issuer;

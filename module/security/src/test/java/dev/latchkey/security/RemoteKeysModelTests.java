@@ -86,6 +86,7 @@ class RemoteKeysModelTests {
     backUp();
     for (int i = 0; i < events; i++) {
       int index = random.nextInt(instances.size());
+      int keysBefore = kms.created;
       try {
         happen(random, index);
       } catch (Issuer.Crash ex) {
@@ -94,6 +95,10 @@ class RemoteKeysModelTests {
         // an operator's request came at the wrong time
       }
       instances.forEach(each -> each.beforeWrite = () -> {});
+      // two for each instance, and two that were due before the event
+      assertThat(kms.created - keysBefore)
+          .as("new keys")
+          .isLessThanOrEqualTo(2 * instances.size() + 2);
       oracle.check(instances);
     }
 
@@ -111,7 +116,7 @@ class RemoteKeysModelTests {
   private void happen(Random random, int index) throws Exception {
     Issuer one = instances.get(index);
     Issuer other = instances.get((index + 1) % instances.size());
-    int event = random.nextInt(16);
+    int event = random.nextInt(19);
     history.add(event + " on " + index);
     switch (event) {
       case 0, 1 -> pass(Duration.ofDays(2));
@@ -147,8 +152,52 @@ class RemoteKeysModelTests {
       case 12 -> kms.rotateByHand();
       case 13 -> revoke(one, KeyAction.COMPROMISE, random);
       case 14 -> revoke(one, KeyAction.SCHEDULE_DESTROY, random);
+      case 15 -> lag(random.nextBoolean());
+      case 16 -> splitTheView(random.nextBoolean());
+      case 17 -> failHalfway();
       default -> operate(one);
     }
+  }
+
+  private void lag(boolean signs) throws Exception {
+    pass(Duration.ofDays(3));
+    if (signs) {
+      kms.unlistedFrom = kms.nextVersion();
+    } else {
+      kms.unknownFrom = kms.nextVersion();
+    }
+    refreshOften(instances);
+    kms.catchUp();
+  }
+
+  private void splitTheView(boolean isEmpty) throws Exception {
+    pass(Duration.ofDays(3));
+    VersionedKms device = kms.split();
+    if (isEmpty) {
+      device.restore(Map.of());
+    }
+    refreshOften(Stream.concat(instances.stream(), Stream.of(started(device))).toList());
+    assertThat(device.created).as("keys on the other device").isLessThanOrEqualTo(2);
+  }
+
+  /** The KMS fails between creating a key and its first signature. */
+  private void failHalfway() throws Exception {
+    pass(Duration.ofDays(3));
+    kms.afterCreate = () -> kms.down = true;
+    refreshOften(instances);
+    kms.afterCreate = () -> {};
+  }
+
+  private void refreshOften(List<Issuer> all) throws Exception {
+    for (int round = 0; round < 8; round++) {
+      for (Issuer each : all) {
+        each.owner.refresh();
+        kms.down = false;
+      }
+      clock.advance(Duration.ofMinutes(20));
+    }
+    all.forEach(each -> each.owner.refresh());
+    oracle.check(all);
   }
 
   private void revoke(Issuer by, KeyAction action, Random random) {
@@ -174,6 +223,10 @@ class RemoteKeysModelTests {
   private void operate(Issuer looking) {
     settle();
     looking.commands().forEach(kms::run);
+    if (looking.attention().toString().contains("creates no further key")) {
+      looking.perform(KeyAction.ROTATE, null, true);
+      settle();
+    }
   }
 
   /** Time only passes once every instance has refreshed, as the propagation assumes. */
@@ -193,7 +246,11 @@ class RemoteKeysModelTests {
   }
 
   private Issuer started() {
-    return new Issuer(Issuer.local("JWT_ES256", POLICY).creatingKeysInKms(), store, kms, clock)
+    return started(kms);
+  }
+
+  private Issuer started(VersionedKms device) {
+    return new Issuer(Issuer.local("JWT_ES256", POLICY).creatingKeysInKms(), store, device, clock)
         .opened();
   }
 }

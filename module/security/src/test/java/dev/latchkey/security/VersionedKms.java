@@ -28,7 +28,7 @@ import java.util.TreeMap;
  */
 final class VersionedKms implements KeyEncryptionKeys, SigningKeys {
 
-  private final KeyEncryptionKeys wrapping = new MemoryKeyEncryptionKeys();
+  private final KeyEncryptionKeys wrapping;
   private final Clock clock;
 
   /** The keys by their version. */
@@ -40,10 +40,39 @@ final class VersionedKms implements KeyEncryptionKeys, SigningKeys {
   boolean exportable;
   Runnable beforeSign = () -> {};
 
+  /** Versions from this one on are not listed yet. */
+  int unlistedFrom = Integer.MAX_VALUE;
+
+  /** Versions from this one on are neither listed, nor do they sign. */
+  int unknownFrom = Integer.MAX_VALUE;
+
+  Runnable afterCreate = () -> {};
+
   record Version(KeyPair pair, Instant createdAt) {}
 
   VersionedKms(Clock clock) {
+    this(clock, new MemoryKeyEncryptionKeys());
+  }
+
+  private VersionedKms(Clock clock, KeyEncryptionKeys wrapping) {
     this.clock = clock;
+    this.wrapping = wrapping;
+  }
+
+  /** Another device with the same keys, which replicates nothing from now on. */
+  VersionedKms split() {
+    VersionedKms other = new VersionedKms(clock, wrapping);
+    other.restore(versions);
+    return other;
+  }
+
+  int nextVersion() {
+    return versions.isEmpty() ? 1 : versions.lastKey() + 1;
+  }
+
+  void catchUp() {
+    unlistedFrom = Integer.MAX_VALUE;
+    unknownFrom = Integer.MAX_VALUE;
   }
 
   @Override
@@ -69,6 +98,7 @@ final class VersionedKms implements KeyEncryptionKeys, SigningKeys {
     requireUp();
     created++;
     int version = rotateByHand();
+    afterCreate.run();
     return new SigningKey("v" + version, algorithm, versions.get(version).pair().getPublic());
   }
 
@@ -76,7 +106,7 @@ final class VersionedKms implements KeyEncryptionKeys, SigningKeys {
     try {
       KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
       generator.initialize(256);
-      int version = versions.isEmpty() ? 1 : versions.lastKey() + 1;
+      int version = nextVersion();
       versions.put(version, new Version(generator.generateKeyPair(), clock.instant()));
       return version;
     } catch (GeneralSecurityException ex) {
@@ -94,7 +124,7 @@ final class VersionedKms implements KeyEncryptionKeys, SigningKeys {
     beforeSign.run();
     requireUp();
     Version version = versions.get(version(key));
-    if (version == null || version(key) < minimum) {
+    if (version == null || version(key) < minimum || version(key) >= unknownFrom) {
       throw new LatchkeyException("The KMS refuses " + key, "Check it.");
     }
     try {
@@ -110,7 +140,7 @@ final class VersionedKms implements KeyEncryptionKeys, SigningKeys {
   @Override
   public List<Listed> list(KeysetId keyset, SigningAlgorithm algorithm) {
     requireUp();
-    return versions.entrySet().stream()
+    return versions.headMap(Math.min(unlistedFrom, unknownFrom)).entrySet().stream()
         .map(
             each ->
                 new Listed(

@@ -17,11 +17,13 @@ import org.jspecify.annotations.Nullable;
  * remembers the last failure for the status. No other key signs instead.
  *
  * <p>Once a request has timed out, one caller at a time tries again and the others fail
- * immediately, so that a KMS that hangs does not occupy all threads of the application.
+ * immediately, so that a KMS that hangs does not occupy all threads of the application. A caller
+ * that is interrupted says nothing about the KMS, and affects neither other callers nor the status.
  */
 public final class RemoteSigner {
 
-  private static final Duration SLOW = Duration.ofSeconds(1);
+  /** A request that fails after this time counts as timed out. */
+  public static final Duration SLOW = Duration.ofSeconds(1);
 
   private final Runnable refreshSoon;
   private final LongSupplier nanoTime;
@@ -60,6 +62,9 @@ public final class RemoteSigner {
       signatures.increment();
       return signature;
     } catch (RuntimeException ex) {
+      if (Thread.currentThread().isInterrupted()) {
+        throw new GeneralSecurityException("Signing was interrupted", new InterruptedException());
+      }
       boolean slow = nanoTime.getAsLong() - start >= SLOW.toNanos();
       timeout = (slow && ex instanceof StoreUnavailableException outage) ? outage : null;
       throw failed(key, ex);
@@ -74,7 +79,7 @@ public final class RemoteSigner {
     LatchkeyException ex = failedToSign(key, cause);
     failures.increment();
     refreshSoon.run();
-    return new GeneralSecurityException(ex.getMessage() + ". " + ex.action(), cause);
+    return new GeneralSecurityException(ex.getMessage() + ". " + ex.action(), ex.getCause());
   }
 
   /** Records a failure, which remains until a later check has {@linkplain #recovered passed}. */

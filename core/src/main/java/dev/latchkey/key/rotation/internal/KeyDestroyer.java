@@ -169,7 +169,7 @@ final class KeyDestroyer {
       writer.write(editor -> editor.destroy(key, by, retained));
       fence = Objects.requireNonNull(fence(key));
     }
-    Erased ofKms = inKms ? remoteKeys.destroy(key) : new Erased(List.of(), List.of());
+    Erased ofKms = inKms ? remoteKeys.destroy(key, onTrust) : new Erased(List.of(), List.of());
     Erased erased = erasesDocuments ? ofKms.and(eraseDocuments(fence, onTrust)) : ofKms;
     Receipt receipt =
         new Receipt(keyset.held().reading().readAt(), erased.evidence(), erased.beyondReach());

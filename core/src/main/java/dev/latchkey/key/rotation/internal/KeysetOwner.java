@@ -353,7 +353,7 @@ public final class KeysetOwner implements Rotator {
             events.succeeded(); // DO NOT RESTART no longer holds
             data.restoreNames();
             besideRequest(publicHalf::follow);
-            remoteKeys.check();
+            remoteKeys.checkForOperator();
             replaceUnfitSpare();
           }
           case COMPROMISE ->
@@ -383,7 +383,11 @@ public final class KeysetOwner implements Rotator {
     }
     boolean mayPromote = action == KeyAction.ROTATE || action == KeyAction.COMPROMISE;
     if (mayPromote) {
-      remoteKeys.check();
+      if (force) {
+        remoteKeys.checkForOperator();
+      } else {
+        remoteKeys.check();
+      }
       replaceUnfitSpare();
     }
     Optional<String> note = requests.perform(action, key, force, by, inquiry);

@@ -73,7 +73,7 @@ final class KeysetWriter {
    * @param created called if this instance was first, before the keys are used
    */
   void create(KeysetEditor first, Consumer<KeysetMetadata> created) {
-    remoteKeys.complete(first);
+    remoteKeys.completeFirst(first);
     Instant askedAt = clock.instant();
     KeysetReading written;
     try {

@@ -41,6 +41,7 @@ public final class RecordingProxy implements AutoCloseable {
   private final List<String> requests = new CopyOnWriteArrayList<>();
   private final List<String> denied = new CopyOnWriteArrayList<>();
   private final AtomicInteger left = new AtomicInteger(Integer.MAX_VALUE);
+  private final AtomicInteger toDrop = new AtomicInteger();
   private final URI target;
   private final HttpServer server;
   private final URI uri;
@@ -130,8 +131,16 @@ public final class RecordingProxy implements AutoCloseable {
     left.set(count);
   }
 
+  /** Closes the connections of the next POST requests as they arrive, like a load balancer. */
+  public void dropPosts(int count) {
+    toDrop.set(count);
+  }
+
   private void forward(HttpExchange exchange) throws IOException {
     try (exchange) {
+      if (exchange.getRequestMethod().equals("POST") && toDrop.getAndDecrement() > 0) {
+        return;
+      }
       int passed = left.getAndDecrement();
       if (passed <= 0) {
         return;

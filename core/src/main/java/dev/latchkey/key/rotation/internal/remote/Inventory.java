@@ -21,12 +21,12 @@ record Inventory(Map<SigningAlgorithm, List<Listed>> keys, List<LatchkeyExceptio
 
   static final Inventory UNKNOWN = new Inventory(Map.of(), List.of());
 
-  static Inventory of(Kms kms, Stream<SigningAlgorithm> algorithms) {
+  static Inventory of(Kms kms, Stream<SigningAlgorithm> algorithms, List<SigningKey> known) {
     Map<SigningAlgorithm, List<Listed>> keys = new EnumMap<>(SigningAlgorithm.class);
     List<LatchkeyException> failures = new ArrayList<>();
     for (SigningAlgorithm algorithm : algorithms.distinct().toList()) {
       try {
-        keys.put(algorithm, kms.list(algorithm));
+        keys.put(algorithm, kms.list(algorithm, known));
       } catch (LatchkeyException ex) {
         failures.add(ex);
       }

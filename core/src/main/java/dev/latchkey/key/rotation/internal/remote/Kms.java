@@ -1,16 +1,27 @@
 package dev.latchkey.key.rotation.internal.remote;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.StoreUnavailableException;
+import dev.latchkey.internal.Durations;
+import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.SigningAlgorithm;
+import dev.latchkey.key.SigningKey;
 import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.SigningKeys;
 import dev.latchkey.key.document.SigningKeys.Listed;
 import dev.latchkey.key.internal.RemoteKey;
+import dev.latchkey.key.live.internal.RemoteSigner;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -19,9 +30,11 @@ final class Kms {
 
   private final KeysetId keyset;
   private final KeyEncryptionKeys keyEncryptionKeys;
+  private final Clock clock;
   private volatile @Nullable SigningKeys keys;
 
-  Kms(KeysetId keyset, KeyEncryptionKeys keyEncryptionKeys) {
+  Kms(KeysetId keyset, KeyEncryptionKeys keyEncryptionKeys, Clock clock) {
+    this.clock = clock;
     this.keyset = keyset;
     this.keyEncryptionKeys = keyEncryptionKeys;
   }
@@ -77,11 +90,50 @@ final class Kms {
     return keys().list(keyset, algorithm);
   }
 
-  byte[] sign(RemoteKey key, byte[] message) {
-    return key.sign(keys(), keyset, message);
+  /** A list that is current only for some keys. */
+  List<Listed> list(SigningAlgorithm algorithm, Collection<SigningKey> known) {
+    return keys()
+        .list(
+            keyset, algorithm, known.stream().filter(key -> key.algorithm() == algorithm).toList());
   }
 
+  boolean lists(SigningKey key) {
+    return list(key.algorithm(), List.of(key)).stream().anyMatch(listed -> listed.is(key));
+  }
+
+  /** Whether a key is so new that the KMS may not know it yet. */
+  boolean mayLagBehind(KeyMetadata key) {
+    return Durations.isWithin(keys().consistencyDelay(), key.publishedAt(), clock.instant());
+  }
+
+  /** Repeats a request once that fails quickly, as when a load balancer closes its connection. */
+  byte[] sign(RemoteKey key, byte[] message) {
+    Instant start = clock.instant();
+    try {
+      return key.sign(keys(), keyset, message);
+    } catch (StoreUnavailableException ex) {
+      if (Thread.currentThread().isInterrupted()
+          || !Durations.isWithin(RemoteSigner.SLOW, start, clock.instant())) {
+        throw ex;
+      }
+      return key.sign(keys(), keyset, message);
+    }
+  }
+
+  /** Signs a random text and discards the signature, to prove that the key works. */
   void prove(RemoteKey key) {
-    key.prove(keys(), keyset);
+    byte[] ignored = sign(key, ("latchkey proof " + UUID.randomUUID()).getBytes(UTF_8));
+  }
+
+  /**
+   * Whether the KMS responds, but does not sign with a key. An outage says nothing about the key.
+   */
+  boolean refuses(RemoteKey key) {
+    try {
+      prove(key);
+      return false;
+    } catch (LatchkeyException ex) {
+      return !(ex instanceof StoreUnavailableException);
+    }
   }
 }

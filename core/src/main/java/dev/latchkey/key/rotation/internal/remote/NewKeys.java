@@ -1,6 +1,7 @@
 package dev.latchkey.key.rotation.internal.remote;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.Durations;
 import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.SigningAlgorithm;
 import dev.latchkey.key.SigningKey;
@@ -10,11 +11,13 @@ import java.security.GeneralSecurityException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Supplies the keys of a KMS for the next generation of a keyset. A key must exist before the
@@ -31,32 +34,80 @@ final class NewKeys {
 
   private static final Duration RECENT = Duration.ofDays(7);
 
+  /**
+   * For how long further attempts to replace compromised keys use the keys of the first attempt.
+   */
+  private static final Duration SAME_COMPROMISE = Duration.ofHours(1);
+
+  /** For how many consistency delays instances use each other's new keys. */
+  private static final int SHARED_DELAYS = 3;
+
   private final Kms kms;
   private final Clock clock;
+  private final UnpublishedKeys kept;
+  private final ConsistencyWait wait;
+  private @Nullable Instant compromisedAt;
 
-  /** Created by this instance, and not seen in the keyset yet. */
-  private final List<SigningKey> kept = new ArrayList<>();
+  /** Why a key is needed. */
+  enum Occasion {
+    /** The keyset is created, and startup waits for it. */
+    STARTUP,
+    /** No key may be used that existed before. */
+    COMPROMISE,
+    /** Any other step. */
+    ROTATION
+  }
 
   NewKeys(Kms kms, Clock clock) {
     this.kms = kms;
     this.clock = clock;
+    this.kept = new UnpublishedKeys(clock);
+    this.wait = new ConsistencyWait(kms, clock);
   }
 
   /**
    * A key that is proven to sign.
    *
    * @param known the keys that the keyset contains or contained
-   * @param mustBeNew whether no key may be used that existed before, as after a compromise
    */
-  RemoteKey next(long id, KeysetTemplate template, List<SigningKey> known, boolean mustBeNew) {
+  RemoteKey next(long id, KeysetTemplate template, List<SigningKey> known, Occasion occasion) {
+    if (occasion == Occasion.COMPROMISE) {
+      distrustExistingKeys();
+    }
     SigningAlgorithm algorithm = template.signingAlgorithm().orElseThrow();
-    SigningKey key =
-        (mustBeNew ? Optional.<SigningKey>empty() : unused(algorithm, known))
-            .orElseGet(() -> create(algorithm, known));
+    Function<SigningKey, RemoteKey> remote = key -> remote(key, template, id);
+    List<Listed> listed = kms.list(algorithm);
+    List<Listed> ofOthers = occasion == Occasion.COMPROMISE ? List.of() : newerThan(known, listed);
+    Supplier<RemoteKey> attempt =
+        () -> {
+          SigningKey key =
+              own(algorithm, known, listed, remote)
+                  .or(() -> leftOver(ofOthers, algorithm, remote))
+                  .orElseGet(() -> create(algorithm, known));
+          RemoteKey proven = remote.apply(key);
+          kms.prove(proven);
+          kept.signed(key);
+          return proven;
+        };
+    return occasion == Occasion.ROTATION ? wait.briefly(attempt) : wait.fully(attempt);
+  }
+
+  private void distrustExistingKeys() {
+    if (!Durations.isWithin(SAME_COMPROMISE, compromisedAt, clock.instant())) {
+      kept.distrustAll();
+      kms.keys().abandonIncomplete(kms.keyset());
+      compromisedAt = clock.instant();
+    }
+  }
+
+  /** Lets the next compromise distrust the keys that exist by then. */
+  void compromiseIsRecorded() {
+    compromisedAt = null;
+  }
+
+  private static RemoteKey remote(SigningKey key, KeysetTemplate template, long id) {
     try {
-      RemoteKey remote = RemoteKey.of(key, template, id);
-      kms.prove(remote);
-      return remote;
+      return RemoteKey.of(key, template, id);
     } catch (GeneralSecurityException ex) {
       throw new LatchkeyException(
           "The KMS created %s, which is not a key of template %s".formatted(key, template.name()),
@@ -67,7 +118,7 @@ final class NewKeys {
 
   private SigningKey create(SigningAlgorithm algorithm, List<SigningKey> known) {
     SigningKey key = kms.keys().create(kms.keyset(), algorithm);
-    if (known.stream().anyMatch(it -> it.publicKey().equals(key.publicKey()))) {
+    if (isAmong(known, key)) {
       throw new LatchkeyException(
           "The KMS returned %s as a new key, but the keyset already has it".formatted(key),
           "Try again. If the KMS was restored from backup, restart its standbys.");
@@ -76,34 +127,56 @@ final class NewKeys {
     return key;
   }
 
-  private Optional<SigningKey> unused(SigningAlgorithm algorithm, List<SigningKey> known) {
-    List<Listed> usable =
-        newerThan(known, kms.list(algorithm)).stream()
-            .filter(key -> key.disabled() == null && key.publicKey() != null)
-            .toList();
-    return kept.stream()
-        .filter(key -> usable.stream().anyMatch(listed -> listed.is(key)))
-        .findFirst()
-        .or(() -> leftOver(usable, algorithm));
+  /** A key from an earlier attempt of this instance. */
+  private Optional<SigningKey> own(
+      SigningAlgorithm algorithm,
+      List<SigningKey> known,
+      List<Listed> listed,
+      Function<SigningKey, RemoteKey> remote) {
+    for (SigningKey key : kept.trusted(algorithm)) {
+      if (isAmong(known, key) || isOvertaken(key, known, listed)) {
+        continue;
+      }
+      boolean isLost =
+          listed.stream().noneMatch(it -> it.is(key) && it.disabled() == null)
+              && kms.refuses(remote.apply(key));
+      if (!isLost || !kept.giveUp(key)) {
+        return Optional.of(key);
+      }
+    }
+    return Optional.empty();
   }
 
   /**
    * A key of another process is the last resort, since only the response to its creation proves
    * that the KMS has stored it. Later keys were stored after the oldest one, so that is the safest.
+   *
+   * <p>If a new key takes minutes to sign, each instance would create one meanwhile. The instances
+   * therefore share the first.
    */
-  private Optional<SigningKey> leftOver(List<Listed> usable, SigningAlgorithm algorithm) {
-    Instant since = clock.instant().minus(RECENT);
-    List<Listed> recent =
-        usable.stream()
-            .filter(key -> key.createdAt() != null && key.createdAt().isAfter(since))
-            .toList();
-    return recent.stream()
-        .findFirst()
-        .filter(key -> recent.size() >= MAX_LEFT_OVER)
+  private Optional<SigningKey> leftOver(
+      List<Listed> unused, SigningAlgorithm algorithm, Function<SigningKey, RemoteKey> remote) {
+    List<SigningKey> recent = createdWithin(RECENT, unused, algorithm);
+    if (recent.size() >= MAX_LEFT_OVER) {
+      return Optional.of(recent.get(0));
+    }
+    Duration shared = kms.keys().consistencyDelay().multipliedBy(SHARED_DELAYS);
+    Optional<SigningKey> young = createdWithin(shared, unused, algorithm).stream().findFirst();
+    if (young.isEmpty() && !shared.isZero() && !recent.isEmpty()) {
+      kms.prove(remote.apply(recent.get(0))); // or each startup that may not sign leaves a key
+    }
+    return young;
+  }
+
+  private List<SigningKey> createdWithin(
+      Duration age, List<Listed> keys, SigningAlgorithm algorithm) {
+    return keys.stream()
+        .filter(key -> key.disabled() == null && key.publicKey() != null)
+        .filter(key -> Durations.isWithin(age, key.createdAt(), clock.instant()))
         .map(
             key ->
-                new SigningKey(
-                    key.reference(), algorithm, Objects.requireNonNull(key.publicKey())));
+                new SigningKey(key.reference(), algorithm, Objects.requireNonNull(key.publicKey())))
+        .toList();
   }
 
   /**
@@ -113,16 +186,26 @@ final class NewKeys {
    * @param known the keys that the newest generation contains or contained
    */
   void follow(Collection<SigningKey> known) {
-    kept.removeIf(key -> known.stream().anyMatch(it -> it.publicKey().equals(key.publicKey())));
-    for (SigningKey key : List.copyOf(kept)) {
-      List<Listed> listed = kms.list(key.algorithm());
-      if (newerThan(known, listed).stream().noneMatch(it -> it.is(key))) {
+    for (SigningKey key : kept.all()) {
+      if (isAmong(known, key)) {
         kept.remove(key);
-        if (listed.stream().anyMatch(it -> it.is(key))) {
+      } else if (isOvertaken(key, known, kms.list(key.algorithm(), known))) {
+        kept.remove(key);
+        if (kms.keys().consistencyDelay().isZero()) {
           kms.keys().discard(kms.keyset(), key);
         }
       }
     }
+  }
+
+  private static boolean isAmong(Collection<SigningKey> known, SigningKey key) {
+    return known.stream().anyMatch(it -> it.publicKey().equals(key.publicKey()));
+  }
+
+  private static boolean isOvertaken(
+      SigningKey key, Collection<SigningKey> known, List<Listed> listed) {
+    return listed.stream().anyMatch(it -> it.is(key))
+        && newerThan(known, listed).stream().noneMatch(it -> it.is(key));
   }
 
   private static List<Listed> newerThan(Collection<SigningKey> known, List<Listed> listed) {

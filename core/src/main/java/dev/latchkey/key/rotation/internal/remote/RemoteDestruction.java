@@ -31,9 +31,9 @@ final class RemoteDestruction {
    * @param needed the keys that an instance may still sign with
    * @throws OperatorNeededException if an operator must do a part of it, or it has to wait
    */
-  Erased destroy(SigningKey key, List<SigningKey> needed) {
-    Erased erased = kms.keys().destroy(kms.keyset(), key, needed);
-    if (kms.list(key.algorithm()).stream().anyMatch(listed -> listed.is(key))) {
+  Erased destroy(SigningKey key, List<SigningKey> needed, boolean onTrust) {
+    Erased erased = kms.keys().destroy(kms.keyset(), key, needed, onTrust);
+    if (kms.lists(key)) {
       throw new StoreUnavailableException(
           "The KMS still lists %s, although it reported its destruction".formatted(key),
           "Try again, and check the log of the KMS.");
@@ -57,7 +57,7 @@ final class RemoteDestruction {
   private void destroyAgain(
       long id, SigningKey key, List<SigningKey> needed, Map<Long, OpenDestruction> open) {
     try {
-      Erased erased = destroy(key, needed);
+      Erased erased = destroy(key, needed, false);
       logger.warn(
           "Keyset {}: destroyed key {} existed again in the KMS, and was destroyed again. {}",
           kms.keyset().name(),

@@ -7,6 +7,8 @@ import dev.latchkey.internal.problem.ProblemKind;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.SigningAlgorithm;
+import dev.latchkey.key.SigningKey;
+import dev.latchkey.key.document.SigningKeys.Listed;
 import dev.latchkey.key.internal.KeysetSnapshot;
 import dev.latchkey.key.internal.RemoteKey;
 import dev.latchkey.key.live.internal.RemoteSigner;
@@ -17,7 +19,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -27,6 +28,7 @@ import org.slf4j.LoggerFactory;
 final class RemoteKeyChecks {
 
   static final ProblemKind SIGNING_FAILED = ProblemKind.critical("signing-failed");
+  private static final ProblemKind NEXT_KEY_LOST = ProblemKind.warning("next-key-lost");
   private static final ProblemKind KMS_CHECK_FAILED = ProblemKind.warning("kms-check-failed");
   private static final ProblemKind KEY_EXPORTABLE = ProblemKind.warning("key-exportable");
 
@@ -40,7 +42,8 @@ final class RemoteKeyChecks {
   private final Clock clock;
 
   private volatile Inventory inventory = Inventory.UNKNOWN;
-  private volatile Map<Long, String> lost = Map.of();
+  private volatile LostKeys lost = LostKeys.NONE;
+  private final Map<Long, Instant> lastSeen = new HashMap<>();
   private List<String> logged = List.of();
   private long provenKey;
   private @Nullable Instant provenAt;
@@ -56,8 +59,11 @@ final class RemoteKeyChecks {
    *
    * @param held read before this call, so that the KMS has created all its keys
    */
-  void run(KeysetSnapshot held, Stream<SigningAlgorithm> algorithms) {
-    Inventory found = Inventory.of(kms, algorithms);
+  void run(KeysetSnapshot held, Stream<SigningAlgorithm> algorithms, List<SigningKey> known) {
+    Inventory found = Inventory.of(kms, algorithms, known);
+    if (Thread.currentThread().isInterrupted()) {
+      return; // says nothing about the KMS
+    }
     Map<Long, RemoteKey> keys = held.remoteKeys();
     KeysetMetadata metadata = held.metadata();
     Map<Long, String> unusable = new HashMap<>();
@@ -65,18 +71,27 @@ final class RemoteKeyChecks {
         Stream.concat(Stream.of(metadata.active()), metadata.spare().stream()).toList()) {
       RemoteKey key = keys.get(each.id());
       if (key != null) {
-        found
-            .whyUnusable(key.inKms())
-            .filter(why -> failureOf(key).isPresent()) // a list may lag behind a new key
-            .ifPresent(why -> unusable.put(each.id(), why));
+        whyLost(each, key, found).ifPresent(why -> unusable.put(each.id(), why));
       }
     }
+    lastSeen.keySet().retainAll(keys.keySet());
     inventory = found;
-    lost = unusable;
+    lost = LostKeys.in(held, unusable, lastSeen);
     if (!unusable.containsKey(metadata.active().id())) {
       proveActive(metadata.active().id(), keys.get(metadata.active().id()));
     }
     log(problems(held, null).stream().map(Problem::asText).toList());
+  }
+
+  private Optional<String> whyLost(KeyMetadata metadata, RemoteKey key, Inventory found) {
+    Optional<Listed> listed = found.find(key.inKms());
+    if (listed.filter(it -> it.disabled() == null).isPresent()) {
+      lastSeen.put(metadata.id(), clock.instant());
+    }
+    return found
+        .whyUnusable(key.inKms())
+        .filter(why -> listed.isPresent() || !kms.mayLagBehind(metadata))
+        .filter(why -> kms.refuses(key)); // any list may lag behind a new key
   }
 
   private void proveActive(long id, @Nullable RemoteKey key) {
@@ -87,7 +102,9 @@ final class RemoteKeyChecks {
     }
     LatchkeyException failure = key == null ? null : failureOf(key).orElse(null);
     if (key != null && failure != null) {
-      LatchkeyException ignored = signer.failedToSign(key, failure);
+      if (!Thread.currentThread().isInterrupted()) {
+        LatchkeyException ignored = signer.failedToSign(key, failure);
+      }
       return;
     }
     signer.recovered(before);
@@ -116,12 +133,17 @@ final class RemoteKeyChecks {
   }
 
   /** Of the active key and the spare, those that the KMS has lost or disabled. */
-  Set<Long> lost() {
-    return lost.keySet();
+  LostKeys lost() {
+    return lost;
+  }
+
+  /** Lets all lost keys be replaced, until the next check. */
+  void allowReplacement() {
+    lost = new LostKeys(lost.reasons(), false);
   }
 
   boolean isFailing(KeysetMetadata held) {
-    return signer.failure() != null || lost.containsKey(held.active().id());
+    return signer.failure() != null || lost.contains(held.active());
   }
 
   /**
@@ -131,15 +153,18 @@ final class RemoteKeyChecks {
    */
   List<Problem> problems(KeysetSnapshot held, @Nullable Instant promotion) {
     Inventory found = inventory;
-    long active = held.metadata().active().id();
 
     List<String> signing =
         Stream.concat(
-                Stream.ofNullable(lost.get(active)).map(why -> lostKey(active, why, promotion)),
+                lost.ofActive(held.metadata(), promotion),
                 Stream.ofNullable(signer.failure()).map(RemoteKeyChecks::text))
             .toList();
     return Stream.of(
-            signing.stream().map(SIGNING_FAILED::problem),
+            signing.stream()
+                .reduce((first, second) -> first + "\n" + second)
+                .map(SIGNING_FAILED::problem)
+                .stream(),
+            lost.ofSpare(held.metadata()).map(NEXT_KEY_LOST::problem),
             found.failures().stream()
                 .map(RemoteKeyChecks::text)
                 .filter(text -> !signing.contains(text))
@@ -152,14 +177,5 @@ final class RemoteKeyChecks {
 
   private static String text(LatchkeyException ex) {
     return ex.getMessage() + ". " + ex.action();
-  }
-
-  private static String lostKey(long id, String why, @Nullable Instant promotion) {
-    return ("The active key %s cannot sign: %s Its signatures stay valid, and the next key replaces"
-            + " it %s. To replace it now, send {\"action\": \"rotate\", \"force\": true}.")
-        .formatted(
-            id,
-            why,
-            promotion == null ? "once every instance has loaded the next key" : "at " + promotion);
   }
 }

@@ -10,6 +10,7 @@ import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.SigningKey;
 import dev.latchkey.key.document.Erased;
 import dev.latchkey.key.document.KeyEncryptionKeys;
+import dev.latchkey.key.document.OperatorNeededException;
 import dev.latchkey.key.internal.KeysetEditor;
 import dev.latchkey.key.internal.KeysetSnapshot;
 import dev.latchkey.key.internal.RemoteKey;
@@ -78,7 +79,7 @@ public final class RemoteKeys {
     this.held = held;
     this.maySign = maySign;
     this.signer = signer;
-    this.kms = new Kms(keyset, keyEncryptionKeys);
+    this.kms = new Kms(keyset, keyEncryptionKeys, clock);
     this.newKeys = new NewKeys(kms, clock);
     this.checks = new RemoteKeyChecks(kms, signer, clock);
     this.destruction = new RemoteDestruction(kms);
@@ -110,21 +111,33 @@ public final class RemoteKeys {
   }
 
   private boolean isElsewhere(SigningKey key) {
-    return kms.find().isEmpty() || kms.list(key.algorithm()).stream().noneMatch(it -> it.is(key));
+    return kms.find().isEmpty() || !kms.lists(key);
   }
 
   /** Lets the KMS create the keys that a generation adds, if they belong there. */
   public void complete(KeysetEditor next) {
+    complete(
+        next, replacesCompromisedKeys ? NewKeys.Occasion.COMPROMISE : NewKeys.Occasion.ROTATION);
+  }
+
+  private void complete(KeysetEditor next, NewKeys.Occasion occasion) {
     if (createsInKms) {
-      next.createInKms((id, made) -> newKeys.next(id, made, next.inKms(), replacesCompromisedKeys));
+      next.createInKms((id, made) -> newKeys.next(id, made, next.inKms(), occasion));
     }
+  }
+
+  /** Like {@link #complete(KeysetEditor)}, for the first generation. */
+  public void completeFirst(KeysetEditor first) {
+    complete(first, NewKeys.Occasion.STARTUP);
   }
 
   /** Runs a task whose keys must be new: an attacker may have used any key that exists. */
   public <T> T withOnlyNewKeys(Supplier<T> task) {
     replacesCompromisedKeys = true;
     try {
-      return task.get();
+      T result = task.get();
+      newKeys.compromiseIsRecorded();
+      return result;
     } finally {
       replacesCompromisedKeys = false;
     }
@@ -141,7 +154,17 @@ public final class RemoteKeys {
         now,
         Stream.concat(
             known(now).stream().map(SigningKey::algorithm),
-            createsInKms ? template.signingAlgorithm().stream() : Stream.empty()));
+            createsInKms ? template.signingAlgorithm().stream() : Stream.empty()),
+        known(now));
+  }
+
+  /**
+   * Like {@link #check()}, for an operator who wants lost keys replaced, however many were lost
+   * before.
+   */
+  public void checkForOperator() {
+    check();
+    checks.allowReplacement();
   }
 
   /** Removes what the last check found and must not exist. The generation must be the newest. */
@@ -161,10 +184,10 @@ public final class RemoteKeys {
   /** The keys that are lost, and a local spare that would delay the move into the KMS. */
   public Set<Long> unfit() {
     if (!createsInKms) {
-      return checks.lost();
+      return checks.lost().replaceable();
     }
     KeysetSnapshot now = held.get();
-    Set<Long> unfit = new HashSet<>(checks.lost());
+    Set<Long> unfit = new HashSet<>(checks.lost().replaceable());
     now.metadata()
         .spare()
         .filter(spare -> !now.remoteKeys().containsKey(spare.id()))
@@ -189,9 +212,14 @@ public final class RemoteKeys {
   }
 
   /** Destroys a key in the KMS, after it was removed from the keyset. */
-  public Erased destroy(long id) {
+  public Erased destroy(long id, boolean onTrust) {
     KeysetSnapshot now = held.get();
-    return destruction.destroy(Objects.requireNonNull(now.destroyedInKms().get(id)), needed(now));
+    SigningKey key = Objects.requireNonNull(now.destroyedInKms().get(id));
+    if (now.metadata().find(id).filter(kms::mayLagBehind).isPresent() && !kms.lists(key)) {
+      throw new OperatorNeededException(
+          "%s is so new that the KMS may not know it yet".formatted(key), List.of());
+    }
+    return destruction.destroy(key, needed(now), onTrust);
   }
 
   /** The destructions that were complete until the KMS was restored. */

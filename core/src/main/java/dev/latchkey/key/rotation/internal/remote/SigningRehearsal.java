@@ -7,6 +7,7 @@ import dev.latchkey.key.SigningKey;
 import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.internal.KeysetSnapshot;
 import dev.latchkey.key.internal.RemoteKey;
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -17,7 +18,7 @@ public final class SigningRehearsal {
   private final Kms kms;
 
   public SigningRehearsal(KeysetId keyset, KeyEncryptionKeys keyEncryptionKeys) {
-    this.kms = new Kms(keyset, keyEncryptionKeys);
+    this.kms = new Kms(keyset, keyEncryptionKeys, Clock.systemUTC());
   }
 
   /**
@@ -40,8 +41,8 @@ public final class SigningRehearsal {
     Stream.concat(Stream.of(keyset.metadata().active()), keyset.metadata().spare().stream())
         .flatMap(key -> Stream.ofNullable(keys.get(key.id())))
         .forEach(kms::prove);
-    Inventory inventory =
-        Inventory.of(kms, keys.values().stream().map(RemoteKey::inKms).map(SigningKey::algorithm));
+    List<SigningKey> known = keys.values().stream().map(RemoteKey::inKms).toList();
+    Inventory inventory = Inventory.of(kms, known.stream().map(SigningKey::algorithm), known);
     if (!inventory.failures().isEmpty()) {
       throw inventory.failures().get(0);
     }

@@ -1,0 +1,121 @@
+package dev.latchkey.key.rotation.internal.remote;
+
+import dev.latchkey.internal.Durations;
+import dev.latchkey.key.KeyMetadata;
+import dev.latchkey.key.KeyState;
+import dev.latchkey.key.KeysetMetadata;
+import dev.latchkey.key.internal.KeysetSnapshot;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The active key and the spare, as far as this instance finds them lost, and whether to replace
+ * them.
+ *
+ * <p>The view of one instance is not the truth: instances whose devices do not replicate would
+ * replace each other's keys indefinitely. If the replacement of a lost spare is lost too, an
+ * operator therefore decides. Replacements are recognized in the keyset, so this holds for all
+ * instances and after a restart.
+ *
+ * @param reasons why each lost key does not sign, by its ID
+ * @param needsOperator whether the spare is lost, and is not replaced automatically
+ */
+record LostKeys(Map<Long, String> reasons, boolean needsOperator) {
+
+  static final LostKeys NONE = new LostKeys(Map.of(), false);
+
+  /** If a replacement was usable for this long, its loss is another incident. */
+  private static final Duration SETTLED = Duration.ofDays(1);
+
+  /**
+   * Decides about the lost keys of a keyset.
+   *
+   * @param lastSeen when this instance last found each key usable
+   */
+  static LostKeys in(
+      KeysetSnapshot keyset, Map<Long, String> reasons, Map<Long, Instant> lastSeen) {
+    KeyMetadata active = keyset.metadata().active();
+    KeyMetadata spare = keyset.metadata().spare().orElse(null);
+    if (spare == null || !reasons.containsKey(spare.id())) {
+      return new LostKeys(reasons, false);
+    }
+    Instant seen = lastSeen.get(spare.id());
+    boolean isLostAgain =
+        isReplacement(spare, keyset)
+            && (seen == null || Durations.isWithin(SETTLED, spare.publishedAt(), seen));
+    boolean wasPromotedElsewhere =
+        isReplacement(active, keyset)
+            && reasons.containsKey(active.id())
+            && !lastSeen.containsKey(active.id());
+    return new LostKeys(reasons, isLostAgain || wasPromotedElsewhere);
+  }
+
+  /** Whether a key follows a key in the KMS that was given up before it became active. */
+  private static boolean isReplacement(KeyMetadata key, KeysetSnapshot keyset) {
+    List<KeyMetadata> keys = keyset.metadata().keys();
+    int index = keys.indexOf(key);
+    if (index == 0) {
+      return false;
+    }
+    KeyMetadata before = keys.get(index - 1);
+    return keyset.remoteKeys().containsKey(before.id())
+        && !before.times().containsKey(KeyState.ACTIVE)
+        && !before.compromised();
+  }
+
+  boolean contains(KeyMetadata key) {
+    return reasons.containsKey(key.id());
+  }
+
+  /** The IDs of the keys to replace without an operator. */
+  Set<Long> replaceable() {
+    return needsOperator ? Set.of() : reasons.keySet();
+  }
+
+  /**
+   * Describes the active key of a keyset if it is lost.
+   *
+   * @param promotion when the next key becomes active, if that is known
+   */
+  Stream<String> ofActive(KeysetMetadata keyset, @Nullable Instant promotion) {
+    return Stream.of(keyset.active())
+        .filter(this::contains)
+        .map(key -> ofActive(key.id(), promotion));
+  }
+
+  private String ofActive(long id, @Nullable Instant promotion) {
+    String lost =
+        "The active key %s cannot sign: %s Its signatures stay valid"
+            .formatted(id, reasons.get(id));
+    return needsOperator
+        ? lost + "."
+        : ("%s, and the next key replaces it %s. To replace it now, send"
+                + " {\"action\": \"rotate\", \"force\": true}.")
+            .formatted(
+                lost,
+                promotion == null
+                    ? "once every instance has loaded the next key"
+                    : "at " + promotion);
+  }
+
+  /** Describes the spare of a keyset if it is lost. */
+  Stream<String> ofSpare(KeysetMetadata keyset) {
+    return keyset.spare().stream().filter(this::contains).map(key -> ofSpare(key.id()));
+  }
+
+  private String ofSpare(long id) {
+    String remedy =
+        needsOperator
+            ? "The replacement of a lost key is lost too, so Latchkey creates no further key."
+                + " Check that all instances use the same KMS, and that its nodes replicate."
+                + " If the key is gone, send {\"action\": \"rotate\", \"force\": true}. Other"
+                + " instances then reject new signatures until their next refresh."
+            : "Latchkey replaces it.";
+    return "The next key %s cannot sign: %s %s".formatted(id, reasons.get(id), remedy);
+  }
+}

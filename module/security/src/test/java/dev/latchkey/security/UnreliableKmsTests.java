@@ -1,0 +1,210 @@
+package dev.latchkey.security;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.StoreUnavailableException;
+import dev.latchkey.key.rotation.KeyAction;
+import dev.latchkey.key.rotation.RotationPolicy;
+import dev.latchkey.key.rotation.internal.KeysetDefinition;
+import dev.latchkey.test.MutableClock;
+import java.io.EOFException;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.web.util.DisconnectedClientHelper;
+
+/** Single calls fail, the KMS lags, or instances see different keys. */
+class UnreliableKmsTests {
+
+  private static final Duration PERIOD = Duration.ofDays(90);
+  private static final KeysetDefinition REMOTE =
+      Issuer.local(
+              "JWT_ES256",
+              new RotationPolicy(
+                  PERIOD, Duration.ofDays(1), Duration.ofMinutes(10), true, null, null, null))
+          .creatingKeysInKms();
+
+  private final MutableClock clock = new MutableClock(Instant.parse("2026-01-01T00:00:00Z"));
+  private final RestorableStore store = new RestorableStore(clock);
+  private final VersionedKms kms = new VersionedKms(clock);
+  private final TokenOracle oracle = new TokenOracle();
+  private final Issuer issuer = start(kms);
+  private final AtomicInteger requests = new AtomicInteger();
+
+  @ParameterizedTest
+  @CsvSource({"0, 2", "3, 1"})
+  void repeatsASignatureOnceUnlessItTimedOut(int seconds, int expected) throws Exception {
+    kms.down = true;
+    kms.beforeSign =
+        () -> {
+          requests.incrementAndGet();
+          clock.advance(Duration.ofSeconds(seconds));
+        };
+
+    assertThat(oracle.check(List.of(issuer))).isZero();
+    assertThat(requests).hasValue(expected);
+  }
+
+  @Test
+  void doesNotTakeAnInterruptForAnOutage() {
+    kms.down = true;
+    kms.beforeSign =
+        () -> {
+          requests.incrementAndGet();
+          Thread.currentThread().interrupt();
+        };
+
+    Throwable failure = catchThrowable(issuer::sign);
+
+    assertThat(Thread.interrupted()).isTrue();
+    assertThat(failure).hasCauseInstanceOf(InterruptedException.class);
+    assertThat(requests).hasValue(1);
+    assertThat(issuer.attention()).isEmpty();
+  }
+
+  static Stream<Exception> brokenConnections() {
+    return Stream.of(
+        new EOFException("no response"),
+        new IOException("no bytes", new EOFException()),
+        new IOException("Broken pipe"),
+        new SQLException("I/O error", new IOException("Connection reset by peer")),
+        new AbortedException());
+  }
+
+  @ParameterizedTest
+  @MethodSource("brokenConnections")
+  void throwsNothingThatSpringTakesForADisconnectedClient(Exception broken) {
+    assertThat(DisconnectedClientHelper.isClientDisconnectedException(broken)).isTrue();
+
+    for (RuntimeException each :
+        List.of(
+            new StoreUnavailableException("The KMS is not reachable", "Wait.", broken),
+            new LatchkeyException("The server reports: " + broken, "Wait."),
+            new IllegalStateException(broken))) {
+      kms.beforeSign =
+          () -> {
+            throw each;
+          };
+      assertThatThrownBy(issuer::sign)
+          .hasStackTraceContaining(broken.toString())
+          .matches(ex -> !DisconnectedClientHelper.isClientDisconnectedException(ex));
+    }
+  }
+
+  @Test
+  void keepsAnyOtherCause() {
+    IOException refused = new IOException("Connection refused");
+
+    assertThat(new LatchkeyException("Failed", "Wait.", refused).getCause()).isSameAs(refused);
+    assertThat(new LatchkeyException("Failed", "Wait.")).hasNoCause();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void stopsReplacingKeysWhenTwoDevicesDoNotReplicate(boolean isEmpty) throws Exception {
+    VersionedKms other = kms.split();
+    if (isEmpty) {
+      other.restore(Map.of());
+    } else {
+      clock.advance(PERIOD);
+    }
+    List<Issuer> both = List.of(issuer, start(other));
+
+    for (int hour = 0; hour < 30; hour++) {
+      both.forEach(each -> each.owner.refresh());
+      start(kms).owner.refresh();
+      clock.advance(Duration.ofHours(1));
+    }
+
+    assertThat(kms.created + other.created).isEqualTo(4);
+    assertThat(issuer.attention().toString()).contains("The next key", "nodes replicate");
+    assertThat(oracle.check(both)).isPositive();
+  }
+
+  @Test
+  void waitsForAnOperatorWhenTheReplacementOfALostKeyIsLostToo() throws Exception {
+    loseTheSpare();
+    loseTheSpare();
+    assertThat(kms.created).isEqualTo(3);
+    assertThat(issuer.attention()).singleElement().asString().contains("\"force\": true");
+
+    issuer.perform(KeyAction.ROTATE, null, true);
+
+    assertThat(issuer.attention()).isEmpty();
+    assertThat(oracle.check(List.of(issuer))).isOne();
+  }
+
+  @Test
+  void replacesAReplacementThatWasUsableForADay() {
+    loseTheSpare();
+    clock.advance(Duration.ofDays(1));
+    issuer.owner.refresh();
+
+    loseTheSpare();
+
+    assertThat(kms.created).isEqualTo(4);
+    assertThat(issuer.attention()).isEmpty();
+  }
+
+  @Test
+  void usesItsNewKeyAgainThatTheKmsDoesNotListYet() {
+    kms.unlistedFrom = 3;
+    clock.advance(PERIOD);
+    for (int i = 0; i < 10; i++) {
+      issuer.beforeWrite =
+          () -> {
+            throw new LatchkeyException("permission denied", "Add a line.");
+          };
+      issuer.owner.refresh();
+      clock.advance(Duration.ofHours(1));
+    }
+    issuer.owner.refresh();
+
+    assertThat(issuer.location(issuer.spare())).isEqualTo("v3");
+    assertThat(kms.created).isEqualTo(3);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"ROTATE", "COMPROMISE"})
+  void createsOneKeyForAllAttemptsWhileTheKmsDoesNotKnowIt(KeyAction action) {
+    clock.advance(Duration.ofDays(1));
+    kms.unknownFrom = 3;
+    for (int i = 0; i < 10; i++) {
+      assertThatThrownBy(() -> issuer.perform(action, null, false)).hasMessageContaining("v3");
+      clock.advance(Duration.ofMinutes(1));
+      issuer.owner.refresh();
+    }
+
+    kms.catchUp();
+    issuer.perform(action, null, false);
+
+    assertThat(issuer.location(issuer.spare())).isEqualTo("v3");
+    assertThat(kms.created).isEqualTo(3);
+  }
+
+  private void loseTheSpare() {
+    kms.versions.pollLastEntry();
+    issuer.owner.refresh();
+  }
+
+  private Issuer start(VersionedKms device) {
+    return new Issuer(REMOTE, store, device, clock).opened();
+  }
+
+  /** Has the name of exceptions of Reactor Netty and of the AWS SDK. */
+  private static final class AbortedException extends RuntimeException {}
+}
