@@ -19,6 +19,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param pinFile File that contains the PIN of the token's user.
  * @param keyLabel Prefix of the labels of the keys. '{owner}' and '{keyset}' are replaced by the
  *     owner and the name of the keyset.
+ * @param maxConcurrentSignatures Maximum number of signatures that an instance requests at the same
+ *     time. Each needs a session of the token. Further callers wait.
  */
 @ConfigurationProperties(Pkcs11Properties.PREFIX)
 record Pkcs11Properties(
@@ -27,7 +29,8 @@ record Pkcs11Properties(
     @Nullable Long slot,
     @Nullable String pin,
     @Nullable Path pinFile,
-    @DefaultValue("latchkey.{owner}.{keyset}") String keyLabel) {
+    @DefaultValue("latchkey.{owner}.{keyset}") String keyLabel,
+    @DefaultValue("8") int maxConcurrentSignatures) {
 
   static final String PREFIX = "latchkey.kms.pkcs11";
 
@@ -41,6 +44,12 @@ record Pkcs11Properties(
               + "|\\{keyset}[A-Za-z0-9_-]*\\.[A-Za-z0-9._-]*\\{owner})[A-Za-z0-9._-]*");
 
   Pkcs11Properties {
+    if (maxConcurrentSignatures < 1) {
+      throw new LatchkeyException(
+          "Invalid latchkey.kms.pkcs11.max-concurrent-signatures '%s': expected 1 or more"
+              .formatted(maxConcurrentSignatures),
+          "Set it to the number of sessions that an instance may use for signatures, or remove it.");
+    }
     if (!LABEL.matcher(keyLabel).matches()) {
       throw new LatchkeyException(
           "Invalid latchkey.kms.pkcs11.key-label '%s': each keyset needs a label of its own"
@@ -54,7 +63,8 @@ record Pkcs11Properties(
     return new TokenSettings(
         required("library", library, "/usr/lib/softhsm/libsofthsm2.so"),
         slot != null ? "slot = " + slot : "slotListIndex = " + slotListIndex,
-        userPin());
+        userPin(),
+        maxConcurrentSignatures);
   }
 
   private Pin userPin() {

@@ -212,7 +212,7 @@ class Pkcs11KmsProviderIntegrationTests {
   })
   void refusesMissingPathsAndASecondPin(Path library, Path pinFile, String pin, String message) {
     Pkcs11Properties properties =
-        new Pkcs11Properties(library, 0, null, pin, pinFile, "{owner}.{keyset}");
+        new Pkcs11Properties(library, 0, null, pin, pinFile, "{owner}.{keyset}", 8);
 
     assertThatThrownBy(properties::settings)
         .isInstanceOf(LatchkeyException.class)
@@ -222,7 +222,7 @@ class Pkcs11KmsProviderIntegrationTests {
   @ParameterizedTest
   @ValueSource(strings = {"latchkey.{keyset}", "latchkey.{owner}-{keyset}", "{keyset}{owner}."})
   void refusesALabelThatTwoKeysetsShare(String label) {
-    assertThatThrownBy(() -> new Pkcs11Properties(null, 0, null, null, null, label))
+    assertThatThrownBy(() -> new Pkcs11Properties(null, 0, null, null, null, label, 8))
         .isInstanceOf(LatchkeyException.class)
         .hasMessageStartingWith("Invalid latchkey.kms.pkcs11.key-label '%s'", label);
   }
@@ -231,6 +231,7 @@ class Pkcs11KmsProviderIntegrationTests {
   @ValueSource(
       strings = {"latchkey.{owner}.{keyset}", "{keyset}-of.{owner}", "a.{owner}_.b-{keyset}"})
   void acceptsALabelOfEachKeysetsOwn(String label) {
-    assertThat(new Pkcs11Properties(null, 0, null, null, null, label).keyLabel()).isEqualTo(label);
+    assertThat(new Pkcs11Properties(null, 0, null, null, null, label, 8).keyLabel())
+        .isEqualTo(label);
   }
 }

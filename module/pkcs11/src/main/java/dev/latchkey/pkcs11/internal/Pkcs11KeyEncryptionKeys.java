@@ -37,7 +37,7 @@ public final class Pkcs11KeyEncryptionKeys extends EnvelopeKeyEncryptionKeys {
   public Pkcs11KeyEncryptionKeys(TokenSettings settings, String label, Clock clock) {
     super(TYPE);
     this.settings = settings;
-    this.token = new Token(settings);
+    this.token = new Token(settings, clock);
     this.label = label;
     this.signingKeys = new TokenSigningKeys(new TokenKeyPairs(token, settings), this::label, clock);
   }

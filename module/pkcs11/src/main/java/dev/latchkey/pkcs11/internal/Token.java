@@ -2,47 +2,50 @@ package dev.latchkey.pkcs11.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
+import dev.latchkey.internal.Backoff;
 import dev.latchkey.internal.Outage;
 import dev.latchkey.key.internal.AccessesKeyMaterial;
+import dev.latchkey.pkcs11.internal.Logins.Login;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.security.AuthProvider;
 import java.security.GeneralSecurityException;
 import java.security.Key;
 import java.security.KeyStore;
-import java.security.KeyStoreException;
 import java.security.Provider;
 import java.security.Security;
-import java.util.Map;
+import java.time.Clock;
+import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A PKCS#11 token. Java's provider does not recover from a lost session, login or device: after a
- * failure, an operation is repeated with a new provider.
+ * A PKCS#11 token. An operation that fails is repeated after another {@linkplain Logins login}. If
+ * the token has no free session, the operation waits for one.
  */
 @AccessesKeyMaterial
 final class Token {
 
   private static final int MAX_SEARCHES = 5;
 
+  /** The pauses add up to about four seconds. */
+  private static final int MAX_PAUSES = 80;
+
+  private static final Duration FIRST_PAUSE = Duration.ofMillis(2);
+  private static final Duration LONGEST_PAUSE = Duration.ofMillis(50);
+
   private final TokenSettings settings;
-  private final Pin pin;
-  private final KeyProtection protection = new KeyProtection();
-
-  private volatile @Nullable Login current;
-
-  /** Waits for a token on a thread of its own, so that there is never a second one. */
-  private @Nullable Provider withoutToken;
+  private final Logins logins;
+  private final SecretKeyGenerator secretKeys;
 
   Token(TokenSettings settings) {
-    this.settings = settings;
-    this.pin = settings.pin();
+    this(settings, Clock.systemUTC());
   }
 
-  /** A provider that is logged in, and the keys that were used with it. */
-  private record Login(Provider provider, Map<String, Key> keys) {}
+  Token(TokenSettings settings, Clock clock) {
+    this.settings = settings;
+    this.logins = new Logins(settings, clock);
+    this.secretKeys = new SecretKeyGenerator(settings);
+  }
 
   @FunctionalInterface
   private interface Attempt<T> {
@@ -67,7 +70,7 @@ final class Token {
   /**
    * Performs an operation on all keys of the token, by label.
    *
-   * @throws StoreUnavailableException if it fails, also with a new provider
+   * @throws StoreUnavailableException if it fails, also after another login
    */
   <T> T withKeys(KeysOperation<T> operation) {
     return perform(login -> onKeys(TokenAccess.SEARCH, login, operation));
@@ -86,7 +89,7 @@ final class Token {
   /**
    * Performs an operation with one key. A key that is gone is not replaced.
    *
-   * @throws StoreUnavailableException if it fails, also with a new provider
+   * @throws StoreUnavailableException if it fails, also after another login
    */
   <T> T withCipher(String label, CipherOperation<T> operation) {
     return perform(
@@ -130,81 +133,41 @@ final class Token {
 
   /** Drops the handle of a key that is deleted. */
   void forget(String label) {
-    Login login = current;
-    if (login != null) {
-      login.keys().remove(label);
-    }
+    logins.forget(label);
   }
 
   private <T> T perform(Attempt<T> attempt) {
-    Login known = current;
-    Login login = known != null ? known : open(null);
+    for (int pauses = 0; ; pauses++) {
+      try {
+        return performLoggedIn(attempt);
+      } catch (GeneralSecurityException | IOException | RuntimeException ex) {
+        if (!Ckr.isOutOfSessions(ex)
+            || pauses == MAX_PAUSES
+            || !Backoff.sleep(Backoff.doubled(FIRST_PAUSE, pauses, LONGEST_PAUSE))) {
+          throw unavailable(ex);
+        }
+      }
+    }
+  }
+
+  private <T> T performLoggedIn(Attempt<T> attempt) throws GeneralSecurityException, IOException {
+    Login login = logins.current();
     try {
       return attempt.with(login);
     } catch (GeneralSecurityException | IOException | RuntimeException ex) {
-      Login next = open(login);
-      try {
-        return attempt.with(next);
-      } catch (GeneralSecurityException | IOException | RuntimeException again) {
-        throw unavailable(again);
+      if (Ckr.isOutOfSessions(ex)) {
+        throw ex;
       }
-    }
-  }
-
-  /** The login in use, or a new one instead of the one that is lost. */
-  private synchronized Login open(@Nullable Login lost) {
-    Login login = current;
-    if (login == null || login == lost) {
-      login = login();
-      current = login;
-    }
-    return login;
-  }
-
-  private Login login() {
-    String userPin = "";
-    try {
-      Provider provider = withoutToken != null ? withoutToken : configured(settings.provider());
-      withoutToken = provider.getService("KeyStore", "PKCS11") == null ? provider : null;
-      if (withoutToken != null) {
-        throw new KeyStoreException("the slot is empty");
-      }
-      userPin = pin.read();
-      return logIn(provider, userPin);
-    } catch (GeneralSecurityException | IOException | RuntimeException ex) {
-      String code = Ckr.of(ex);
-      throw code.startsWith("CKR_PIN_") ? pin.reject(userPin, code) : unavailable(ex);
-    }
-  }
-
-  /** The first login counts as a change, because it logs the whole process out for a moment. */
-  private Login logIn(Provider provider, String userPin)
-      throws GeneralSecurityException, IOException {
-    TokenAccess access = current == null ? TokenAccess.CHANGE : TokenAccess.LOOKUP;
-    return access.during(
-        () -> {
-          boolean isFirstLogin = current == null && !isLoggedIn(provider);
-          KeyStore keys = load(provider, userPin.toCharArray());
-          if (isFirstLogin) {
-            protection.examineWithoutLogin((AuthProvider) provider, keys);
-            load(provider, userPin.toCharArray());
-          }
-          return new Login(provider, new ConcurrentHashMap<>());
-        });
-  }
-
-  /** Whether something else in this process has logged in. It sends no PIN. */
-  private static boolean isLoggedIn(Provider provider) {
-    try {
-      load(provider, null);
-      return true;
-    } catch (GeneralSecurityException | IOException ex) {
-      return false;
+      return attempt.with(logins.after(login, Ckr.of(ex)));
     }
   }
 
   KeyProtection protection() {
-    return protection;
+    return logins.protection();
+  }
+
+  SecretKeyGenerator secretKeys() {
+    return secretKeys;
   }
 
   /** Java finds all objects and then reads each. Another instance may delete one in between. */
@@ -223,8 +186,11 @@ final class Token {
     }
   }
 
-  /** A new provider. It shares the login of the library. */
-  Provider configured(String configuration) {
+  /**
+   * A new provider. It shares the login of the library, and keeps its sessions until the process
+   * ends.
+   */
+  static Provider configured(TokenSettings settings, String configuration) {
     Provider provider = Security.getProvider("SunPKCS11");
     if (provider == null) {
       throw new LatchkeyException(
@@ -240,6 +206,12 @@ final class Token {
   }
 
   private LatchkeyException unavailable(Exception ex) {
+    if (Ckr.isOutOfSessions(ex)) {
+      return new StoreUnavailableException(
+          Outage.unavailable("The HSM", "no free session (%s)".formatted(Ckr.of(ex))).text(),
+          "Raise the token's limit of sessions, or lower latchkey.kms.pkcs11.max-concurrent-signatures in the applications that share it.",
+          ex);
+    }
     return ex instanceof LatchkeyException known
         ? known
         : new StoreUnavailableException(

@@ -7,6 +7,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.KeyStore;
+import java.security.KeyStoreException;
 import java.security.PrivateKey;
 import java.security.Provider;
 import java.security.PublicKey;
@@ -30,21 +31,53 @@ record TokenKeyPairs(Token token, TokenSettings settings) {
   /** Java reveals the protection of a token's key in its text only. */
   private static final Pattern EXPOSED = Pattern.compile("not sensitive|, extractable");
 
-  /** Generates a key pair, unless a first attempt has. Its private key never leaves the token. */
-  PublicKey generate(String label, SigningAlgorithm algorithm, Instant now) {
+  /** A key pair without a certificate, which only the provider that generated it can use. */
+  record Generated(String label, KeyPair pair, Provider provider, Instant at) {
+
+    PublicKey publicKey() {
+      return pair.getPublic();
+    }
+  }
+
+  /** Generates a key pair. Its private key never leaves the token. */
+  Generated generate(String label, SigningAlgorithm algorithm, Instant now) {
     return token.changingKeys(
         keys -> {
-          if (keys.containsAlias(label)) {
-            return keys.getCertificate(label).getPublicKey();
-          }
-          Provider provider = token.configured(settings.pairGenerator(label));
           KeyPairGenerator generator =
-              KeyPairGenerator.getInstance(algorithm.keyAlgorithm(), provider);
+              KeyPairGenerator.getInstance(algorithm.keyAlgorithm(), keys.getProvider());
           generator.initialize(algorithm.keyParameters());
           KeyPair pair = generator.generateKeyPair();
-          Certificate[] chain = {PlaceholderCertificate.of(label, pair.getPublic(), now)};
-          Token.load(provider, null).setKeyEntry(label, pair.getPrivate(), null, chain);
-          return pair.getPublic();
+          PublicKey inMemory = algorithm.publicKey(pair.getPublic().getEncoded());
+          return new Generated(
+              label, new KeyPair(inMemory, pair.getPrivate()), keys.getProvider(), now);
+        });
+  }
+
+  /**
+   * Stores the certificate of a key pair, unless an earlier attempt has.
+   *
+   * @return false if the private key was deleted, or its handle was lost with the connection
+   */
+  @SuppressWarnings("ReferenceEquality") // providers are maps, and equal if their services are
+  boolean certify(Generated key) {
+    return token.changingKeys(
+        keys -> {
+          if (keys.containsAlias(key.label())) {
+            return true;
+          }
+          if (keys.getProvider() != key.provider()) {
+            return false;
+          }
+          Certificate[] chain = {PlaceholderCertificate.of(key.label(), key.publicKey(), key.at())};
+          try {
+            keys.setKeyEntry(key.label(), key.pair().getPrivate(), null, chain);
+            return true;
+          } catch (KeyStoreException ex) {
+            if (!Ckr.of(ex).equals("CKR_OBJECT_HANDLE_INVALID")) {
+              throw ex;
+            }
+            return Token.load(key.provider(), null).containsAlias(key.label());
+          }
         });
   }
 

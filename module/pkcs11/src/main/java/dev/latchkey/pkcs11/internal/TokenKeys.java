@@ -3,8 +3,6 @@ package dev.latchkey.pkcs11.internal;
 import static java.util.Comparator.comparingInt;
 import static java.util.Comparator.naturalOrder;
 
-import com.google.crypto.tink.subtle.Hex;
-import com.google.crypto.tink.subtle.Random;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.OperatorNeededException;
@@ -14,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import javax.crypto.KeyGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,9 +21,6 @@ import org.jspecify.annotations.Nullable;
  */
 @AccessesKeyMaterial
 record TokenKeys(Token token, TokenSettings settings, KeysetId keyset, String prefix) {
-
-  private static final int KEY_BITS = 256;
-  private static final int RANDOM_BYTES = 8;
 
   /** Java reveals the length of a token's key in its text only, and there in bytes. */
   private static final Pattern TOO_SHORT = Pattern.compile(" (16|24|128|192) bits");
@@ -81,18 +75,8 @@ record TokenKeys(Token token, TokenSettings settings, KeysetId keyset, String pr
    * @param number its number
    */
   String create(int number) {
-    String label = prefix + number + "." + Hex.encode(Random.randBytes(RANDOM_BYTES));
     try {
-      return token.changingKeys(
-          keys -> {
-            if (!keys.containsAlias(label)) {
-              KeyGenerator generator =
-                  KeyGenerator.getInstance("AES", token.configured(settings.generator(label)));
-              generator.init(KEY_BITS);
-              generator.generateKey();
-            }
-            return label;
-          });
+      return token.changingKeys(keys -> token.secretKeys().generate(prefix + number + ".", keys));
     } catch (LatchkeyException ex) {
       throw new OperatorNeededException(
           "The HSM does not generate a key for keyset %s. %s".formatted(keyset, ex.getMessage()),

@@ -14,7 +14,9 @@ import java.util.List;
  * @param slot the line of the provider's configuration that chooses the slot
  * @since 0.1
  */
-public record TokenSettings(Path library, String slot, Pin pin) {
+public record TokenSettings(Path library, String slot, Pin pin, int maxConcurrentSignatures) {
+
+  private static final int DEFAULT_CONCURRENT_SIGNATURES = 8;
 
   /** Keys that never leave the token, and are stored there as they are generated. */
   private static final String TEMPLATE =
@@ -30,8 +32,11 @@ public record TokenSettings(Path library, String slot, Pin pin) {
       }
       """;
 
-  /** Private keys that only sign, and never leave the token. */
-  private static final String PAIR_TEMPLATE =
+  /**
+   * Keys that never leave the token. A private key only signs, and its ID is the label of its
+   * certificate. An AES key is temporary until it gets its label.
+   */
+  private static final String SHARED_TEMPLATE =
       """
       attributes(generate, CKO_PRIVATE_KEY, *) = {
         CKA_TOKEN = true
@@ -43,18 +48,36 @@ public record TokenSettings(Path library, String slot, Pin pin) {
         CKA_UNWRAP = false
         CKA_LABEL = 0h%s
       }
+      attributes(generate, CKO_SECRET_KEY, CKK_AES) = {
+        CKA_PRIVATE = true
+        CKA_SENSITIVE = true
+        CKA_EXTRACTABLE = false
+        CKA_ENCRYPT = true
+        CKA_DECRYPT = true
+      }
       """;
 
-  /** The configuration of a provider whose key pair generator creates one stored private key. */
-  String pairGenerator(String label) {
-    return provider() + PAIR_TEMPLATE.formatted(HexFormat.of().formatHex(label.getBytes(UTF_8)));
+  public TokenSettings(Path library, String slot, Pin pin) {
+    this(library, slot, pin, DEFAULT_CONCURRENT_SIGNATURES);
+  }
+
+  /** The configuration of the provider that all keys share. */
+  String sharedProvider() {
+    return provider() + SHARED_TEMPLATE.formatted(hex("latchkey:sign"));
+  }
+
+  private static String hex(String text) {
+    return HexFormat.of().formatHex(text.getBytes(UTF_8));
+  }
+
+  /** The command with which an operator deletes the private key for the label of a certificate. */
+  String commandToDeletePrivateKey(String label) {
+    return command("--delete-object --type privkey --id " + hex(label));
   }
 
   /** The commands with which an operator deletes a private key and its certificate. */
   List<String> commandsToDeletePair(String label) {
-    return List.of(
-        command("--delete-object --type privkey", label),
-        command("--delete-object --type cert", label));
+    return List.of(commandToDeletePrivateKey(label), command("--delete-object --type cert", label));
   }
 
   /** The configuration of a provider. */
@@ -70,7 +93,7 @@ public record TokenSettings(Path library, String slot, Pin pin) {
 
   /** The configuration of a provider whose key generator creates one stored key. */
   String generator(String label) {
-    return provider() + TEMPLATE.formatted(HexFormat.of().formatHex(label.getBytes(UTF_8)));
+    return provider() + TEMPLATE.formatted(hex(label));
   }
 
   /**
@@ -87,9 +110,13 @@ public record TokenSettings(Path library, String slot, Pin pin) {
   }
 
   private String command(String operation, String label) {
+    return command(operation + " --label " + Shell.quote(label));
+  }
+
+  private String command(String operation) {
     String chosen = slot.replace("slotListIndex = ", "--slot-index ").replace("slot = ", "--slot ");
-    return "pkcs11-tool --module %s %s --login %s --label %s"
-        .formatted(Shell.quote(library), chosen, operation, Shell.quote(label));
+    return "pkcs11-tool --module %s %s --login %s"
+        .formatted(Shell.quote(library), chosen, operation);
   }
 
   @Override

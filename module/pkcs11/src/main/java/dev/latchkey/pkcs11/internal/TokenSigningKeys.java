@@ -4,8 +4,9 @@ import static java.util.Comparator.comparingInt;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
-import dev.latchkey.internal.Backoff;
-import dev.latchkey.internal.Durations;
+import dev.latchkey.internal.DurationText;
+import dev.latchkey.internal.Outage;
+import dev.latchkey.internal.TimedCalls;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.SigningAlgorithm;
 import dev.latchkey.key.SigningKey;
@@ -17,14 +18,19 @@ import java.security.interfaces.ECPublicKey;
 import java.security.interfaces.RSAPublicKey;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,8 +49,8 @@ final class TokenSigningKeys implements SigningKeys {
   private static final Duration TO_LIST = Duration.ofSeconds(20);
   private static final Duration TO_GENERATE = Duration.ofMinutes(2);
 
-  private static final Duration FIRST_PAUSE = Duration.ofMillis(250);
-  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
+  /** How many searches and changes run at a time. They do not wait behind signatures. */
+  private static final int OTHER_CALLS = 4;
 
   private static final List<String> COPIES =
       List.of(
@@ -54,12 +60,9 @@ final class TokenSigningKeys implements SigningKeys {
   private final TokenKeyPairs pairs;
   private final Function<KeysetId, String> labels;
   private final Clock clock;
-  private final TokenCalls calls = new TokenCalls();
-
-  private volatile @Nullable Outage outage;
-
-  /** Each failure costs a login with a new provider, so signatures pause after it. */
-  private record Outage(StoreUnavailableException reason, Instant at, Duration pause) {}
+  private final TimedCalls signatures;
+  private final TimedCalls others = TimedCalls.atMost(OTHER_CALLS, "latchkey-hsm");
+  private final Map<KeysetId, NewKeyPairs> newKeys = new ConcurrentHashMap<>();
 
   /**
    * @param labels what the labels of a keyset begin with
@@ -68,6 +71,8 @@ final class TokenSigningKeys implements SigningKeys {
     this.pairs = pairs;
     this.labels = labels;
     this.clock = clock;
+    this.signatures =
+        TimedCalls.atMost(pairs.settings().maxConcurrentSignatures(), "latchkey-hsm-sign");
   }
 
   /** Java's provider has no Ed25519. */
@@ -82,9 +87,7 @@ final class TokenSigningKeys implements SigningKeys {
     String random = HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
     String label = prefix(keyset) + (last + 1) + "." + random;
     try {
-      PublicKey key =
-          calls.within(TO_GENERATE, () -> pairs.generate(label, algorithm, clock.instant()));
-      return new SigningKey(label, algorithm, key);
+      return call(others, TO_GENERATE, () -> newKeys(keyset).create(label, algorithm));
     } catch (StoreUnavailableException ex) {
       List<Listed> ignored = all(keyset); // fails in an outage
       throw new LatchkeyException(
@@ -97,23 +100,18 @@ final class TokenSigningKeys implements SigningKeys {
   }
 
   @Override
+  public void abandonIncomplete(KeysetId keyset) {
+    newKeys(keyset).abandonIncomplete();
+  }
+
+  private NewKeyPairs newKeys(KeysetId keyset) {
+    return newKeys.computeIfAbsent(keyset, it -> new NewKeyPairs(pairs, clock));
+  }
+
+  @Override
   public byte[] sign(KeysetId keyset, SigningKey key, byte[] message) {
-    Outage last = outage;
-    if (last != null && Durations.isWithin(last.pause(), last.at(), clock.instant())) {
-      throw last.reason();
-    }
-    Optional<byte[]> signature;
-    try {
-      signature =
-          calls.within(TO_SIGN, () -> pairs.sign(key.reference(), key.algorithm(), message));
-    } catch (StoreUnavailableException ex) {
-      Duration pause = last == null ? FIRST_PAUSE : Backoff.doubled(last.pause(), 1, LONGEST_PAUSE);
-      outage = new Outage(ex, clock.instant(), pause);
-      throw ex;
-    }
-    if (last != null) {
-      outage = null;
-    }
+    Optional<byte[]> signature =
+        call(signatures, TO_SIGN, () -> pairs.sign(key.reference(), key.algorithm(), message));
     return signature.orElseThrow(
         () ->
             new LatchkeyException(
@@ -125,12 +123,18 @@ final class TokenSigningKeys implements SigningKeys {
   @Override
   public List<Listed> list(KeysetId keyset, SigningAlgorithm algorithm) {
     List<Listed> all = all(keyset);
-    outage = null;
-    return all.stream().filter(each -> fits(each.publicKey(), algorithm)).toList();
+    Stream<Listed> incomplete =
+        newKeys(keyset)
+            .incomplete()
+            .filter(
+                key -> all.stream().noneMatch(each -> each.reference().equals(key.reference())));
+    return Stream.concat(all.stream(), incomplete)
+        .filter(each -> fits(each.publicKey(), algorithm))
+        .toList();
   }
 
   private List<Listed> all(KeysetId keyset) {
-    return calls.within(TO_LIST, () -> pairs.list(prefix(keyset))).stream()
+    return call(others, TO_LIST, () -> pairs.list(prefix(keyset))).stream()
         .sorted(comparingInt(TokenSigningKeys::number).thenComparing(Listed::reference))
         .toList();
   }
@@ -189,7 +193,8 @@ final class TokenSigningKeys implements SigningKeys {
   @Override
   public void discard(KeysetId keyset, SigningKey key) {
     try {
-      calls.within(
+      call(
+          others,
           TO_LIST,
           () -> {
             pairs.delete(key.reference());
@@ -197,6 +202,27 @@ final class TokenSigningKeys implements SigningKeys {
           });
     } catch (StoreUnavailableException ex) {
       logger.warn("Could not delete key {} in the HSM: {}", key, Ckr.of(ex));
+    }
+  }
+
+  /** A call into a PKCS#11 library has no deadline, and cannot be interrupted. */
+  static <T> T call(TimedCalls calls, Duration deadline, Supplier<T> call) {
+    try {
+      return calls.within(deadline, call::get);
+    } catch (TimeoutException ex) {
+      throw new StoreUnavailableException(
+          Outage.unavailable("The HSM", "no response within " + DurationText.of(deadline)).text(),
+          "Check the device, and the connection to it.");
+    } catch (InterruptedException ex) {
+      Thread.currentThread().interrupt();
+      throw new StoreUnavailableException(
+          "A call to the HSM was interrupted",
+          "Try again, unless the application is shutting down.",
+          ex);
+    } catch (ExecutionException ex) {
+      throw ex.getCause() instanceof RuntimeException failure
+          ? failure
+          : new IllegalStateException(ex.getCause());
     }
   }
 }

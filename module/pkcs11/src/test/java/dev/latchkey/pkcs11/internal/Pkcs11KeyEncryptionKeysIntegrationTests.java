@@ -373,7 +373,7 @@ class Pkcs11KeyEncryptionKeysIntegrationTests extends KeyEncryptionKeysContract 
     token.withKeys(
         stored -> {
           for (int i = 0; i < 2; i++) {
-            KeyGenerator.getInstance("AES", token.configured(twice.generator("twice")))
+            KeyGenerator.getInstance("AES", Token.configured(twice, twice.generator("twice")))
                 .generateKey();
           }
           return "";
@@ -450,7 +450,8 @@ class Pkcs11KeyEncryptionKeysIntegrationTests extends KeyEncryptionKeysContract 
     token.withKeys(
         stored -> {
           KeyGenerator generator =
-              KeyGenerator.getInstance("AES", token.configured(settings.generator(label)));
+              KeyGenerator.getInstance(
+                  "AES", Token.configured(settings, settings.generator(label)));
           generator.init(bits);
           return generator.generateKey();
         });

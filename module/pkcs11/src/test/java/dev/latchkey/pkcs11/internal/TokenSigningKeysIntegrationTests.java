@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
+import dev.latchkey.internal.TimedCalls;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.SigningAlgorithm;
 import dev.latchkey.key.SigningKey;
@@ -96,15 +97,12 @@ class TokenSigningKeysIntegrationTests extends SigningKeysContract {
         catchThrowableOfType(
             StoreUnavailableException.class, () -> keys().sign(tokens, key, MESSAGE));
     assertThat(first).hasMessageContaining("CKR_DEVICE_REMOVED");
-    assertThatExceptionOfType(StoreUnavailableException.class)
-        .as("without another login")
-        .isThrownBy(() -> keys().sign(tokens, key, MESSAGE))
-        .isSameAs(first);
+
     assertThatExceptionOfType(StoreUnavailableException.class)
         .isThrownBy(() -> keys().list(tokens, ES256));
 
     hsm.repair();
-    clock.advance(Duration.ofSeconds(1));
+
     assertThat(keys().sign(tokens, key, MESSAGE)).isNotEmpty();
   }
 
@@ -148,13 +146,13 @@ class TokenSigningKeysIntegrationTests extends SigningKeysContract {
       assertThatExceptionOfType(StoreUnavailableException.class)
           .isThrownBy(
               () ->
-                  new TokenCalls()
-                      .within(
-                          Duration.ofMillis(10),
-                          () -> {
-                            token.acquireUninterruptibly();
-                            return "late";
-                          }))
+                  TokenSigningKeys.call(
+                      TimedCalls.atMost(1, "test"),
+                      Duration.ofMillis(10),
+                      () -> {
+                        token.acquireUninterruptibly();
+                        return "late";
+                      }))
           .withMessage("The HSM is unavailable: no response within 10ms");
     } finally {
       token.release();

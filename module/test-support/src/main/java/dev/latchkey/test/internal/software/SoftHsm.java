@@ -28,7 +28,11 @@ public final class SoftHsm {
   /** Indexes of functions that fail alone. */
   public static final int LOGIN = 18;
 
+  public static final int CREATE_OBJECT = 20;
+  public static final int COPY_OBJECT = 21;
   public static final int FIND_OBJECTS = 26;
+  public static final int SIGN_INIT = 42;
+  public static final int SIGN = 43;
   public static final int GENERATE_KEY = 58;
 
   private static final String LIBRARY = "libsofthsm2.so";
@@ -84,8 +88,11 @@ public final class SoftHsm {
       try (InputStream source = SoftHsm.class.getResourceAsStream("shim.c")) {
         Files.copy(source, hsm.file("shim.c"));
       }
-      hsm.run(new ProcessBuilder("cc", "-shared", "-fPIC", "-o", "shim.so", "shim.c", "-ldl"));
+      hsm.run(
+          new ProcessBuilder(
+              "cc", "-shared", "-fPIC", "-pthread", "-o", "shim.so", "shim.c", "-ldl"));
       hsm.writePin(PIN);
+      hsm.write("sessions", "");
       return hsm;
     } catch (IOException ex) {
       throw new UncheckedIOException(ex);
@@ -134,6 +141,17 @@ public final class SoftHsm {
   public void repair() {
     file("fault").toFile().delete();
     file("empty").toFile().delete();
+    file("limit").toFile().delete();
+  }
+
+  /** Refuses to open more than a number of sessions, until {@link #repair()}. */
+  public void limitSessions(int sessions) {
+    write("limit", "x".repeat(sessions));
+  }
+
+  /** How many sessions are open, if only one process uses the token. */
+  public long sessions() {
+    return file("sessions").toFile().length();
   }
 
   /** Closes all sessions with the next call. */

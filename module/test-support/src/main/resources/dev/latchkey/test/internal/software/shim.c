@@ -3,29 +3,38 @@
  * "fault" contains a code to return from the watched functions, or only from that with the index
  * after the code, or only as often as a third number says; "disconnect" closes all sessions once, as
  * a reconnected device does; while there is "empty", the slot has no token. Each login adds a line
- * to "logins".
+ * to "logins". The size of "sessions" is the number of open sessions, and that of "limit" their maximum.
  */
 #define _GNU_SOURCE
 #include <dlfcn.h>
+#include <pthread.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 typedef unsigned long ulong_t;
 typedef ulong_t (*call)();
 typedef struct { unsigned char version[2]; call functions[68]; } functions_t;
 
-enum { INITIALIZE = 0, SLOT_INFO = 5, OPEN_SESSION = 12, CLOSE_ALL_SESSIONS = 14, LOGIN = 18, FIND_INIT = 26, ENCRYPT_INIT = 29, DECRYPT_INIT = 33, SIGN_INIT = 42, GENERATE_KEY = 58 };
+enum { INITIALIZE = 0, SLOT_INFO = 5, OPEN_SESSION = 12, CLOSE_SESSION = 13, CLOSE_ALL_SESSIONS = 14, LOGIN = 18, CREATE_OBJECT = 20, COPY_OBJECT = 21, FIND_INIT = 26, ENCRYPT_INIT = 29, DECRYPT_INIT = 33, SIGN_INIT = 42, SIGN = 43, GENERATE_KEY = 58 };
 
 static char directory[4096];
 static functions_t shim, *real;
 static ulong_t last_slot;
+static long sessions;
+static pthread_mutex_t counting = PTHREAD_MUTEX_INITIALIZER;
 
 static char *file(const char *name) {
   static __thread char path[4200];
   snprintf(path, sizeof path, "%s/%s", directory, name);
   return path;
+}
+
+static void count(long open) {
+  sessions = open;
+  if (truncate(file("sessions"), open)) perror("sessions");
 }
 
 static ulong_t fault(int index) {
@@ -41,7 +50,12 @@ static ulong_t fault(int index) {
     if (times > 1) fprintf(out, "%lx %d %d", code, only, times - 1);
     fclose(out);
   }
-  if (unlink(file("disconnect")) == 0) real->functions[CLOSE_ALL_SESSIONS](last_slot);
+  if (unlink(file("disconnect")) == 0) {
+    pthread_mutex_lock(&counting);
+    real->functions[CLOSE_ALL_SESSIONS](last_slot);
+    count(0);
+    pthread_mutex_unlock(&counting);
+  }
   return code;
 }
 
@@ -59,7 +73,21 @@ static ulong_t slot_info(ulong_t slot, ulong_t *info) {
 static ulong_t open_session(ulong_t slot, ulong_t flags, void *app, void *notify, void *session) {
   ulong_t code = fault(OPEN_SESSION);
   last_slot = slot;
-  return code ? code : real->functions[OPEN_SESSION](slot, flags, app, notify, session);
+  struct stat limit;
+  pthread_mutex_lock(&counting);
+  if (!code && !stat(file("limit"), &limit) && sessions >= limit.st_size) code = 0xB1; /* CKR_SESSION_COUNT */
+  if (!code) code = real->functions[OPEN_SESSION](slot, flags, app, notify, session);
+  if (!code) count(sessions + 1);
+  pthread_mutex_unlock(&counting);
+  return code;
+}
+
+static ulong_t close_session(ulong_t session) {
+  pthread_mutex_lock(&counting);
+  ulong_t code = real->functions[CLOSE_SESSION](session);
+  if (!code) count(sessions - 1);
+  pthread_mutex_unlock(&counting);
+  return code;
 }
 
 static ulong_t login(ulong_t session, ulong_t user, void *pin, ulong_t length) {
@@ -75,6 +103,9 @@ static ulong_t login(ulong_t session, ulong_t user, void *pin, ulong_t length) {
     ulong_t code = fault(index); \
     return code ? code : real->functions[index](a, b, c, d, e); \
   }
+WATCHED(create_object, CREATE_OBJECT)
+WATCHED(copy_object, COPY_OBJECT)
+WATCHED(sign, SIGN)
 WATCHED(find_init, FIND_INIT)
 WATCHED(encrypt_init, ENCRYPT_INIT)
 WATCHED(decrypt_init, DECRYPT_INIT)
@@ -94,6 +125,10 @@ ulong_t C_GetFunctionList(functions_t **list) {
     shim.functions[INITIALIZE] = (call) initialize;
     shim.functions[SLOT_INFO] = (call) slot_info;
     shim.functions[OPEN_SESSION] = (call) open_session;
+    shim.functions[CLOSE_SESSION] = (call) close_session;
+    shim.functions[CREATE_OBJECT] = (call) create_object;
+    shim.functions[COPY_OBJECT] = (call) copy_object;
+    shim.functions[SIGN] = (call) sign;
     shim.functions[LOGIN] = (call) login;
     shim.functions[FIND_INIT] = (call) find_init;
     shim.functions[ENCRYPT_INIT] = (call) encrypt_init;
