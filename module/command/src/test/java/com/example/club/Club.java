@@ -70,6 +70,31 @@ public final class Club {
     BigDecimal amount;
   }
 
+  /** Stands for the annotation of Hibernate Envers. */
+  @interface Audited {}
+
+  @Audited
+  @Entity(name = "ClubMember")
+  public static class AuditedMember {
+    @Id Long id;
+
+    @Encrypted("customers")
+    String email;
+  }
+
+  @Entity(name = "ClubMember")
+  public static class MovingMember {
+    @Id Long id;
+
+    @Encrypted(
+        value = "customers",
+        index = @BlindIndex(keyset = "index", formerly = Normalization.CASE_FOLD))
+    String email;
+
+    @Encrypted(value = "customers", index = @BlindIndex(keyset = "index", column = "email_index"))
+    String address;
+  }
+
   @Entity(name = "ClubVisit")
   public static class Visit {
     @Id Long id;

@@ -21,20 +21,27 @@ public final class FirstStartup {
 
   /** Creates keysets with the template {@code AES256_GCM} and the owner {@code shop}. */
   public static void createKeysets(Map<String, Object> properties, String... names) {
+    for (String name : names) {
+      createKeyset(properties, name, "AES256_GCM");
+    }
+  }
+
+  /** Creates a keyset with the owner {@code shop}. */
+  public static KeysetReading createKeyset(
+      Map<String, Object> properties, String name, String templateName) {
     StandardEnvironment environment = new StandardEnvironment();
     environment.getPropertySources().addFirst(new MapPropertySource("startup", properties));
-    KeysetTemplate template = KeysetTemplate.of("AES256_GCM");
+    KeysetTemplate template = KeysetTemplate.of(templateName);
     try (Backend backend = Backend.create(environment)) {
-      for (String name : names) {
-        KeysetId id = new KeysetId("shop", name);
-        KeysetReading created =
-            new KeysetRepository(backend.keysets(), backend.keyEncryptionKeys())
-                .create(
-                    id,
-                    KeysetEditor.create(id, template, Duration.ZERO)
-                        .draft(RotationPolicy.rejectsCompromised(template)));
-        assertThat(created.snapshot().generation()).isEqualTo(1);
-      }
+      KeysetId id = new KeysetId("shop", name);
+      KeysetReading created =
+          new KeysetRepository(backend.keysets(), backend.keyEncryptionKeys())
+              .create(
+                  id,
+                  KeysetEditor.create(id, template, Duration.ZERO)
+                      .draft(RotationPolicy.rejectsCompromised(template)));
+      assertThat(created.snapshot().generation()).isEqualTo(1);
+      return created;
     }
   }
 }

@@ -40,7 +40,7 @@ record Declaration(
   }
 
   /** The blind index of an attribute. */
-  record Index(String column, Normalization normalization) {
+  record Index(String column, Normalization normalization, List<Normalization> formerly) {
 
     boolean foldsCase() {
       return normalization.apply("A").equals(normalization.apply("a"));

@@ -1,8 +1,8 @@
 package dev.latchkey.command.encryptcolumn.internal;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.autoconfigure.internal.ConfiguredPolicies;
 import dev.latchkey.command.encryptcolumn.internal.EncryptedAttributes.Attribute;
+import dev.latchkey.command.encryptcolumn.internal.Leftovers.Indexes;
 import dev.latchkey.command.encryptcolumn.internal.RowCounter.Counts;
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.OperatorStore;
@@ -13,14 +13,9 @@ import dev.latchkey.fields.annotation.Plaintext;
 import dev.latchkey.fields.value.internal.ColumnCiphers;
 import dev.latchkey.fields.value.internal.PlaintextPolicy;
 import dev.latchkey.fields.value.internal.StoredForm;
-import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.PrimitiveFamily;
-import dev.latchkey.key.document.internal.KeysetReading;
-import dev.latchkey.key.document.internal.KeysetRepository;
-import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.store.Backend;
-import dev.latchkey.store.StorePolicies.Keyset;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -119,8 +114,19 @@ public final class EncryptColumnCommand implements Callable<Integer> {
             "Deploy the attribute with plaintext = Plaintext.WRITE, so that no instance encrypts"
                 + " it. Then run the command again.");
       }
+      Leftovers leftovers =
+          new Leftovers(
+              attributes,
+              backend == null ? null : new StoredKeysets(environment, backend),
+              console);
       isDone =
-          process(chosen, runs(chosen, database, environment, backend), modes, database, steps);
+          process(
+              chosen,
+              runs(chosen, database, environment, backend),
+              modes,
+              database,
+              steps,
+              leftovers);
     } catch (SQLException ex) {
       throw new LatchkeyException(
           "The database failed: " + ex.getMessage(),
@@ -161,7 +167,8 @@ public final class EncryptColumnCommand implements Callable<Integer> {
       Map<Attribute, ColumnRun> runs,
       Function<Attribute, Plaintext> modes,
       DataSource database,
-      Steps steps)
+      Steps steps,
+      Leftovers leftovers)
       throws SQLException {
     TableReports reports =
         new TableReports(
@@ -179,7 +186,8 @@ public final class EncryptColumnCommand implements Callable<Integer> {
         isDone &=
             decrypt
                 ? decrypt(stored, runs.get(each))
-                : encrypt(stored, runs.get(each), modes.apply(each), reports.of(each));
+                : encrypt(stored, runs.get(each), modes.apply(each), reports.of(each), leftovers);
+        isDone &= leftovers.reportHistory(stored, decrypt) || !apply;
       }
     }
     if (decrypt) {
@@ -269,14 +277,8 @@ public final class EncryptColumnCommand implements Callable<Integer> {
       String keyset, ConfigurableEnvironment environment, @Nullable OperatorStore backend) {
     try {
       return Optional.ofNullable(backend)
-          .map(
-              logins ->
-                  logins.call(
-                      store ->
-                          ciphers(
-                              keyset,
-                              ConfiguredPolicies.accessIn(environment, store.shared()).keysets(),
-                              store)));
+          .map(store -> new StoredKeysets(environment, store).load(keyset, PrimitiveFamily.AEAD))
+          .map(ColumnCiphers::of);
     } catch (LatchkeyException ex) {
       if (apply) {
         throw ex;
@@ -292,30 +294,6 @@ public final class EncryptColumnCommand implements Callable<Integer> {
     }
   }
 
-  private static ColumnCiphers ciphers(String name, List<Keyset> configured, Backend backend) {
-    KeysetId id =
-        configured.stream()
-            .map(Keyset::id)
-            .filter(each -> each.name().equals(name))
-            .findFirst()
-            .orElseThrow(
-                () ->
-                    new LatchkeyException(
-                        "There is no keyset '%s'".formatted(name),
-                        "Add latchkey.keysets.%s.template=AES256_GCM.".formatted(name)));
-    KeysetReading keys =
-        new KeysetRepository(backend.keysets(), backend.keyEncryptionKeys())
-            .load(id, null)
-            .orElseThrow(
-                () ->
-                    new LatchkeyException(
-                        "Keyset %s does not exist yet".formatted(id),
-                        "Start the application once, which creates it."));
-    KeysetRegistry registry = new KeysetRegistry(Map.of(name, PrimitiveFamily.AEAD));
-    registry.publish(name, keys.snapshot());
-    return ColumnCiphers.of(registry);
-  }
-
   /** Reports what is certain about an attribute whose rows the command does not rewrite. */
   private void reportInDoubt(Attribute attribute, TableReports reports) throws SQLException {
     console.line(
@@ -324,10 +302,8 @@ public final class EncryptColumnCommand implements Callable<Integer> {
       print(reports.of(attribute));
     }
     console.line(
-        "  Let it %s the rows: POST /actuator/rotation/%s {\"action\": %s}",
-        decrypt ? "decrypt" : "encrypt",
-        attribute.keyset(),
-        decrypt ? "\"decrypt\", \"force\": true" : "\"reencrypt\"");
+        "  Let it %s the rows: %s",
+        decrypt ? "decrypt" : "encrypt", Leftovers.request(attribute.keyset(), decrypt));
   }
 
   /**
@@ -336,7 +312,11 @@ public final class EncryptColumnCommand implements Callable<Integer> {
    * @param run null to only count and check
    */
   private boolean encrypt(
-      RowCounter stored, @Nullable ColumnRun run, Plaintext mode, ColumnReport report)
+      RowCounter stored,
+      @Nullable ColumnRun run,
+      Plaintext mode,
+      ColumnReport report,
+      Leftovers leftovers)
       throws SQLException {
     if (!report.isCountable()) {
       console.line("%s: contains large objects.", stored.attribute());
@@ -346,18 +326,23 @@ public final class EncryptColumnCommand implements Callable<Integer> {
     Counts counts = count(stored, run);
     print(report);
     hasWork |= counts.plain() > 0;
+    Indexes indexes =
+        run == null || report.blocks() ? Indexes.UNKNOWN : leftovers.reportIndexes(run);
+    if (indexes == Indexes.STALE) {
+      return false;
+    }
     if (run == null || !apply) {
       return !report.hasProblems() && counts.foreign() == 0;
     }
     if (report.blocks() || counts.plain() == 0) {
-      return !report.blocks() && counts.foreign() == 0;
+      return indexes == Indexes.CURRENT && counts.foreign() == 0;
     }
     if (mode == Plaintext.WRITE) {
       console.line(
           "  Nothing is encrypted in Plaintext.WRITE. Deploy with Plaintext.ACCEPT first.");
       return false;
     }
-    return run.encrypt(counts, console);
+    return run.encrypt(counts, console) && indexes == Indexes.CURRENT;
   }
 
   /** False if rows remain that cannot be decrypted. */

@@ -266,7 +266,12 @@ record EncryptedAttributes(Map<String, CompiledClass> classes, Naming naming) {
     return new Declaration.Index(
         column,
         Declaration.constant(
-            annotations.text("Encrypted", "index.normalization"), Normalization.UNICODE));
+            annotations.text("Encrypted", "index.normalization"), Normalization.UNICODE),
+        annotations.value("Encrypted", "index.formerly") instanceof List<?> names
+            ? names.stream()
+                .map(each -> Declaration.constant(each.toString(), Normalization.UNICODE))
+                .toList()
+            : List.of());
   }
 
   /** A type of a library counts as short, so that only startup asks for more room. */

@@ -8,6 +8,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Optional;
 import javax.sql.DataSource;
 
 /** The column of an attribute in the database, as far as it can be examined without keys. */
@@ -23,13 +24,25 @@ record RowCounter(Attribute attribute, DataSource database) {
   /** Counts as encrypted what begins as a ciphertext does. */
   Counts count() throws SQLException {
     try (Connection connection = database.getConnection()) {
-      long all = select("count(%s)", "1 = 1", connection);
-      long encrypted =
-          find(connection).stores(attribute.form())
-              ? select("count(%s)", isCiphertext(), connection)
-              : 0;
-      return new Counts(all - encrypted, encrypted, 0);
+      return count(attribute.qualifiedTable(), find(connection), connection);
     }
+  }
+
+  /** The same for a copy of the column in another table; empty if there is no such column. */
+  Optional<Counts> countIn(String table) throws SQLException {
+    try (Connection connection = database.getConnection()) {
+      ColumnDefinition copy =
+          ColumnDefinition.find(connection, table, attribute.column()).orElse(null);
+      return copy == null ? Optional.empty() : Optional.of(count(table, copy, connection));
+    }
+  }
+
+  private Counts count(String table, ColumnDefinition column, Connection connection)
+      throws SQLException {
+    long all = select(table, "1 = 1", connection);
+    long encrypted =
+        column.stores(attribute.form()) ? select(table, isCiphertext(), connection) : 0;
+    return new Counts(all - encrypted, encrypted, 0);
   }
 
   ColumnDefinition find(Connection connection) throws SQLException {
@@ -46,17 +59,15 @@ record RowCounter(Attribute attribute, DataSource database) {
   /** In bytes, a ciphertext begins with 1, the version of Tink's prefix. */
   private String isCiphertext() {
     return attribute.form() == StoredForm.TEXT
-        ? "(%s like '%s%%')".formatted(attribute.column(), StoredForm.MARKER)
+        ? "(substring(%s from 1 for %s) = '%s')"
+            .formatted(attribute.column(), StoredForm.MARKER.length(), StoredForm.MARKER)
         : "(octet_length(%1$s) >= %2$s and substring(%1$s from 1 for 1) = '\u0001')"
             .formatted(attribute.column(), StoredForm.LEAST_OVERHEAD);
   }
 
-  private long select(String aggregate, String condition, Connection connection)
-      throws SQLException {
+  private long select(String table, String condition, Connection connection) throws SQLException {
     String sql =
-        "select %s from %s where %s"
-            .formatted(
-                aggregate.replace("%s", attribute.column()), attribute.qualifiedTable(), condition);
+        "select count(%s) from %s where %s".formatted(attribute.column(), table, condition);
     try (Statement statement = connection.createStatement();
         ResultSet result = statement.executeQuery(sql)) {
       return result.next() ? result.getLong(1) : 0;

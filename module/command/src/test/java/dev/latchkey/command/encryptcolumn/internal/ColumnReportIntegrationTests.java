@@ -7,6 +7,11 @@ import com.example.club.Club;
 import dev.latchkey.command.DocumentedOutput;
 import dev.latchkey.command.FirstStartup;
 import dev.latchkey.command.Run;
+import dev.latchkey.fields.BlindIndex;
+import dev.latchkey.fields.BlindIndexes;
+import dev.latchkey.fields.annotation.Normalization;
+import dev.latchkey.key.PrimitiveFamily;
+import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.test.internal.database.MariaDbServer;
 import dev.latchkey.test.internal.database.MySqlServer;
 import dev.latchkey.test.internal.database.PostgresServer;
@@ -40,6 +45,7 @@ class ColumnReportIntegrationTests {
   private Path project;
   private Path migrations;
   private JdbcTemplate jdbc;
+  private BlindIndex index;
 
   @BeforeEach
   void createProject() throws IOException {
@@ -120,8 +126,8 @@ class ColumnReportIntegrationTests {
 
     Files.delete(project.resolve("target/classes/Members.class"));
     jdbc.execute("delete from club_member where id = 3");
-    jdbc.update("update club_member set email_index = ? where id = 1", new byte[] {1});
-    jdbc.update("update club_member set email_index = ? where id = 2", new byte[] {2});
+    index(1, "ann@example.com");
+    index(2, emails().get(1));
     assertThat(save("V2__unique.sql").code()).isOne();
     migrate();
 
@@ -269,6 +275,96 @@ class ColumnReportIntegrationTests {
     assertThat(migrations).doesNotExist();
   }
 
+  @Test
+  void encryptsNothingWhileAnIndexIsThatOfAnotherValue() throws IOException {
+    createIndexedMembers();
+    jdbc.execute("update club_member set email = case id when 1 then 'new@a' end where id < 3");
+
+    Run stale = Run.in(project, "encrypt-column", "--apply");
+
+    assertThat(stale.code()).isOne();
+    assertThat(stale.out())
+        .contains("differs from the value in 2 of the rows", "id 1, 2.", "/rotation/index")
+        .doesNotContain("@a");
+    assertThat(emails()).containsExactly("new@a", "Cy@a");
+
+    index(1, "new@a");
+    jdbc.execute("update club_member set email_index = null where id = 2");
+    assertThat(Run.in(project, "encrypt-column", "--apply").code()).isZero();
+
+    index(3, "former@a");
+    Run encrypted = Run.in(project, "encrypt-column");
+    assertThat(encrypted.out()).contains("0 plain, 2 encrypted", "id 3.");
+    assertThat(encrypted.code()).isOne();
+  }
+
+  @Test
+  void acceptsAnIndexOfAFormerNormalizationOrOfASecondColumn() throws IOException {
+    createIndexedMembers();
+    Files.delete(project.resolve("target/classes/Member.class"));
+    compile(Club.MovingMember.class);
+    jdbc.execute("alter table club_member add address text");
+    jdbc.execute("update club_member set address = email, email = null where id = 1");
+
+    Run run = Run.in(project, "encrypt-column", "--apply");
+
+    assertThat(run.code()).as(run.out()).isZero();
+    assertThat(emails()).hasSize(2).allMatch(each -> each.startsWith("lk:"));
+  }
+
+  @Test
+  void reportsIndexesAsNotComparedWithoutTheirKeyset() throws IOException {
+    createIndexedMembers();
+    Path configuration = project.resolve("application.properties");
+    Files.writeString(
+        configuration, Files.readString(configuration).replace("keysets.index", "keysets.other"));
+
+    Run run = Run.in(project, "encrypt-column", "--apply");
+
+    assertThat(run.out()).contains("were not compared", "Encrypted 3, failed 0");
+    assertThat(run.code()).isOne();
+  }
+
+  @Test
+  void claimsNoSuccessWhileTheHistoryIsNotRewritten() throws IOException {
+    usePostgres();
+    compile(Club.AuditedMember.class);
+    jdbc.execute("create table club_member as select 1 as id, 'ann@a' as email");
+    assertThat(Run.in(project, "encrypt-column").out())
+        .contains("club_member_aud, which it cannot count");
+    jdbc.execute("create table club_member_aud as table club_member");
+
+    Run encrypted = Run.in(project, "encrypt-column", "--apply");
+
+    assertThat(encrypted.out())
+        .contains("Encrypted 1", "club_member_aud, which has plaintext in 1 of");
+    assertThat(encrypted.code()).isOne();
+    jdbc.update("update club_member_aud set email = ?", emails().get(0));
+    assertThat(Run.in(project, "encrypt-column", "--apply").code()).isZero();
+
+    setMode("write");
+    Run decrypted = Run.in(project, "encrypt-column", "--decrypt", "--apply");
+
+    assertThat(decrypted.out()).contains("Decrypted 1", "has ciphertext in 1 of", "\"decrypt\"");
+    assertThat(decrypted.code()).isOne();
+  }
+
+  private void createIndexedMembers() throws IOException {
+    usePostgres();
+    compile(Club.Member.class);
+    setMode("accept");
+    jdbc.execute(
+        "create table club_member (id bigint primary key, email text, email_index bytea unique)");
+    int id = 0;
+    for (String email : List.of("ann@a", "bob@a", "Cy@a")) {
+      jdbc.update("insert into club_member values (?, ?, ?)", ++id, email, index.toStore(email));
+    }
+  }
+
+  private void index(int id, String email) {
+    jdbc.update("update club_member set email_index = ? where id = ?", index.toStore(email), id);
+  }
+
   private Run save(String name) {
     return Run.in(project, "encrypt-column", "--migration", "db/migration/" + name);
   }
@@ -330,11 +426,17 @@ class ColumnReportIntegrationTests {
             "latchkey.store.file.key",
             home.resolve("store.key").toString(),
             "latchkey.keysets.customers.template",
-            "AES256_GCM");
+            "AES256_GCM",
+            "latchkey.keysets.index.template",
+            "HMAC_SHA256_PRF");
     Files.write(
         project.resolve("application.properties"),
         properties.entrySet().stream().map(each -> each.getKey() + "=" + each.getValue()).toList());
     FirstStartup.createKeysets(properties, "customers");
+    KeysetRegistry keysets = new KeysetRegistry(Map.of("index", PrimitiveFamily.PRF));
+    keysets.publish(
+        "index", FirstStartup.createKeyset(properties, "index", "HMAC_SHA256_PRF").snapshot());
+    index = new BlindIndexes(keysets).of("index", Normalization.CASE_FOLD);
     jdbc =
         new JdbcTemplate(
             new DriverManagerDataSource(url.replace("jdbc:mysql:", "jdbc:mariadb:"), user, ""));

@@ -1,0 +1,113 @@
+package dev.latchkey.command.encryptcolumn.internal;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.command.encryptcolumn.internal.EncryptedAttributes.Attribute;
+import dev.latchkey.command.encryptcolumn.internal.RowCounter.Counts;
+import dev.latchkey.command.internal.Console;
+import dev.latchkey.fields.BlindIndex;
+import dev.latchkey.fields.BlindIndexes;
+import dev.latchkey.key.PrimitiveFamily;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reports what belongs to a column but is rewritten only by the application: its blind index and
+ * its history. The compiled classes may be ahead of the deployed ones, so the command computes an
+ * index only to compare it.
+ *
+ * @param attributes all encrypted attributes
+ * @param keysets null without a store
+ */
+record Leftovers(List<Attribute> attributes, @Nullable StoredKeysets keysets, Console console) {
+
+  /** Whether the blind indexes of a column are those of its values. */
+  enum Indexes {
+    CURRENT,
+    STALE,
+    UNKNOWN
+  }
+
+  /** The request with which the application rewrites all data of a keyset. */
+  static String request(String keyset, boolean decrypts) {
+    return "POST /actuator/rotation/%s {\"action\": %s}"
+        .formatted(keyset, decrypts ? "\"decrypt\", \"force\": true" : "\"reencrypt\"");
+  }
+
+  Indexes reportIndexes(ColumnRun run) throws SQLException {
+    Attribute attribute = run.stored().attribute();
+    Declaration.Index declared = attribute.declaration().index();
+    if (declared == null) {
+      return Indexes.CURRENT;
+    }
+    String keyset = attribute.declaration().table().indexKeyset();
+    BlindIndex index;
+    try {
+      index =
+          new BlindIndexes(requireNonNull(keysets).load(keyset, PrimitiveFamily.PRF))
+              .of(keyset, declared.normalization(), declared.formerly());
+    } catch (LatchkeyException ex) {
+      console.line(
+          "  Its blind indexes were not compared with the values: %s",
+          String.valueOf(ex.getMessage()));
+      console.line("  Let the application compare them: %s", request(keyset, false));
+      return Indexes.UNKNOWN;
+    }
+    StaleIndexes stale =
+        StaleIndexes.find(
+            run.column(),
+            declared.column(),
+            index,
+            sharers(attribute, declared),
+            run.stored().database());
+    if (stale.count() == 0) {
+      return Indexes.CURRENT;
+    }
+    console.line(
+        "  The blind index differs from the value in %s of the rows, so --apply leaves the column alone: id %s%s.",
+        stale.count(),
+        String.join(", ", stale.ids()),
+        stale.count() > stale.ids().size() ? ", and more" : "");
+    console.line("  Let the application correct the indexes: %s", request(keyset, false));
+    return Indexes.STALE;
+  }
+
+  private List<String> sharers(Attribute attribute, Declaration.Index index) {
+    return attributes.stream()
+        .filter(
+            each ->
+                !each.equals(attribute) && each.qualifiedTable().equals(attribute.qualifiedTable()))
+        .filter(
+            each ->
+                each.declaration().index() != null
+                    && each.declaration().index().column().equals(index.column()))
+        .map(Attribute::column)
+        .toList();
+  }
+
+  /** False if Envers has, or may have, values that are still to be encrypted or decrypted. */
+  boolean reportHistory(RowCounter stored, boolean decrypts) throws SQLException {
+    Attribute attribute = stored.attribute();
+    String history = attribute.declaration().table().history();
+    if (history == null) {
+      return true;
+    }
+    Optional<Long> left = stored.countIn(history).map(decrypts ? Counts::encrypted : Counts::plain);
+    if (left.equals(Optional.of(0L))) {
+      return true;
+    }
+    console.line(
+        "  The command does not rewrite the history in %s, which %s.",
+        history,
+        left.map(
+                rows ->
+                    "has %s in %s of its rows"
+                        .formatted(decrypts ? "ciphertext" : "plaintext", rows))
+            .orElse("it cannot count"));
+    console.line("  Let the application rewrite it: %s", request(attribute.keyset(), decrypts));
+    return false;
+  }
+}

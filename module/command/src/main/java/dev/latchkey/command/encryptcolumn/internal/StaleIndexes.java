@@ -1,0 +1,79 @@
+package dev.latchkey.command.encryptcolumn.internal;
+
+import static java.util.stream.Collectors.joining;
+
+import dev.latchkey.fields.BlindIndex;
+import dev.latchkey.fields.table.internal.MappedColumn;
+import dev.latchkey.internal.Printable;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import javax.sql.DataSource;
+
+/**
+ * The rows whose blind index is not that of their value, as a version without Latchkey leaves them.
+ * Once such a row is encrypted, a search finds it by its former value.
+ *
+ * @param ids those of the first few
+ */
+record StaleIndexes(long count, List<String> ids) {
+
+  /**
+   * Reads every row that has an index.
+   *
+   * @param sharers other columns from which the same index is computed
+   */
+  static StaleIndexes find(
+      MappedColumn column,
+      String indexColumn,
+      BlindIndex index,
+      List<String> sharers,
+      DataSource database)
+      throws SQLException {
+    String query =
+        "select %s, %s, %s from %s where %2$s is not null and (%s is not null or %2$s is not null%s) order by 1"
+            .formatted(
+                column.id().get(0),
+                indexColumn,
+                column.columns().collect(joining(", ")),
+                column.table(),
+                column.name(),
+                sharers.stream().map(each -> " and " + each + " is null").collect(joining()));
+    long count = 0;
+    List<String> ids = new ArrayList<>();
+    try (Connection connection = database.getConnection();
+        Statement statement = connection.createStatement()) {
+      connection.setAutoCommit(false); // so that the driver streams the rows
+      statement.setFetchSize(1000);
+      try (ResultSet row = statement.executeQuery(query)) {
+        while (row.next()) {
+          if (isStale(column, index, row) && ++count <= RowScan.NAMED) {
+            ids.add(Printable.name(String.valueOf(row.getString(1))));
+          }
+        }
+      }
+      connection.rollback();
+    }
+    return new StaleIndexes(count, ids);
+  }
+
+  private static boolean isStale(MappedColumn column, BlindIndex index, ResultSet row)
+      throws SQLException {
+    byte[] stored = column.stored(row);
+    if (stored == null) {
+      return true;
+    }
+    Object value;
+    try {
+      value = column.cipher(row).read(stored, column.form());
+    } catch (IllegalStateException | IllegalArgumentException ex) {
+      return false; // the value is at fault, not its index
+    }
+    byte[] indexed = row.getBytes(2);
+    return index.of(value).stream().noneMatch(each -> Arrays.equals(each, indexed));
+  }
+}
