@@ -33,7 +33,7 @@ final class ColumnMemory {
    *
    * @param schema null if only one schema has the table
    */
-  private record Place(String database, @Nullable String schema) {}
+  private record Place(Writer.Database database, @Nullable String schema) {}
 
   /**
    * Facts and their age.

@@ -32,9 +32,12 @@ public record Writer(Connection connection, @Nullable String tenant, Supplier<Sc
     }
   }
 
+  /** Identifies the database of a connection. */
+  record Database(@Nullable String url, @Nullable String catalog) {}
+
   /** The driver knows this without asking the server. */
-  String database() throws SQLException {
-    return connection.getMetaData().getURL() + " " + connection.getCatalog();
+  Database database() throws SQLException {
+    return new Database(connection.getMetaData().getURL(), connection.getCatalog());
   }
 
   String currentSchema() throws SQLException {
