@@ -7,6 +7,7 @@ import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import dev.latchkey.fields.FieldCipherAutoConfiguration;
 import dev.latchkey.fields.annotation.Encrypted;
 import dev.latchkey.fields.annotation.Formerly;
+import dev.latchkey.fields.count.internal.KnownRows;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.rotation.KeyAction;
@@ -144,6 +145,28 @@ class EncryptedTablesTests {
     jdbc.execute("delete from %s.memo".formatted(schema));
     moved.run(context -> assertThat(context).hasNotFailed());
     assertThat(store.load(new KeysetId("shop", "customers"))).isPresent();
+  }
+
+  @Test
+  void namesAPlaintextRowAtStartupAndADamagedRowWhenItIsRead() {
+    jdbc.execute("create table memo (id bigint primary key, body varchar(255))");
+    jdbc.execute("insert into memo values (7, 'seed')");
+    application
+        .withBean(RelationalManagedTypes.class, () -> RelationalManagedTypes.from(Memo.class))
+        .run(
+            context -> {
+              KnownRows rows = context.getBean(KnownRows.class);
+              assertThat(
+                      Awaitility.await().until(rows::problems, it -> !it.isEmpty()).get(0).text())
+                  .contains("(ID 7)", "latchkey.fields.plaintext.memo.body=accept");
+
+              aggregates(context).insert(new Memo(1L, "text"));
+              jdbc.execute("update memo set body = left(body, 43) where id = 1");
+              assertThatException().isThrownBy(() -> aggregates(context).findById(1L, Memo.class));
+
+              assertThat(rows.problems())
+                  .anyMatch(it -> it.text().contains("Its row has the ID 1"));
+            });
   }
 
   @Test

@@ -32,6 +32,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -199,6 +200,26 @@ class KnownRowsIntegrationTests {
           application.keyset("customers").perform(KeyAction.COUNT, null, false, "alice");
           assertThat(rows(application).columns("customers").get(0).plaintext().rows())
               .isEqualTo(1000);
+        });
+  }
+
+  @Test
+  @Tag("thorough")
+  void searchesAndCountsALargeTableUnderAStatementTimeout() {
+    schema.execute(
+        "insert into account select n, n || '@x' from generate_series(1, 1000000) n",
+        "create index on account (email)",
+        "create index on account (email_index)",
+        "analyze account");
+
+    run(
+        version(
+            "latchkey.fields.plaintext.account.email=write",
+            "spring.datasource.hikari.connection-init-sql=set statement_timeout = '300ms'"),
+        application -> {
+          assertThat(search("5@x", application)).containsExactly(5L);
+          application.keyset("customers").perform(KeyAction.COUNT, null, false, "alice");
+          assertThat(counted(application).plaintext().rows()).isEqualTo(1_000_000);
         });
   }
 

@@ -77,6 +77,11 @@ final class ColumnCount implements OnePassCount {
     return failures;
   }
 
+  /** Whether its keyset exists. Its creation may wait for the database. */
+  boolean hasKeys() {
+    return !keys.get().enabled().isEmpty();
+  }
+
   /** Whether no pass has begun since startup, a run, or a change of the keys. */
   synchronized boolean isOutdated() {
     Pass.Result last = known;

@@ -26,17 +26,16 @@ final class CountSchedule implements Followed {
   /** How often it looks, without a query, whether a count is due. */
   private static final Duration TICK = Duration.ofSeconds(1);
 
-  /** How long it may work without a pause, which is enough for small tables. */
+  /** How long it may work without a pause, and on average in each interval. */
   private static final Duration BURST = Duration.ofSeconds(1);
 
   /** Beyond that, a pass uses its connection for one twentieth of the time. */
   private static final int PAUSE_PER_WORK = 19;
 
-  /** Over time, regular passes use it for a thousandth. */
-  private static final int REST_PER_WORK = 1_000;
+  /** A statement that has waited for a lock or a connection must not end the counting. */
+  private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
 
-  /** While something is wrong, they use it for a hundredth. */
-  private static final int REST_PER_WORK_WITH_FINDINGS = 100;
+  private static final Duration LONGEST_REST = Duration.ofDays(1);
 
   /** The last pass of a column. */
   private record Done(Instant at, Duration work) {}
@@ -83,7 +82,7 @@ final class CountSchedule implements Followed {
   }
 
   static Duration pauseAfter(Duration work) {
-    return work.multipliedBy(PAUSE_PER_WORK);
+    return Collections.min(List.of(work.multipliedBy(PAUSE_PER_WORK), LONGEST_PAUSE));
   }
 
   /** Done when all columns are counted, or when the rest needs pauses. */
@@ -128,7 +127,7 @@ final class CountSchedule implements Followed {
   private @Nullable Running beginNext() {
     Duration work = done.values().stream().map(Done::work).reduce(Duration.ZERO, Duration::plus);
     return columns.stream()
-        .filter(column -> isDue(column, work))
+        .filter(column -> column.hasKeys() && isDue(column, work))
         .min(Comparator.comparing(this::lastCounted))
         .map(column -> new Running(column, column.begin(), Duration.ZERO))
         .orElse(null);
@@ -146,12 +145,12 @@ final class CountSchedule implements Followed {
       return true;
     }
     int failures = column.failures();
-    List<Duration> rests =
+    Duration least =
         failures > 0 || isSuspect.test(column)
-            ? List.of(
-                Backoff.doubled(soonest, Math.max(0, failures - 1), interval),
-                work.multipliedBy(REST_PER_WORK_WITH_FINDINGS))
-            : List.of(interval, work.multipliedBy(REST_PER_WORK));
-    return !Durations.isWithin(Collections.max(rests), last.at, clock.instant());
+            ? Backoff.doubled(soonest, Math.max(0, failures - 1), interval)
+            : interval;
+    Duration earned = least.multipliedBy(work.toMillis()).dividedBy(BURST.toMillis());
+    Duration rest = Collections.max(List.of(least, Collections.min(List.of(earned, LONGEST_REST))));
+    return !Durations.isWithin(rest, last.at, clock.instant());
   }
 }

@@ -218,7 +218,9 @@ class KnownRowsTests {
           assertThat(atFirst)
               .as("5%, and one range")
               .isBetween(Duration.ofSeconds(2), Duration.ofMillis(3_050));
-          assertThat(inOneDay).as("0.1%").isBetween(Duration.ofSeconds(70), Duration.ofSeconds(87));
+          assertThat(inOneDay)
+              .as("a second in each interval")
+              .isBetween(Duration.ofSeconds(110), Duration.ofSeconds(144));
         });
   }
 
