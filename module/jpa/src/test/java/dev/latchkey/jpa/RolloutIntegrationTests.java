@@ -5,9 +5,16 @@ import static dev.latchkey.jpa.RolloutInstance.PLAIN;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.latchkey.fields.annotation.Normalization;
+import dev.latchkey.fields.judge.internal.ColumnNeeds;
+import dev.latchkey.fields.judge.internal.Step;
+import dev.latchkey.fields.judge.internal.TableJudge;
+import dev.latchkey.fields.table.internal.MappedColumn;
+import dev.latchkey.fields.value.internal.StoredForm;
 import dev.latchkey.jpa.Database.Schema;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus;
+import dev.latchkey.reencryption.internal.dialect.ddl.Ddl;
 import dev.latchkey.test.internal.database.MySqlServer;
 import dev.latchkey.test.internal.process.JavaProcess;
 import java.io.BufferedReader;
@@ -15,6 +22,9 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -33,37 +43,39 @@ class RolloutIntegrationTests {
 
   @TempDir Path directory;
 
-  /** The statements that differ between databases. */
-  private record Migrations(String widen, String addIndex, String dropUnique) {}
-
-  private static final Migrations OF_MYSQL =
-      new Migrations(
-          "alter table shop_user modify email varchar(768)",
-          "alter table shop_user add column email_index varbinary(21)",
-          "alter table shop_user drop index shop_user_email_index_key");
+  private static final List<ColumnNeeds> EMAIL =
+      List.of(
+          new ColumnNeeds(
+              "User.email",
+              "shop_user",
+              "email",
+              StoredForm.TEXT,
+              StoredForm.LEAST_OVERHEAD,
+              false,
+              new MappedColumn.Mapping(true, 1020, false),
+              List.of("id"),
+              List.of(),
+              new ColumnNeeds.Index("email_index", "index", Normalization.UNICODE, true, List.of()),
+              null));
 
   @Test
-  void failsNoRequestOnPostgreSql() throws IOException {
+  void failsNoRequestOnPostgreSql() throws Exception {
     Schema schema = Database.POSTGRESQL.create();
     rollOutAndBack(
         new Schema(schema.url() + "&autosave=conservative", schema.user()),
-        Database.POSTGRESQL.create(),
-        new Migrations(
-            "alter table shop_user alter column email type varchar(1100)",
-            "alter table shop_user add column email_index bytea",
-            "drop index shop_user_email_index_key"));
+        Database.POSTGRESQL.create());
   }
 
   @Test
   @Tag("thorough")
-  void failsNoRequestOnMariaDb() throws IOException {
-    rollOutAndBack(Database.MARIADB.create(), Database.MARIADB.create(), OF_MYSQL);
+  void failsNoRequestOnMariaDb() throws Exception {
+    rollOutAndBack(Database.MARIADB.create(), Database.MARIADB.create());
   }
 
   @Test
   @Tag("mysql")
-  void failsNoRequestOnMySql() throws IOException {
-    rollOutAndBack(mySql(), mySql(), OF_MYSQL);
+  void failsNoRequestOnMySql() throws Exception {
+    rollOutAndBack(mySql(), mySql());
   }
 
   private static Schema mySql() {
@@ -73,8 +85,7 @@ class RolloutIntegrationTests {
     return new Schema(url.replace("/shop", "/" + name), "root");
   }
 
-  private void rollOutAndBack(Schema schema, Schema plain, Migrations migrations)
-      throws IOException {
+  private void rollOutAndBack(Schema schema, Schema plain) throws Exception {
     for (Schema each : List.of(schema, plain)) {
       each.execute(
           "create table shop_user (id bigint primary key, email varchar(191) unique, city"
@@ -92,19 +103,14 @@ class RolloutIntegrationTests {
       assertThat(twin.apply("start " + PLAIN)).isEqualTo(DONE);
       traffic.deploy(there, PLAIN);
 
-      traffic.migrate(
-          schema,
-          migrations.widen,
-          migrations.addIndex,
-          "create index shop_user_email_index on shop_user (email_index)");
+      traffic.migrate(schema, advice(schema, Step.PREPARE));
       traffic.replace(there, here, "write");
       assertThat(here.application().keyset("customers").status().dataProblems())
           .anyMatch(text -> text.contains("shop_user.email") && text.contains("WRITE"));
       assertDone(here.application().reencrypt("customers"));
       assertThat(count(schema, "email like 'lk:%'")).isZero();
       assertThat(count(schema, "(email is null) <> (email_index is null)")).isZero();
-      traffic.migrate(
-          schema, "create unique index shop_user_email_index_key on shop_user (email_index)");
+      traffic.migrate(schema, advice(schema, Step.CONSTRAIN));
 
       traffic.replace(here, there, "accept");
       traffic.replace(there, here, "accept");
@@ -119,7 +125,7 @@ class RolloutIntegrationTests {
       assertThat(count(schema, "email like 'lk:%'")).isPositive();
       assertDone(here.application().complete("customers", KeyAction.DECRYPT, true));
       assertThat(count(schema, "email like 'lk:%'")).isZero();
-      traffic.migrate(schema, migrations.dropUnique);
+      traffic.migrate(schema, wayBack(schema));
       traffic.replace(here, there, PLAIN);
 
       traffic.finish();
@@ -128,6 +134,20 @@ class RolloutIntegrationTests {
       process.destroyForcibly();
       here.apply("stop");
       twin.apply("stop");
+    }
+  }
+
+  private static String[] advice(Schema schema, Step step) throws SQLException {
+    try (Connection connection = DriverManager.getConnection(schema.url(), schema.user(), "")) {
+      return Ddl.statements(TableJudge.judge(EMAIL, connection).changes(step))
+          .toArray(String[]::new);
+    }
+  }
+
+  private static String[] wayBack(Schema schema) throws SQLException {
+    try (Connection connection = DriverManager.getConnection(schema.url(), schema.user(), "")) {
+      return Ddl.statements(TableJudge.wayBack(EMAIL, connection).changes(Step.CONSTRAIN))
+          .toArray(String[]::new);
     }
   }
 

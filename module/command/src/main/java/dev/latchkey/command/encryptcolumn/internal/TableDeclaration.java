@@ -21,13 +21,15 @@ import org.jspecify.annotations.Nullable;
  * @param indexKeyset empty without a blind index
  * @param uniqueKeys the columns of all unique keys of the entity, without quotes
  * @param history the table in which Envers keeps its earlier values; null if it is not audited
+ * @param isIndexAudited whether that table has the blind index too, as an attribute maps it
  */
 record TableDeclaration(
     long plaintextBytes,
     ColumnNeeds.@Nullable Decimal decimal,
     String indexKeyset,
     List<List<String>> uniqueKeys,
-    @Nullable String history) {
+    @Nullable String history,
+    boolean isIndexAudited) {
 
   /** Hibernate's length of a column for which none is declared. */
   private static final int DEFAULT_LENGTH = 255;
@@ -63,7 +65,13 @@ record TableDeclaration(
         field.type().equals("java.math.BigDecimal") ? new ColumnNeeds.Decimal(scale) : null,
         requireNonNullElse(annotations.text("Encrypted", "index.keyset"), ""),
         uniqueKeys(entity.annotations(), fields),
-        history);
+        history,
+        fields.stream()
+            .filter(each -> each.name().equals(annotations.text("Encrypted", "index.attribute")))
+            .map(Field::annotations)
+            .anyMatch(
+                index ->
+                    annotations.has("Audited") ? index.has("Audited") : !index.has("NotAudited")));
   }
 
   private static Optional<Integer> first(@Nullable Object... values) {

@@ -7,6 +7,7 @@ import dev.latchkey.command.encryptcolumn.internal.EncryptedAttributes.Attribute
 import dev.latchkey.fields.judge.internal.ColumnNeeds;
 import dev.latchkey.fields.judge.internal.Finding;
 import dev.latchkey.fields.judge.internal.Finding.Weight;
+import dev.latchkey.fields.judge.internal.Questions;
 import dev.latchkey.fields.judge.internal.Step;
 import dev.latchkey.fields.judge.internal.TableJudge;
 import dev.latchkey.fields.judge.internal.Verdict;
@@ -114,7 +115,7 @@ final class TableReports {
               needs, new RowCounter(each, database).find(connection), ofRows, connection));
       String history = each.declaration().table().history();
       if (history != null) {
-        ColumnNeeds copy = needs.inHistory(history);
+        ColumnNeeds copy = needs.inHistory(history, each.declaration().table().isIndexAudited());
         Optional<ColumnDefinition> found = ColumnDefinition.find(connection, history, copy.name());
         if (found.isPresent()) {
           histories
@@ -192,7 +193,19 @@ final class TableReports {
               .filter(each -> key.covers(RowScan.indexOf(each)))
               .findFirst()
               .orElse(indexed.get(0));
-      List<List<String>> groups = rows.duplicates(key, column.id().get(0), unfilled);
+      Questions questions = new Questions(connection);
+      List<List<String>> groups =
+          questions
+              .ask("its duplicates", () -> rows.duplicates(key, column.id().get(0), unfilled))
+              .orElse(List.of());
+      if (!questions.failures().isEmpty()) {
+        findings.add(
+            Finding.of(
+                column,
+                Weight.PROBLEM,
+                "Creating the key %s may fail: the command cannot search for %s"
+                    .formatted(key.name(), questions.failures())));
+      }
       if (!groups.isEmpty()) {
         findings.add(
             Finding.obstacle(

@@ -201,7 +201,7 @@ class EncryptColumnCommandIntegrationTests {
             new Declaration(
                 "Customer.scan",
                 true,
-                new TableDeclaration(0, null, "", List.of(), null),
+                new TableDeclaration(0, null, "", List.of(), null, false),
                 Plaintext.ACCEPT,
                 null,
                 List.of()));

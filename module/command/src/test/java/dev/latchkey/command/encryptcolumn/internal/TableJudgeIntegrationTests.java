@@ -76,6 +76,7 @@ class TableJudgeIntegrationTests {
       strings = {
         "create unique index k on t (lower(trim(email)) text_pattern_ops) where not gone",
         "create unique index k on t ((case when gone then null else lower(email) end))",
+        "create unique index k on t (left(email, 5)) where not gone",
         "create unique index k on t (md5(email)) where email is not null and not gone"
       })
   void movesAKeyOfPostgresThatComputes(String key) throws SQLException {
@@ -155,6 +156,27 @@ class TableJudgeIntegrationTests {
         .asString()
         .startsWith("Before step " + step)
         .contains(name);
+  }
+
+  @Test
+  void namesWhatWouldSeeOrRejectCiphertexts() throws SQLException {
+    columns = List.of(indexed("email").withRoomFor(8_000));
+    postgres(
+        "create table t (email text, copy varchar(50) generated always as (email) stored) partition by list (email)",
+        "create view v as select email from t",
+        "create policy p on t using (email = user)",
+        "create index whole on t (email)",
+        "create index parsed on t ((email::int))");
+
+    assertThat(String.join(" ", judge().texts()))
+        .contains(
+            "the view v",
+            "the policy p",
+            "the partition key",
+            "the index parsed",
+            "index such as whole",
+            "longer than that column")
+        .doesNotContain("Before step");
   }
 
   @Test

@@ -96,10 +96,14 @@ public record ColumnNeeds(
         attribute, table, name, form, overhead, isEncrypting, wider, id, boundTo, index, decimal);
   }
 
-  /** The needs of the same column in the table of an entity's history, which is not searched. */
-  public ColumnNeeds inHistory(String history) {
+  /** The needs of the same column in the table of an entity's history, which has no unique keys. */
+  public ColumnNeeds inHistory(String history, boolean hasIndex) {
+    Index copy =
+        index == null || !hasIndex
+            ? null
+            : new Index(index.name, index.keyset, index.normalization, false, List.of());
     return new ColumnNeeds(
-        attribute, history, name, form, overhead, isEncrypting, mapping, id, boundTo, null, null);
+        attribute, history, name, form, overhead, isEncrypting, mapping, id, boundTo, copy, null);
   }
 
   /** The size of a column for every value that the mapping allows. */

@@ -5,7 +5,9 @@ import dev.latchkey.fields.judge.internal.Finding.Weight;
 import dev.latchkey.fields.table.internal.ColumnDefinition;
 import dev.latchkey.reencryption.internal.catalog.BlindSpot;
 import dev.latchkey.reencryption.internal.catalog.CatalogEntry;
+import dev.latchkey.reencryption.internal.catalog.ColumnUse;
 import dev.latchkey.reencryption.internal.catalog.ForeignKey;
+import dev.latchkey.reencryption.internal.catalog.TableIndex;
 import dev.latchkey.reencryption.internal.catalog.Trigger;
 import dev.latchkey.reencryption.internal.catalog.Trigger.Effect;
 import dev.latchkey.reencryption.internal.dialect.ddl.NewType;
@@ -28,15 +30,57 @@ record DependentRules(Examination table, TypeRules types) {
     table.ask(column, "its foreign keys", this::judgeForeignKeys);
     table.ask(column, "its default", this::judgeDefault);
     table.ask(column, "its index", this::judgeIndex);
+    table.ask(column, "its generated columns", this::judgeGenerated);
+    table.indexes().forEach(index -> judgeDatabaseIndex(column, index));
+    if (!column.needs().isEncrypting()) { // searching the views is worth it only before a rollout
+      entry.readers().forEach(name -> sees(column, Weight.NOTE, "the " + name, ""));
+    }
+  }
+
+  private void judgeGenerated(Column column) throws SQLException {
+    CatalogEntry entry = column.value().entry();
     for (String name : entry.derivedColumns()) {
+      boolean isNarrow =
+          entry.generatedColumns().stream()
+                  .anyMatch(
+                      it ->
+                          it.name().equals(name) && ColumnUse.reads(it.expression(), column.name()))
+              && ColumnDefinition.find(
+                      table.connection(), entry.storedTable().text(), table.ddl().quoted(name))
+                  .filter(it -> it.shape().isText() && !it.fits(column.needs().size()))
+                  .isPresent();
+      sees(
+          column,
+          isNarrow ? Weight.PROBLEM : Weight.CAVEAT,
+          "the generated column " + name,
+          isNarrow
+              ? ". A save fails if the result is longer than that column, so drop it after step 3"
+              : "");
+    }
+  }
+
+  private void judgeDatabaseIndex(Column column, TableIndex index) {
+    ColumnNeeds needs = column.needs();
+    boolean isWhole =
+        index.options().method().isEmpty()
+            && index.parts().stream()
+                .anyMatch(part -> column.name().equalsIgnoreCase(part.column()));
+    long widest = table.ddl().widestIndexed();
+    if (isWhole && needs.size() > widest) {
+      table.add(
+          column,
+          Weight.CAVEAT,
+          "Column %s no longer takes values of more than %s bytes while it has a database index such as %s. Drop its indexes after step 5"
+              .formatted(needs, needs.plaintextIn(widest), index.name()));
+    } else if (!isWhole
+        && index.covers(column.name())
+        && !index.isUnique()
+        && !IndexNames.isOfPlaintext(index)) {
       sees(
           column,
           Weight.CAVEAT,
-          "the generated column " + name,
-          ". That column needs room for them too");
-    }
-    if (!column.needs().isEncrypting()) { // searching the views is worth it only before a rollout
-      entry.views().forEach(name -> sees(column, Weight.NOTE, "the view " + name, ""));
+          "the index " + index.name(),
+          ". Drop that index before step 4 if it parses them, and otherwise after step 5");
     }
   }
 

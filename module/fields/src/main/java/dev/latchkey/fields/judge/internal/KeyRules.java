@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 
 import dev.latchkey.fields.judge.internal.Examination.Column;
 import dev.latchkey.fields.judge.internal.Finding.Weight;
+import dev.latchkey.fields.table.internal.ColumnDefinition;
 import dev.latchkey.fields.value.internal.StoredForm;
 import dev.latchkey.reencryption.internal.catalog.SqlName;
 import dev.latchkey.reencryption.internal.catalog.TableIndex;
@@ -198,6 +199,8 @@ final class KeyRules {
                         && part.prefix() < SHORTEST_PREFIX
                         && values.stream()
                             .anyMatch(each -> each.name().equalsIgnoreCase(part.column())));
+    KeyTranslation translation = KeyTranslation.of(table);
+    isTooShort |= values.stream().anyMatch(each -> translation.cuts(key, each));
     if (!isTooShort && !ddl.blocksChildRows(key)) {
       return;
     }
@@ -208,7 +211,7 @@ final class KeyRules {
                 column.needs(),
                 key.name(),
                 isTooShort
-                    ? "Its prefix is equal for the ciphertexts of different values"
+                    ? "Its prefix can be equal for the ciphertexts of different values"
                     : "Each save changes the ciphertext, so requests that insert a child row and save this row deadlock");
     if (mustStay(key, values)) {
       table.add(column, Weight.CAVEAT, text + ". Drop the key once nothing depends on it");
@@ -252,7 +255,8 @@ final class KeyRules {
       TableIndex key = KeyTranslation.of(table).onIndexes(mapped).orElse(null);
       if (key != null
           && Stream.concat(existing.stream(), created.stream())
-              .noneMatch(each -> standsFor(each, key))) {
+              .noneMatch(each -> standsFor(each, key))
+          && hasColumns(column, mapped)) {
         TableIndex named = names.named(key);
         require(
             named,
@@ -268,6 +272,23 @@ final class KeyRules {
             ddl.create(named));
       }
     }
+  }
+
+  /** The command only imitates how Hibernate names the column of an association or embeddable. */
+  private boolean hasColumns(Column column, TableIndex key) throws SQLException {
+    for (TableIndex.Part part : key.parts()) {
+      if (!coversAnIndex(key.withParts(List.of(part)))
+          && ColumnDefinition.find(table.connection(), key.table().text(), part.expression())
+              .isEmpty()) {
+        table.add(
+            column,
+            Weight.CAVEAT,
+            "A unique key in the mapping of %s was not examined: there is no column %s"
+                .formatted(column.needs().attribute(), part.expression()));
+        return false;
+      }
+    }
+    return true;
   }
 
   private static boolean standsFor(TableIndex key, TableIndex declared) {

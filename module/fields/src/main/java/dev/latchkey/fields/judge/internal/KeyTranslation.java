@@ -18,6 +18,9 @@ import java.util.stream.Stream;
 /** Translates a unique key over values into the same key over their blind indexes. */
 record KeyTranslation(List<Column> columns, List<Generated> generated, boolean allowsExpressions) {
 
+  /** PostgreSQL quotes this function, whose name is a keyword. */
+  private static final String QUOTED_LEFT = "\"left\"";
+
   static KeyTranslation of(Examination table) throws SQLException {
     return new KeyTranslation(
         table.columns(),
@@ -43,6 +46,11 @@ record KeyTranslation(List<Column> columns, List<Generated> generated, boolean a
         .flatMap(each -> Sql.read(inlined(each)).stream())
         .flatMap(Sql::all)
         .anyMatch(token -> token.is(names));
+  }
+
+  /** Whether an expression of a key takes only the beginning of a column. */
+  boolean cuts(TableIndex key, Column column) {
+    return applies(key, column, "left", QUOTED_LEFT);
   }
 
   /** The key with all its other parts and options; empty if blind indexes cannot express it. */
@@ -74,7 +82,7 @@ record KeyTranslation(List<Column> columns, List<Generated> generated, boolean a
     for (Column column : valuesIn(key)) {
       List<Part> parts =
           key.parts().stream().filter(part -> reads(part.expression(), column)).toList();
-      if (applies(key, column, "left")
+      if (cuts(key, column)
           || parts.stream()
               .anyMatch(part -> part.prefix() > 0 && part.prefix() < column.needs().length())) {
         text.append(
@@ -110,7 +118,17 @@ record KeyTranslation(List<Column> columns, List<Generated> generated, boolean a
     List<Sql> arguments = sql.inside(1).split(",");
     Sql first = arguments.get(0);
     if (sql.isCallOf(
-        "lower", "upper", "lcase", "ucase", "casefold", "left", "md5", "sha2", "sha256", "unhex")) {
+        "lower",
+        "upper",
+        "lcase",
+        "ucase",
+        "casefold",
+        "left",
+        QUOTED_LEFT,
+        "md5",
+        "sha2",
+        "sha256",
+        "unhex")) {
       return translate(first);
     }
     if (sql.isCallOf("trim", "btrim", "ltrim", "rtrim") && arguments.size() == 1) {

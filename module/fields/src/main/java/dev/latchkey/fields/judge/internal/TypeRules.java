@@ -206,7 +206,7 @@ final class TypeRules {
       table.add(
           column,
           Weight.NOTE,
-          "After step 1, the column no longer rejects values longer than %s, and has room for %s bytes of plaintext. Declare the limit with @Size(max = ...)"
+          "After step 1, the column no longer rejects values longer than %s, and has room for %s bytes of plaintext. That follows from the length in the mapping, which only @Size enforces"
               .formatted(room, needs.plaintextIn(type.size())));
     }
     judgeScale(column);

@@ -215,8 +215,8 @@ public final class CatalogEntry {
     return storedName;
   }
 
-  public List<String> views() throws SQLException {
-    return stored == null ? List.of() : dialect.views(stored);
+  public List<String> readers() throws SQLException {
+    return stored == null ? List.of() : dialect.readers(stored);
   }
 
   /** All columns that the database computes in the table that stores the column. */

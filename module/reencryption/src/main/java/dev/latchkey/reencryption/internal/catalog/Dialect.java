@@ -147,8 +147,11 @@ public class Dialect implements Syntax {
     return queries.indexes(table, name);
   }
 
-  /** The names of the views that read a column, as far as this user may see them. */
-  protected List<String> views(Location column) throws SQLException {
+  /**
+   * The objects that read a column, such as {@code view contacts}, as far as this user may see
+   * them.
+   */
+  protected List<String> readers(Location column) throws SQLException {
     return List.of();
   }
 

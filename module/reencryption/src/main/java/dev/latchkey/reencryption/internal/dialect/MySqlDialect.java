@@ -302,13 +302,13 @@ final class MySqlDialect extends Dialect {
   }
 
   @Override
-  protected List<String> views(Location column) throws SQLException {
+  protected List<String> readers(Location column) throws SQLException {
     return queries.all(
         "select table_name, view_definition from information_schema.views where table_schema = ?",
         row ->
             Sql.mayName(row.getString(2), column.table().name())
                     && Sql.mayName(row.getString(2), column.name())
-                ? row.getString(1)
+                ? "view " + row.getString(1)
                 : null,
         column.table().schema());
   }

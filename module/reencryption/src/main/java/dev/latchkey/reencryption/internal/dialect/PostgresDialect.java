@@ -55,12 +55,17 @@ final class PostgresDialect extends Dialect {
         union select inhrelid from pg_inherits join tree on inhparent = id)
       """;
 
-  private static final String VIEWS =
+  private static final String READERS =
       """
-      select distinct r.ev_class::regclass::text from pg_attribute a join tree on a.attrelid = id
+      select distinct coalesce('view ' || r.ev_class::regclass, 'policy ' || p.polname,
+        case when a.attnum = any(k.partattrs) then 'partition key' end)
+      from pg_attribute a join tree on a.attrelid = id
       join pg_depend d on d.refclassid = 'pg_class'::regclass and d.refobjid = a.attrelid
-        and d.refobjsubid = a.attnum and d.classid = 'pg_rewrite'::regclass
-      join pg_rewrite r on r.oid = d.objid and r.rulename = '_RETURN'
+      left join pg_rewrite r on d.classid = 'pg_rewrite'::regclass and r.oid = d.objid
+        and d.refobjsubid = a.attnum and r.rulename = '_RETURN'
+      left join pg_policy p on d.classid = 'pg_policy'::regclass and p.oid = d.objid
+        and d.refobjsubid = a.attnum
+      left join pg_partitioned_table k on k.partrelid = a.attrelid
       where lower(a.attname) = lower(?)
       """;
 
@@ -277,7 +282,8 @@ final class PostgresDialect extends Dialect {
 
   @Override
   public void startReadOnly() throws SQLException {
-    queries.execute("set transaction read only");
+    super.startReadOnly();
+    queries.execute("set transaction read only"); // the URL can tell the driver to ignore that
   }
 
   @Override
@@ -291,9 +297,9 @@ final class PostgresDialect extends Dialect {
   }
 
   @Override
-  protected List<String> views(Location column) throws SQLException {
+  protected List<String> readers(Location column) throws SQLException {
     return queries.all(
-        TREE + VIEWS,
+        TREE + READERS,
         row -> row.getString(1),
         column.table().schema(),
         column.table().name(),

@@ -100,6 +100,11 @@ public class Ddl {
     return false;
   }
 
+  /** The size beyond which a column rejects values once it is a part of a B-tree. */
+  public long widestIndexed() {
+    return ColumnShape.UNLIMITED;
+  }
+
   public boolean indexesExpressions() throws SQLException {
     return false;
   }

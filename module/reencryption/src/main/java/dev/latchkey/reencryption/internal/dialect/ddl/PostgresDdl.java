@@ -57,6 +57,12 @@ public final class PostgresDdl extends Ddl {
     return key.isReferable();
   }
 
+  /** A third of a page, less the header of the entry. Ciphertexts do not compress. */
+  @Override
+  public long widestIndexed() {
+    return 2_692;
+  }
+
   @Override
   public boolean indexesExpressions() {
     return true;
