@@ -94,7 +94,7 @@ class AddingAnIndexIntegrationTests {
     run(
         version(schema, keys, Indexed.class),
         application -> assertThat(search("a@x", application)).containsExactly(1L));
-    assertThat(output).doesNotContain(COLLATION, "admits duplicates");
+    assertThat(output).doesNotContain(COLLATION, "TableProblems");
 
     schema.execute("update account set email_index = overlay(email_index placing 'lost' from 2)");
     run(

@@ -110,6 +110,28 @@ class TableJudgeIntegrationTests {
         .hasMessageFindingMatch("\\bk\\b");
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void movesNoKeyToEmptyIndexesButPassesSeededRows(boolean isPostgres) throws SQLException {
+    if (isPostgres) {
+      postgres(TABLE);
+    } else {
+      connect(MariaDbServer.shared().url(), TABLE);
+    }
+    execute(
+        "create unique index k on t (email)",
+        IntStream.rangeClosed(0, 100)
+            .mapToObj("('%s')"::formatted)
+            .collect(joining(", ", "insert into t (email) values ", "")));
+
+    assertThatThrownBy(() -> run(judge())).hasMessageFindingMatch("reencrypt|more than 1 row");
+    assertThatThrownBy(() -> execute("insert into t (email) values ('0')"))
+        .hasMessageContaining("uplicate");
+
+    execute("delete from t where email = '0'");
+    follow(judge());
+  }
+
   @Test
   void movesAKeyOfAPartitionedTable() throws SQLException {
     postgres(

@@ -175,7 +175,7 @@ final class KeyRules {
       text += ". The original stays, but a violation then has the name " + successor.name();
     } else {
       changes.addAll(ddl.replace(key, moved, names.temporary(moved)));
-      changes.addAll(keepForSearches(key, values));
+      changes.addAll(retire(key, values));
       text += ". The key keeps its name";
       for (TableIndex copy : existing) {
         if (copy.state() == State.REPLACEABLE
@@ -217,7 +217,7 @@ final class KeyRules {
       table.add(column, Weight.CAVEAT, text + ". Drop the key once nothing depends on it");
       return;
     }
-    List<Change> changes = new ArrayList<>(keepForSearches(key, values));
+    List<Change> changes = new ArrayList<>(retire(key, values));
     changes.add(ddl.drop(key));
     table.add(
         Finding.of(
@@ -228,12 +228,18 @@ final class KeyRules {
             .correctedIn(Step.CONSTRAIN, changes));
   }
 
-  private List<Change> keepForSearches(TableIndex key, List<Column> values) throws SQLException {
+  /** What must precede dropping a key over values: filled indexes, and an index for searches. */
+  private List<Change> retire(TableIndex key, List<Column> values) throws SQLException {
     TableIndex index = names.plaintext(altered.get(table.indexes().indexOf(key)));
     if (!index.options().method().isEmpty()) { // only a unique index can be a hash of any width
       index = ddl.fitted(index, values.stream().map(Column::name).toList());
     }
-    return names.exists(index) ? List.of() : ddl.create(index);
+    List<Change> changes = new ArrayList<>(names.exists(index) ? List.of() : ddl.create(index));
+    for (Column each : values) {
+      changes.addAll(
+          ddl.requireIndexes(key.table(), each.value().entry().storedName(), each.indexName()));
+    }
+    return changes;
   }
 
   private static boolean mustStay(TableIndex key, List<Column> values) throws SQLException {

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +38,11 @@ public class Ddl {
 
   /** The bytes of a name on PostgreSQL, which allows the fewest of the supported databases. */
   private static final int LONGEST_NAME = 63;
+
+  /**
+   * On a new database, all migrations run at once, and must pass the rows that they have seeded.
+   */
+  private static final int SEEDED_ROWS = 100;
 
   final Queries queries;
 
@@ -144,6 +150,25 @@ public class Ddl {
 
   @Nullable String filter(TableIndex index) {
     return index.filter();
+  }
+
+  /**
+   * Fails if a table's indexes are not filled, since a migration also runs where step 2 was
+   * skipped. Empty if this database has no such statement.
+   */
+  public List<Change> requireIndexes(SqlName table, SqlName value, SqlName index) {
+    String rows =
+        "select 1 from %s where %s is not null and %s is null".formatted(table, value, index);
+    String effect =
+        "These statements fail while more than %s rows lack their blind index. Then request reencrypt first."
+            .formatted(SEEDED_ROWS);
+    return Stream.ofNullable(failIfMoreThan(SEEDED_ROWS, rows))
+        .map(sql -> Change.statement(Phase.VERIFY, sql).withEffects(List.of(effect)))
+        .toList();
+  }
+
+  @Nullable String failIfMoreThan(int count, String rows) {
+    return null;
   }
 
   public Change drop(TableIndex index) {

@@ -191,6 +191,12 @@ public final class MySqlDdl extends Ddl {
     return "add %s (%s)%s".formatted(what, parts(index), index.options().storage());
   }
 
+  /** A subquery fails with its second row. */
+  @Override
+  String failIfMoreThan(int count, String rows) {
+    return "set @request_reencrypt_first = (%s limit 2 offset %s)".formatted(rows, count - 1);
+  }
+
   @Override
   public Change drop(TableIndex index) {
     return Change.clause(Phase.BUILD, index.table(), "drop index " + quoted(index.name()));

@@ -3,6 +3,7 @@ package dev.latchkey.reencryption.internal.dialect.ddl;
 import dev.latchkey.reencryption.internal.catalog.ForeignKey;
 import dev.latchkey.reencryption.internal.catalog.Location;
 import dev.latchkey.reencryption.internal.catalog.SqlName;
+import dev.latchkey.reencryption.internal.catalog.SqlText;
 import dev.latchkey.reencryption.internal.catalog.TableIndex;
 import dev.latchkey.reencryption.internal.catalog.TableIndex.Kind;
 import dev.latchkey.reencryption.internal.catalog.TableIndex.Options;
@@ -86,6 +87,15 @@ public final class PostgresDdl extends Ddl {
   @Override
   public List<Change> create(TableIndex index) throws SQLException {
     return isConstraint(index) ? constrain(index, index.name()) : List.of(build(index));
+  }
+
+  @Override
+  String failIfMoreThan(int count, String rows) {
+    return "do "
+        + SqlText.quoted(
+            "begin assert not exists (%s offset %s), 'Request reencrypt first'; end"
+                .formatted(rows, count),
+            '\'');
   }
 
   @Override
@@ -192,7 +202,9 @@ public final class PostgresDdl extends Ddl {
     Script script = Script.EMPTY;
     for (Phase phase : Phase.values()) {
       List<Change> some = changes.stream().filter(each -> each.phase() == phase).toList();
-      if (!some.isEmpty()) {
+      if (phase == Phase.VERIFY) {
+        script = script.then(Script.of(some, List.of(), statements(some)));
+      } else if (!some.isEmpty()) {
         script =
             script.then(
                 isConcurrent && phase == Phase.BUILD
