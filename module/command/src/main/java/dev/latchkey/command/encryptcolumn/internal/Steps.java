@@ -20,15 +20,18 @@ final class Steps {
 
   private static final String PREPARE = "1. Run these before you deploy with Plaintext.WRITE.";
   private static final String WRITE =
-      "2. Deploy with Plaintext.WRITE. Once no older instance runs, request reencrypt to fill the indexes.";
+      "2. Deploy with Plaintext.WRITE. Once no older instance runs, request reencrypt to"
+          + " fill the indexes.";
   private static final String CONSTRAIN =
       "3. Run these after step 2 is complete, and before you deploy with Plaintext.ACCEPT.";
   private static final String ACCEPT =
-      "4. Deploy with Plaintext.ACCEPT. Once no older instance runs, request reencrypt to encrypt the rows.";
+      "4. Deploy with Plaintext.ACCEPT. Once no older instance runs, request reencrypt to"
+          + " encrypt the rows.";
   private static final String REFUSE =
       "5. Deploy with Plaintext.REFUSE, which is the default: remove the mode.";
   private static final String REWRITE =
-      "6. Run these once all rows are encrypted, to remove the plaintext from the files of the tables. Logs and backups keep it until they expire.";
+      "6. Run these once all rows are encrypted, to remove the plaintext from the files of"
+          + " the tables. Logs and backups keep it until they expire.";
   private static final String BACK =
       "Run these once all rows are decrypted, and before you deploy the version without Latchkey.";
 

@@ -184,7 +184,8 @@ final class TableReports {
             Finding.of(
                 each,
                 Weight.BLOCKS,
-                "Some rows have no blind index, without which searches fail once they are encrypted. Request reencrypt at the application's rotation endpoint"));
+                "Some rows have no blind index, without which searches fail once they are"
+                    + " encrypted. Request reencrypt at the application's rotation endpoint"));
       }
     }
     for (TableIndex key : verdict.newKeys()) {

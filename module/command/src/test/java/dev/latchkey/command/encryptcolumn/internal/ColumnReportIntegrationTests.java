@@ -240,7 +240,9 @@ class ColumnReportIntegrationTests {
 
     assertThat(
             jdbc.queryForList(
-                "select distinct xmin::text from pg_attribute where attname = 'email_index' and attrelid in ('club_member'::regclass, 'ix_club_member_email_index'::regclass)"))
+                "select distinct xmin::text from pg_attribute where attname = 'email_index'"
+                    + " and attrelid in ('club_member'::regclass,"
+                    + " 'ix_club_member_email_index'::regclass)"))
         .as("transactions")
         .hasSize(2);
   }
@@ -251,7 +253,9 @@ class ColumnReportIntegrationTests {
     compile(Club.Member.class);
     jdbc.execute("create sequence calls");
     jdbc.execute(
-        "create table club_member (id int, \"nextval('calls')\" int, \"group\" int, email text check (nextval('calls') > length(email)), unique (\"nextval('calls')\", \"group\", email))");
+        "create table club_member (id int, \"nextval('calls')\" int, \"group\" int, email"
+            + " text check (nextval('calls') > length(email)), unique (\"nextval('calls')\","
+            + " \"group\", email))");
 
     assertThat(Run.in(project, "encrypt-column").out())
         .contains(

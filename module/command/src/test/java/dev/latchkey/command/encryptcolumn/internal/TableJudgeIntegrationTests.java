@@ -59,7 +59,8 @@ class TableJudgeIntegrationTests {
   void movesAKeyOfPostgresWithItsNameAndOptionsAndBack(String key) throws SQLException {
     postgres(TABLE, "alter table t add \"group\" int, add \"a\"\"); drop table t; --\" int", key);
     String definition =
-        "select concat(pg_get_indexdef('k'::regclass), (select pg_get_constraintdef(oid) from pg_constraint where conindid = 'k'::regclass))";
+        "select concat(pg_get_indexdef('k'::regclass), (select pg_get_constraintdef(oid)"
+            + " from pg_constraint where conindid = 'k'::regclass))";
     String original = text(definition);
     Verdict verdict = judge();
 
@@ -90,11 +91,23 @@ class TableJudgeIntegrationTests {
   @ValueSource(
       strings = {
         "create unique index k on t ((if(gone, null, lower(email)))) comment 'it''s' invisible",
-        "create unique index k on t (email desc, (if(gone, null, 'yes')))",
-        "alter table t add live varchar(100) as (if(gone, null, email)), add unique k (live)"
+        "create unique index k on t (email desc, (if(gone, null, 'yes')))"
       })
   void movesAKeyOfMySqlThatComputes(String key) throws SQLException {
     connect(MySqlServer.shared().url(), TABLE, key);
+    movesAKeyOfTheRowsThatAreNotGone();
+  }
+
+  @Tag("mysql")
+  @Test
+  void movesAKeyOfMySqlOverAGeneratedColumn() throws SQLException {
+    connect(
+        MySqlServer.shared().url(),
+        TABLE,
+        "alter table t add live varchar(100) as (if(gone, null, email)), add unique k (live)");
+    assertThat(judge().texts()).anyMatch(it -> it.matches(".*column live.*drop it after step 3"));
+    run(judge());
+    execute("alter table t drop live");
     movesAKeyOfTheRowsThatAreNotGone();
   }
 
@@ -153,7 +166,8 @@ class TableJudgeIntegrationTests {
     follow(judge());
     assertThat(
             text(
-                "select string_agg(pg_get_indexdef(indexrelid), '') from pg_index where indrelid = 't'::regclass and indisunique"))
+                "select string_agg(pg_get_indexdef(indexrelid), '') from pg_index where"
+                    + " indrelid = 't'::regclass and indisunique"))
         .containsOnlyOnce("CREATE")
         .contains("INDEX k ", "(email_index, phone_index)");
   }
@@ -184,7 +198,8 @@ class TableJudgeIntegrationTests {
   void namesWhatWouldSeeOrRejectCiphertexts() throws SQLException {
     columns = List.of(indexed("email").withRoomFor(8_000));
     postgres(
-        "create table t (email text, copy varchar(50) generated always as (email) stored) partition by list (email)",
+        "create table t (email text, copy varchar(50) generated always as (email) stored)"
+            + " partition by list (email)",
         "create view v as select email from t",
         "create policy p on t using (email = user)",
         "create index whole on t (email)",
@@ -205,7 +220,8 @@ class TableJudgeIntegrationTests {
   void keepsInStepOneWhatTheRunningVersionNeeds() throws SQLException {
     postgres(
         "create domain number as varchar(20) not null default '0'",
-        "create table t (email varchar(99) collate \"C\" default '@' check (email like '%@%'), phone number, check (email is not null or phone is not null))");
+        "create table t (email varchar(99) collate \"C\" default '@' check (email like"
+            + " '%@%'), phone number, check (email is not null or phone is not null))");
 
     run(judge().only(it -> it.step() == Step.PREPARE));
 
@@ -224,7 +240,8 @@ class TableJudgeIntegrationTests {
   void reportsACheckThatCannotBeTestedAsUnknown() throws SQLException {
     postgres(
         TABLE,
-        "create function valid(text) returns boolean language plpgsql as 'begin raise insufficient_privilege; end'",
+        "create function valid(text) returns boolean language plpgsql as 'begin raise"
+            + " insufficient_privilege; end'",
         "alter table t add check (valid(email))");
     connection.setAutoCommit(false);
     assertThat(judge().texts())
@@ -258,7 +275,8 @@ class TableJudgeIntegrationTests {
     assertThat(text("select concat(c0, c13) from t")).isEqualTo("it's \\it's \\");
     assertThat(
             text(
-                "select count(*) from information_schema.columns where table_schema = database() and column_comment = 'a\\nb'"))
+                "select count(*) from information_schema.columns where table_schema ="
+                    + " database() and column_comment = 'a\\nb'"))
         .isEqualTo("14");
 
     follow(judge());

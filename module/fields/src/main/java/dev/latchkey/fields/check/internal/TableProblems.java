@@ -55,7 +55,8 @@ public final class TableProblems implements ProblemSource, AutoCloseable {
     }
     if (!later.findings().isEmpty() && logged.add(message(later))) {
       logger.info(
-          "Step 3 for table {}, once all instances are in Plaintext.WRITE and \"reencrypt\" is complete: {}",
+          "Step 3 for table {}, once all instances are in Plaintext.WRITE and \"reencrypt\""
+              + " is complete: {}",
           table.name(),
           message(later));
     }

@@ -65,7 +65,9 @@ final class CheckRules {
         Finding.of(
             needs,
             keepsType ? weight : Weight.FATAL,
-            "Column %s has a check constraint that rejects ciphertexts of %s: %s. Without it, the database no longer checks the values, so validate them in the application"
+            ("Column %s has a check constraint that rejects ciphertexts of %s: %s. Without"
+                    + " it, the database no longer checks the values, so validate them in the"
+                    + " application")
                 .formatted(needs, needs.attribute(), check.name()));
     if (check.drop().isEmpty()) {
       needingNewType.add(finding);
@@ -90,13 +92,16 @@ final class CheckRules {
               column.needs(),
               Weight.PROBLEM,
               step,
-              "it is unknown whether the check constraint %s accepts the ciphertexts of %s, whose values it can no longer check. Drop it, or let it test that column only for null"
+              ("it is unknown whether the check constraint %s accepts the ciphertexts of %s,"
+                      + " whose values it can no longer check. Drop it, or let it test that column"
+                      + " only for null")
                   .formatted(check.name(), column.needs())));
     } else {
       table.add(
           column,
           Weight.NOTE,
-          "The check constraint %s accepts ciphertexts, so it no longer checks the values. Validate them in the application"
+          ("The check constraint %s accepts ciphertexts, so it no longer checks the values."
+                  + " Validate them in the application")
               .formatted(check.name()));
     }
   }

@@ -34,7 +34,9 @@ record CollationRules(Examination table) {
       table.add(
           column,
           differsInCase ? Weight.CAVEAT : Weight.NOTE,
-          "Column %s ignores %s, and no blind index does. Searches and unique keys no longer take such values for equal. If they must, normalize the values in the application"
+          ("Column %s ignores %s, and no blind index does. Searches and unique keys no"
+                  + " longer take such values for equal. If they must, normalize the values in the"
+                  + " application")
               .formatted(needs, String.join(" and ", ignored)));
     }
   }
@@ -56,7 +58,8 @@ record CollationRules(Examination table) {
     table.add(
         column,
         key.isPresent() ? Weight.PROBLEM : Weight.CAVEAT,
-        "The %s of column %s ignores case, but the index of %s does not: a search for A@x no longer finds a@x, and a unique constraint admits both. %s"
+        ("The %s of column %s ignores case, but the index of %s does not: a search for A@x"
+                + " no longer finds a@x, and a unique constraint admits both. %s")
             .formatted(
                 key.map(each -> "key " + each.name()).orElse("collation"),
                 column.needs(),
@@ -65,13 +68,17 @@ record CollationRules(Examination table) {
     return true;
   }
 
+  /** All attributes of an index keyset have the same normalization. */
   private static String toFoldCase(Column column, ColumnNeeds.Index index) {
     return column.index() == null
-        ? "To keep ignoring case, set normalization = CASE_FOLD in @BlindIndex before you deploy"
+        ? ("To keep ignoring case, set normalization = CASE_FOLD in @BlindIndex before you deploy."
+                + " If other attributes use keyset %s without it, give this index a keyset of its own")
+            .formatted(index.keyset())
         : """
-          To ignore case, set normalization = CASE_FOLD and formerly = %s in @BlindIndex. Once all \
-          instances have that, send "reencrypt" to keyset %s, and remove formerly when the run is \
-          complete. If the column is unique, pause its writes from the deployment until then"""
+          To ignore case, set normalization = CASE_FOLD and formerly = %1$s in each @BlindIndex of \
+          keyset %2$s. Once all instances have that, send "reencrypt" to keyset %2$s, and remove \
+          formerly when the run is complete. If a column is unique, pause its writes from the \
+          deployment until then"""
             .formatted(index.normalization(), index.keyset());
   }
 

@@ -70,7 +70,8 @@ record DependentRules(Examination table, TypeRules types) {
       table.add(
           column,
           Weight.CAVEAT,
-          "Column %s no longer takes values of more than %s bytes while it has a database index such as %s. Drop its indexes after step 5"
+          ("Column %s no longer takes values of more than %s bytes while it has a database"
+                  + " index such as %s. Drop its indexes after step 5")
               .formatted(needs, needs.plaintextIn(widest), index.name()));
     } else if (!isWhole
         && index.covers(column.name())
@@ -102,7 +103,8 @@ record DependentRules(Examination table, TypeRules types) {
       table.add(
           column,
           Weight.NOTE,
-          "The trigger %s fires for each row that a run updates. If it copies rows, the copies keep the plaintext, and later ciphertexts that Latchkey does not count"
+          ("The trigger %s fires for each row that a run updates. If it copies rows, the"
+                  + " copies keep the plaintext, and later ciphertexts that Latchkey does not count")
               .formatted(name));
     }
   }
@@ -132,7 +134,8 @@ record DependentRules(Examination table, TypeRules types) {
                 column.needs(),
                 Weight.PROBLEM,
                 Step.PREPARE,
-                "the database cannot alter column %s while the foreign key %s uses it. Let %s refer to the primary key instead"
+                ("the database cannot alter column %s while the foreign key %s uses it. Let"
+                        + " %s refer to the primary key instead")
                     .formatted(column.needs(), key.name(), key.table())));
       }
     }
@@ -145,7 +148,8 @@ record DependentRules(Examination table, TypeRules types) {
           Finding.of(
               needs,
               Weight.PROBLEM,
-              "Column %s has a default, which is not encrypted and will no longer apply. Initialize %s in its class instead"
+              ("Column %s has a default, which is not encrypted and will no longer apply."
+                      + " Initialize %s in its class instead")
                   .formatted(needs, needs.attribute()));
       table.add(
           column.value().stores(needs.form())
@@ -195,7 +199,8 @@ record DependentRules(Examination table, TypeRules types) {
     return Finding.of(
         needs,
         weight,
-        "Column %s.%s has %s, which does not work with the ciphertexts of %s. Once it is dropped, the database no longer applies that rule"
+        ("Column %s.%s has %s, which does not work with the ciphertexts of %s. Once it is"
+                + " dropped, the database no longer applies that rule")
             .formatted(needs.table(), name, what, needs.attribute()));
   }
 

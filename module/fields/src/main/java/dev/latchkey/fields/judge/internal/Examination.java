@@ -142,7 +142,8 @@ final class Examination {
                 Finding.of(
                     column,
                     Weight.PROBLEM,
-                    "Column %s is not fully checked. Latchkey cannot read %s. Check the privileges of the database user"
+                    ("Column %s is not fully checked. Latchkey cannot read %s. Check the"
+                            + " privileges of the database user")
                         .formatted(column, asked.failures())));
           }
         });

@@ -142,7 +142,8 @@ final class KeyRules {
       table.add(
           column,
           Weight.PROBLEM,
-          "Column %s has a unique constraint, %s, which no longer notices equal values once they are encrypted. Give %s a blind index, or drop the constraint"
+          ("Column %s has a unique constraint, %s, which no longer notices equal values once"
+                  + " they are encrypted. Give %s a blind index, or drop the constraint")
               .formatted(column.needs(), key.name(), column.needs().attribute()));
       return;
     }
@@ -152,7 +153,9 @@ final class KeyRules {
             column.needs(),
             isReplaced ? Weight.PROBLEM : Weight.BLOCKS,
             Step.CONSTRAIN,
-            "the unique key %s computes with %s, which no longer works once it is encrypted. Replace it with a key over the whole column, or over a column that the application computes"
+            ("the unique key %s computes with %s, which no longer works once it is"
+                    + " encrypted. Replace it with a key over the whole column, or over a column that"
+                    + " the application computes")
                 .formatted(key.name(), column.needs())));
   }
 
@@ -165,7 +168,8 @@ final class KeyRules {
       return;
     }
     String text =
-        "Column %s admits duplicates once it is encrypted, unless its unique key %s moves to the blind index"
+        ("Column %s admits duplicates once it is encrypted, unless its unique key %s moves"
+                + " to the blind index")
             .formatted(column.needs(), key.name());
     TableIndex successor = moved;
     List<Change> changes = new ArrayList<>();
@@ -269,7 +273,8 @@ final class KeyRules {
             table.columns().stream()
                 .filter(each -> each.isIndexed() && key.covers(each.indexName().name()))
                 .toList(),
-            "%s is unique in the mapping, but column %s.%s admits duplicates. The new key has the name %s"
+            ("%s is unique in the mapping, but column %s.%s admits duplicates. The new key"
+                    + " has the name %s")
                 .formatted(
                     column.needs().attribute(),
                     column.needs().table(),

@@ -142,7 +142,8 @@ final class TypeRules {
           Finding.of(
               needs,
               Weight.PROBLEM,
-              "Column %s is a %s, with room for %s bytes of the plaintext of %s. Other values are refused"
+              ("Column %s is a %s, with room for %s bytes of the plaintext of %s. Other"
+                      + " values are refused")
                   .formatted(
                       needs, shape.type(), needs.plaintextIn(shape.room()), needs.attribute())));
     }
@@ -192,7 +193,8 @@ final class TypeRules {
         table.add(
             column,
             Weight.NOTE,
-            "As it is, the column has room for the ciphertext of %s bytes. For longer values, declare @Size(max = ...)"
+            ("As it is, the column has room for the ciphertext of %s bytes. For longer"
+                    + " values, declare @Size(max = ...)")
                 .formatted(needs.plaintextIn(room)));
       }
       return;
@@ -201,12 +203,15 @@ final class TypeRules {
       table.add(
           column,
           Weight.NOTE,
-          "The running version may fail on a column whose type has changed. Pause it, or use a second column");
+          "The running version may fail on a column whose type has changed. Pause it, or"
+              + " use a second column");
     } else if (type.size() > room) {
       table.add(
           column,
           Weight.NOTE,
-          "After step 1, the column no longer rejects values longer than %s, and has room for %s bytes of plaintext. That follows from the length in the mapping, which only @Size enforces"
+          ("After step 1, the column no longer rejects values longer than %s, and has room"
+                  + " for %s bytes of plaintext. That follows from the length in the mapping, which"
+                  + " only @Size enforces")
               .formatted(room, needs.plaintextIn(type.size())));
     }
     judgeScale(column);
@@ -218,7 +223,8 @@ final class TypeRules {
               needs,
               Weight.PROBLEM,
               Step.PREPARE,
-              "the database cannot alter column %s while the %s uses it. Drop that first, and create it again afterwards"
+              ("the database cannot alter column %s while the %s uses it. Drop that first,"
+                      + " and create it again afterwards")
                   .formatted(needs, each)));
     }
   }
@@ -233,7 +239,8 @@ final class TypeRules {
       table.add(
           column,
           Weight.CAVEAT,
-          "Column %s has the scale %s, but %s declares %s. To keep rounding as the column does, declare @Column(precision = ..., scale = %s)"
+          ("Column %s has the scale %s, but %s declares %s. To keep rounding as the column"
+                  + " does, declare @Column(precision = ..., scale = %s)")
               .formatted(
                   column.needs(),
                   decimal.group(1),

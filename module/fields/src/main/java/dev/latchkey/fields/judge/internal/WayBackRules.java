@@ -33,7 +33,8 @@ final class WayBackRules {
             Finding.of(
                     column.needs(),
                     Weight.NOTE,
-                    "The unique key %s covers the blind index, which a version without Latchkey does not write"
+                    ("The unique key %s covers the blind index, which a version without"
+                            + " Latchkey does not write")
                         .formatted(key.name()))
                 .correctedIn(Step.CONSTRAIN, restore(key)));
       }

@@ -160,7 +160,8 @@ public class Ddl {
     String rows =
         "select 1 from %s where %s is not null and %s is null".formatted(table, value, index);
     String effect =
-        "These statements fail while more than %s rows lack their blind index. Then request reencrypt first."
+        ("These statements fail while more than %s rows lack their blind index. Then request"
+                + " reencrypt first.")
             .formatted(SEEDED_ROWS);
     return Stream.ofNullable(failIfMoreThan(SEEDED_ROWS, rows))
         .map(sql -> Change.statement(Phase.VERIFY, sql).withEffects(List.of(effect)))

@@ -105,7 +105,8 @@ public final class MySqlDdl extends Ddl {
     return Change.clause(Phase.ALTER, table, clause.toString())
         .withEffects(
             List.of(
-                "Altering a column may copy the table. Reads continue, and writes wait until it has finished."));
+                "Altering a column may copy the table. Reads continue, and writes wait"
+                    + " until it has finished."));
   }
 
   private Change shorten(TableIndex index) {
@@ -114,7 +115,8 @@ public final class MySqlDdl extends Ddl {
         .withEffects(
             isComputed
                 ? List.of(
-                    "The index %s would be too wide. Queries for its present expression no longer use it."
+                    ("The index %s would be too wide. Queries for its present expression no"
+                            + " longer use it.")
                         .formatted(index.name()))
                 : List.of());
   }
@@ -213,7 +215,8 @@ public final class MySqlDdl extends Ddl {
         Change.statement(Phase.ALTER, "optimize table " + table)
             .withEffects(
                 List.of(
-                    "They need room for a copy of the table. InnoDB locks it briefly, or blocks writes if it has a full-text index.")));
+                    "They need room for a copy of the table. InnoDB locks it briefly, or"
+                        + " blocks writes if it has a full-text index.")));
   }
 
   @Override
@@ -225,7 +228,8 @@ public final class MySqlDdl extends Ddl {
     return Script.of(
         changes,
         List.of(
-            "Altering a table can abort a transaction that has read it and then writes it. Choose a time of low load.",
+            "Altering a table can abort a transaction that has read it and then writes it."
+                + " Choose a time of low load.",
             TIMEOUT),
         statements);
   }

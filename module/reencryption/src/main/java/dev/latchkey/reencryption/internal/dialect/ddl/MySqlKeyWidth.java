@@ -32,7 +32,8 @@ record MySqlKeyWidth(Map<String, MySqlColumn> columns, long keyBytes, long partB
     String storage =
         String.valueOf(
             queries.text(
-                "select concat(engine, ' ', row_format) from information_schema.tables where table_schema = coalesce(?, database()) and table_name = ?",
+                "select concat(engine, ' ', row_format) from information_schema.tables"
+                    + " where table_schema = coalesce(?, database()) and table_name = ?",
                 table.schema(UnaryOperator.identity()),
                 table.name()));
     long key = storage.startsWith("MyISAM") || storage.startsWith("Aria") ? 1_000 : 3_072;

@@ -25,7 +25,8 @@ public final class PostgresDdl extends Ddl {
   private static final String IF_ABSENT = "index if not exists ";
 
   private static final String BLOCKS =
-      "A key of a partitioned table and an exclusion constraint block reads and writes until they are built.";
+      "A key of a partitioned table and an exclusion constraint block reads and writes"
+          + " until they are built.";
 
   public PostgresDdl(Connection connection) {
     super(connection);
@@ -172,7 +173,8 @@ public final class PostgresDdl extends Ddl {
   @Override
   public boolean isTaken(SqlName table, String name) throws SQLException {
     return queries.exists(
-        "select 1 from pg_class t join pg_class other using (relnamespace) where t.oid = to_regclass(?) and other.relname = ?::name",
+        "select 1 from pg_class t join pg_class other using (relnamespace) where t.oid ="
+            + " to_regclass(?) and other.relname = ?::name",
         table.text(),
         name);
   }
@@ -184,7 +186,8 @@ public final class PostgresDdl extends Ddl {
         Change.statement(Phase.ALTER, "vacuum (full, analyze) " + table)
             .withEffects(
                 List.of(
-                    "Run them outside of a transaction. They block reads and writes, and need room for a copy of the table.")),
+                    "Run them outside of a transaction. They block reads and writes, and"
+                        + " need room for a copy of the table.")),
         Change.statement(Phase.SWAP, "vacuum full pg_statistic"));
   }
 
@@ -237,7 +240,8 @@ public final class PostgresDdl extends Ddl {
   private static Script concurrently(List<Change> changes) {
     return new Script(
         List.of(
-            "With Flyway, set spring.flyway.postgresql.transactional-lock=false, or a concurrent build waits indefinitely.",
+            "With Flyway, set spring.flyway.postgresql.transactional-lock=false, or a"
+                + " concurrent build waits indefinitely.",
             "If a concurrent build fails, drop its invalid index."),
         statements(changes).stream()
             .map(sql -> sql.replaceFirst(IF_ABSENT, "index concurrently "))

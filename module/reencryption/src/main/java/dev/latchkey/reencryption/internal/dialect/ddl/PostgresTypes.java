@@ -142,7 +142,8 @@ record PostgresTypes(Queries queries) {
           "PostgreSQL tests the check constraints on all rows, and blocks reads and writes meanwhile.");
     }
     effects.add(
-        "Without autosave=conservative in the JDBC URL, a prepared query can fail once on each open connection.");
+        "Without autosave=conservative in the JDBC URL, a prepared query can fail once on"
+            + " each open connection.");
     return effects;
   }
 }
