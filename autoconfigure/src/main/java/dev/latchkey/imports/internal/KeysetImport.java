@@ -51,6 +51,9 @@ final class KeysetImport {
   /** IDs of the keys that the keyset was to start with; null if the keyset existed. */
   private volatile @Nullable Set<Long> keyIds;
 
+  /** The keys for tokens that the keyset was to start with, until they are compared with it. */
+  private volatile @Nullable ImportedJwtKeys tokenKeys;
+
   /**
    * @param store the store that the keyset comes from; null if it comes from a file or a property
    * @param key decrypts a Tink keyset; null if that is in cleartext
@@ -79,6 +82,7 @@ final class KeysetImport {
           template,
           keys -> {
             keyIds = keys.keyIds();
+            tokenKeys = keys instanceof ImportedJwtKeys tokens ? tokens : null;
             return keys.start(id, template, propagation);
           });
     } catch (LatchkeyException ex) {
@@ -142,9 +146,11 @@ final class KeysetImport {
   ImportOutcome compare(KeysetSnapshot keyset, KeysetTemplate template) {
     KeysetMetadata held = keyset.metadata();
     Set<Long> started = keyIds;
-    // Another instance may have imported the same key for tokens first, with other settings.
-    if (started != null && (store != null || key != null || !isForTokens(template.name()))) {
-      return outcome(started, held, Optional.empty());
+    if (started != null) {
+      // Another instance may have imported the same key first, with other settings.
+      Optional<ImportedJwtKeys> tokens = Optional.ofNullable(tokenKeys);
+      tokenKeys = null;
+      return outcome(started, held, tokens.flatMap(it -> it.differenceFrom(keyset, template)));
     }
     if (store != null) {
       return outcome(

@@ -79,6 +79,10 @@ class TakeoverSettingsTests {
     String named = sign(key, JWSAlgorithm.ES256, "mine");
     String thumbprint = key.computeThumbprint().toString();
 
+    assertThat(
+            failure(
+                "ES256_RAW", key.toString(), SAMPLE + sign(key, JWSAlgorithm.ES256, thumbprint)))
+        .contains("import-kid");
     assertThat(failure("ES256", key.toString(), SAMPLE + named)).contains("import-kid");
     assertThat(
             problems("ES256", key.toString(), SAMPLE + sign(key, JWSAlgorithm.ES256, thumbprint)))

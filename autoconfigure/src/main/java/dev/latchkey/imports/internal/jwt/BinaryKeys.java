@@ -81,6 +81,9 @@ final class BinaryKeys {
       return store.getKey(
           named != null && store.isKeyEntry(named) ? named : source.choose(aliases), password);
     } catch (GeneralSecurityException ex) {
+      if (password.length == 0) {
+        throw der.wrongPassword();
+      }
       // In PKCS#12, a wrong password shows as bad padding.
       if (start(content).startsWith("30") && !(ex.getCause() instanceof BadPaddingException)) {
         throw unreadableStore(ex);

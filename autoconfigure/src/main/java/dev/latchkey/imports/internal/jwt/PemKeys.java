@@ -20,8 +20,7 @@ final class PemKeys {
   private static final Pattern SSH_PUBLIC =
       Pattern.compile("(ssh-\\w{3,7}|nistp\\d{3}) AAAA|BEGIN SSH2 PUBLIC");
   private static final Pattern BLOCK =
-      Pattern.compile(
-          "-----BEGIN ((?:[A-Z]{1,10} )?PRIVATE KEY)-----([A-Za-z0-9+/=\\s]++)-----END");
+      Pattern.compile("-----BEGIN ((?:[A-Z]{1,10} )?PRIVATE KEY)-----([A-Za-z0-9+/=\\s]++)-++END");
 
   private final KeySource source;
   private final DerKeys der;

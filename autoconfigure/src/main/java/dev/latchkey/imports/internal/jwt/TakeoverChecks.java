@@ -45,7 +45,8 @@ final class TakeoverChecks {
           active.howToUse(token.algorithm()));
     }
     String kid = token.kid();
-    if (kid != null && name(key).filter(name -> !name.equals(kid)).isPresent()) {
+    boolean unnamed = key.kid() == null && template.name().endsWith("_RAW");
+    if (kid != null && name(key).filter(name -> unnamed || !name.equals(kid)).isPresent()) {
       throw source.refuse(
           "would get another 'kid' than import-sample-token has",
           "Set %1$s.import-kid to the 'kid' in the header of the token, which is the Base64 text before the first dot.");
