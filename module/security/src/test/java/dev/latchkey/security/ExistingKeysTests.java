@@ -70,7 +70,7 @@ import org.springframework.security.oauth2.jwt.JwtDecoder;
  * Takes over the key of an application that signs with Nimbus alone. OpenSSL wrote the files in
  * {@code keys}, which are test data.
  */
-@ExtendWith(OutputCaptureExtension.class)
+@ExtendWith({OutputCaptureExtension.class, SharedRsaKeys.class})
 class ExistingKeysTests {
 
   private static final String SECRET = "canary".repeat(16);

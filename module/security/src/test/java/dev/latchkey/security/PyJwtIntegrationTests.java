@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.security.oauth2.jwt.JwtClaimsSet;
@@ -35,6 +36,7 @@ import org.springframework.security.oauth2.jwt.NimbusJwtEncoder;
 import tools.jackson.databind.json.JsonMapper;
 
 /** PyJWT selects a key only by its {@code kid}, whereas Nimbus tries every key. */
+@ExtendWith(SharedRsaKeys.class)
 class PyJwtIntegrationTests {
 
   private static final String VERIFIER =

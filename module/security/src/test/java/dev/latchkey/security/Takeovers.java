@@ -39,12 +39,17 @@ import org.springframework.core.io.ClassPathResource;
 import org.springframework.security.oauth2.jwt.JwtClaimsSet;
 import org.springframework.security.oauth2.jwt.JwtEncoder;
 import org.springframework.security.oauth2.jwt.JwtEncoderParameters;
+import org.springframework.util.function.SingletonSupplier;
+import org.springframework.util.function.ThrowingSupplier;
 
 /** An application that imports its key, and its previous version, which signs with Nimbus. */
 final class Takeovers {
 
   static final String TOKENS = "latchkey.keysets.tokens.";
   static final String PROPERTY = "import-from=property:app.jwt.secret";
+
+  private static final SingletonSupplier<RSAKey> RSA =
+      SingletonSupplier.of(ThrowingSupplier.of(Takeovers::loadRsa));
 
   private Takeovers() {}
 
@@ -118,7 +123,12 @@ final class Takeovers {
     return new OctetSequenceKey.Builder(bytes).build();
   }
 
-  static RSAKey rsa() throws Exception {
+  /** The key in the files {@code rsa*}, as Nimbus reads it. */
+  static RSAKey rsa() {
+    return RSA.obtain();
+  }
+
+  private static RSAKey loadRsa() throws Exception {
     KeyStore store = KeyStore.getInstance("PKCS12");
     try (InputStream stream = new ClassPathResource("keys/rsa.p12").getInputStream()) {
       store.load(stream, "changeit".toCharArray());
