@@ -12,6 +12,7 @@
 #   benchmarks/run.sh searches [rows [rounds]]
 #   benchmarks/run.sh signatures [rounds]
 #   benchmarks/run.sh start-up [rounds [paths [latency]]]
+#   benchmarks/run.sh tokens [rounds]
 set -eu
 
 root=$(cd "$(dirname "$0")/.." && pwd)
@@ -44,7 +45,8 @@ case $what in
     main=dev.latchkey.benchmarks.searches.Searching ;;
   signatures) main=dev.latchkey.benchmarks.Signatures ;;
   start-up) main=dev.latchkey.benchmarks.StartUp ;;
-  *) sed -n '2,14s/^# \{0,1\}//p' "$0" >&2; exit 2 ;;
+  tokens) main=dev.latchkey.benchmarks.Tokens ;;
+  *) sed -n '2,15s/^# \{0,1\}//p' "$0" >&2; exit 2 ;;
 esac
 
 mvn -q -f "$root/pom.xml" -pl "$module" -am -DskipTests $profile \

@@ -43,6 +43,12 @@ class BenchmarksIntegrationTests {
 
   @Test
   @Tag("thorough") // measures for seconds
+  void measuresTokens() throws Exception {
+    assertThat(output(Tokens::main, "1")).containsPattern("JWT_ES256 \\| [\\d.]+ \\| [\\d.]+ \\|");
+  }
+
+  @Test
+  @Tag("thorough") // measures for seconds
   void measuresSignatures() throws Exception {
     assertThat(output(Signatures::main, "1")).containsPattern("16 \\| [\\d.]+ \\| [\\d.]+ \\|");
   }
