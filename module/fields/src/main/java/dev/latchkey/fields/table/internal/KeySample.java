@@ -48,9 +48,12 @@ record KeySample(MappedColumn column, String name, List<String> keysets) {
   /** The keys of some rows. Of a table that is too large to search, the first and last are read. */
   Set<Long> sampledKeys(Route route) throws SQLException {
     String all = "select %s from %s".formatted(name, column.table());
-    String condition = isText() ? "like '" + StoredForm.MARKER + "%'" : "is not null";
+    String condition =
+        isText()
+            ? route.read(connection -> Dialects.of(connection).startsWith(name, StoredForm.MARKER))
+            : name + " is not null";
     try {
-      return keys("%s where %s %s".formatted(all, name, condition), route);
+      return keys(all + " where " + condition, route);
     } catch (SQLException ex) {
       if (!RowErrors.isTimeout(ex)) {
         throw ex;

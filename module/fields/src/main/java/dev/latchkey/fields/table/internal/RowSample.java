@@ -9,6 +9,7 @@ import dev.latchkey.fields.value.internal.ValueCipher;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.internal.KeyIds;
 import dev.latchkey.key.live.internal.KeysetRegistry;
+import dev.latchkey.reencryption.internal.dialect.Dialects;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -51,16 +52,13 @@ public final class RowSample {
    * @throws LatchkeyException if there are rows whose key is enabled, and none of them opens
    */
   public static void check(MappedColumn column, Connection connection) throws SQLException {
-    RowSample first = of(column, "is not null", FEW, connection);
+    String values = column.name() + " is not null";
+    RowSample first = of(column, values, FEW, connection);
     RowSample sample = first;
     if (first.opened == 0 && first.read == FEW) {
-      String ciphertexts = "like '%s%%'".formatted(StoredForm.MARKER);
+      String ciphertexts = Dialects.of(connection).startsWith(column.name(), StoredForm.MARKER);
       sample =
-          of(
-              column,
-              column.form() == StoredForm.TEXT ? ciphertexts : "is not null",
-              MORE,
-              connection);
+          of(column, column.form() == StoredForm.TEXT ? ciphertexts : values, MORE, connection);
     }
     if (sample.opened == 0 && sample.unopened > 0) {
       throw sample.refusal();
@@ -111,9 +109,7 @@ public final class RowSample {
     String selected =
         Stream.concat(Stream.ofNullable(index).map(MappedColumn.Index::name), column.columns())
             .collect(joining(", "));
-    String sql =
-        "select %s from %s where %s %s"
-            .formatted(selected, column.table(), column.name(), condition);
+    String sql = "select %s from %s where %s".formatted(selected, column.table(), condition);
     read(
         sql,
         rows,

@@ -151,6 +151,12 @@ final class PostgresDialect extends Dialect {
     return "convert_to(concat(%s), 'UTF8')".formatted(text); // keeps the padding
   }
 
+  /** Before PostgreSQL 18, {@code like} fails with a collation that ignores case. */
+  @Override
+  public String startsWith(String column, String constant) {
+    return super.startsWith("cast(%s as text) collate \"C\"".formatted(column), constant);
+  }
+
   @Override
   public String head(String column, int length) {
     return utf8("substring(cast(%s as text), 1, %s)".formatted(column, length));
@@ -358,8 +364,8 @@ final class PostgresDialect extends Dialect {
     String sql =
         """
         select 1
-        from (select %s::text as number from %s
-          where %s::text not like ? and exists (select from pg_largeobject_metadata)
+        from (select %s::text collate "C" as number from %s
+          where %s::text collate "C" not like ? and exists (select from pg_largeobject_metadata)
           limit 20) sample
         left join pg_largeobject_metadata m
           on m.oid = case when number ~ '^[0-9]{1,10}$' then least(number::bigint, 4294967295) end::oid
