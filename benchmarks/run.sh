@@ -3,6 +3,7 @@
 #
 #   benchmarks/run.sh [--conscrypt] calls [JMH options]
 #   benchmarks/run.sh [--conscrypt] calls-in-turns [threads [rounds]]
+#   benchmarks/run.sh database-work [rows...]
 #   benchmarks/run.sh entities [rounds]
 #   benchmarks/run.sh handshakes [rounds]
 #   benchmarks/run.sh many-keysets [keysets]
@@ -27,6 +28,9 @@ module=benchmarks
 case $what in
   calls) main=dev.latchkey.benchmarks.Calls ;;
   calls-in-turns) main=dev.latchkey.benchmarks.CallsInTurns ;;
+  database-work)
+    module=benchmarks/entities
+    main=dev.latchkey.benchmarks.rollout.DatabaseWork ;;
   entities)
     module=benchmarks/entities
     main=dev.latchkey.benchmarks.entities.Reading ;;
@@ -46,7 +50,7 @@ case $what in
   signatures) main=dev.latchkey.benchmarks.Signatures ;;
   start-up) main=dev.latchkey.benchmarks.StartUp ;;
   tokens) main=dev.latchkey.benchmarks.Tokens ;;
-  *) sed -n '2,15s/^# \{0,1\}//p' "$0" >&2; exit 2 ;;
+  *) sed -n '2,16s/^# \{0,1\}//p' "$0" >&2; exit 2 ;;
 esac
 
 mvn -q -f "$root/pom.xml" -pl "$module" -am -DskipTests $profile \
