@@ -16,6 +16,8 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- The long test takes each form of key through the guide, on two databases. -->
+    <failsafe.timeout>2400</failsafe.timeout>
   </properties>
 
   <dependencies>

@@ -1,0 +1,194 @@
+package dev.latchkey.proof.advice;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
+
+import dev.latchkey.fields.annotation.Plaintext;
+import dev.latchkey.key.rotation.KeyAction;
+import dev.latchkey.proof.advice.Project.Report;
+import dev.latchkey.proof.advice.schema.Blueprint;
+import dev.latchkey.proof.advice.schema.DataFiles;
+import dev.latchkey.proof.advice.schema.Entities;
+import dev.latchkey.proof.advice.schema.Tables;
+import dev.latchkey.proof.advice.schema.Trait;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Does what the guide, the command and startup say, and knows nothing else about Latchkey. */
+final class Operator {
+
+  /** How often advice may lead to further advice. */
+  private static final int ROUNDS = 6;
+
+  private final Rollout rollout;
+  private final Project project;
+  private final Blueprint blueprint;
+  private final MigrationTool tool;
+  private final Transcript transcript;
+  private final List<String> afterPreparing = new ArrayList<>();
+  private int migrations;
+
+  Operator(Rollout rollout, MigrationTool tool, Transcript transcript) {
+    this.rollout = rollout;
+    this.project = rollout.project();
+    this.blueprint = project.blueprint();
+    this.tool = tool;
+    this.transcript = transcript;
+  }
+
+  /** Annotates the attributes, with an index that compares as the column does. */
+  void annotate() throws IOException {
+    annotate(blueprint.ignoresCase() ? List.of("normalization = CASE_FOLD") : List.of());
+  }
+
+  void annotate(List<String> indexOptions) throws IOException {
+    new Entities(blueprint).compileEncrypted(indexOptions, project.classes());
+  }
+
+  /** Reads the first report, and removes the obstacles that it names. */
+  void readReport() throws IOException {
+    project.configure(Plaintext.REFUSE);
+    Report report = encryptColumn();
+    rollout.announce(report.prose());
+    removeObstacles(new Advice(report.text()));
+  }
+
+  private void removeObstacles(Advice advice) {
+    if (advice.namesObstacle(Blueprint.VIEW)) {
+      project.database().execute("drop view " + Blueprint.VIEW);
+      afterPreparing.addAll(new Tables(blueprint).statementsFor(Trait.VIEW));
+    }
+    if (advice.namesObstacle(Blueprint.FOREIGN_KEY)) {
+      project
+          .database()
+          .execute("alter table subscription drop constraint " + Blueprint.FOREIGN_KEY);
+    }
+  }
+
+  /** Saves the statements that are due, if any, and runs the file. */
+  void migrate(String... options) throws IOException {
+    Optional<Path> file = save(options);
+    if (file.isPresent()) {
+      run(file.get());
+    }
+  }
+
+  /** The file with the statements that are due; empty if there are none. */
+  Optional<Path> save(String... options) throws IOException {
+    Path file = project.migration(++migrations);
+    encryptColumn(
+        Stream.concat(Stream.of(options), Stream.of("--migration", file.toString()))
+            .toArray(String[]::new));
+    if (Files.notExists(file)) {
+      return Optional.empty();
+    }
+    transcript.note(file.getFileName().toString(), Files.readString(file));
+    return Optional.of(file);
+  }
+
+  void run(Path file) throws IOException {
+    tool.run(file, project.database());
+    afterPreparing.forEach(each -> project.database().execute(blueprint.sql(each)));
+    afterPreparing.clear();
+  }
+
+  /**
+   * Requests queue behind a statement that waits for a lock, so the file must give up, and work
+   * later.
+   */
+  void migrateDuringALongTransaction() throws IOException {
+    Optional<Path> file = save();
+    if (file.isPresent()) {
+      project.database().execute("start transaction");
+      try {
+        project.database().execute(blueprint.sql("select count(*) from {table}"));
+        assertTimeoutPreemptively(
+            Duration.ofMinutes(2),
+            () ->
+                assertThatThrownBy(() -> run(file.get()))
+                    .rootCause()
+                    .hasMessageContaining("timeout"));
+      } finally {
+        project.database().execute("rollback");
+      }
+      rollout.compare("After a migration has given up");
+      run(file.get());
+    }
+  }
+
+  void request(KeyAction action) {
+    rollout.newest().complete("customers", action);
+    transcript.note("The run has ended", action.toString());
+  }
+
+  void requestRuns(Advice advice) {
+    advice
+        .keysetsToRun(project.indexKeysets())
+        .forEach(each -> rollout.newest().complete(each, KeyAction.REENCRYPT));
+  }
+
+  /** Deploys beside the version before, which stops after both have served requests. */
+  void deploy(Plaintext mode) throws IOException {
+    rollout.start(mode);
+    rollout.compare("Deploying " + mode);
+    rollout.stopOlder();
+  }
+
+  /** Deploys, does what an error or the warnings say, and restarts until nothing is left to do. */
+  void deployAndObey(Plaintext mode) throws IOException {
+    for (int round = 0; round < ROUNDS; round++) {
+      Advice advice;
+      try {
+        rollout.start(mode);
+      } catch (RuntimeException ex) {
+        advice = Advice.of(ex);
+        transcript.note("Startup fails in " + mode, advice.text());
+        assertThat(advice.statements()).as("the statements of: %s", advice.text()).isNotEmpty();
+        removeObstacles(advice);
+        advice.statements().forEach(project.database()::execute);
+        continue;
+      }
+      rollout.stopOlder();
+      advice = rollout.newest().advice();
+      requestRuns(advice);
+      if (advice.statements().isEmpty()) {
+        return;
+      }
+      assertThat(rollout.newest().attention())
+          .as("attention for: %s", advice.text())
+          .anyMatch(each -> !each.commands().isEmpty());
+      advice.statements().forEach(project.database()::execute);
+    }
+    throw new AssertionError(
+        "Startup still has advice after it was followed %s times".formatted(ROUNDS));
+  }
+
+  /** Runs the last step, after which nothing may ask for more, and no plaintext is left. */
+  void finish() throws IOException {
+    Report report = encryptColumn();
+    report.lastStep().forEach(project.database()::execute);
+    List<String> faults = new ArrayList<>();
+    rollout.newest().attention().forEach(each -> faults.add(each.asText()));
+    faults.addAll(rollout.newest().advice().statements());
+    if (report.code() != 0) {
+      faults.add("encrypt-column exits with " + report.code());
+    }
+    new DataFiles(blueprint, project.database())
+        .containing("@example.org")
+        .forEach(each -> faults.add("plaintext is left in the file of " + each));
+    transcript.faults("At the end of the guide", faults);
+  }
+
+  private Report encryptColumn(String... options) {
+    Report report = project.encryptColumn(List.of(options));
+    transcript.note("encrypt-column " + String.join(" ", options), report.text());
+    return report;
+  }
+}

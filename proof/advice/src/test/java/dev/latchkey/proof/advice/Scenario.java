@@ -1,0 +1,66 @@
+package dev.latchkey.proof.advice;
+
+import dev.latchkey.proof.advice.schema.Blueprint;
+import dev.latchkey.proof.advice.schema.Engine;
+import dev.latchkey.proof.advice.schema.KeyForm;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/**
+ * One rollout of a generated application.
+ *
+ * @param rows the customers that its table starts with
+ */
+record Scenario(Engine engine, long seed, MigrationTool tool, Course course, int rows) {
+
+  private static final int SMALL = 200;
+  private static final int LARGE = 20_000;
+
+  /** Reads a {@link #name()}. */
+  static Scenario named(String name) {
+    String[] parts = name.toUpperCase(Locale.ROOT).split("-", -1);
+    return new Scenario(
+        Engine.valueOf(parts[0]),
+        Long.parseLong(parts[1]),
+        MigrationTool.valueOf(parts[2]),
+        Course.valueOf(parts[3]),
+        Integer.parseInt(parts[4]));
+  }
+
+  /** The whole guide, and one of the other courses. Tools, courses and sizes take turns. */
+  static Stream<Scenario> of(Engine engine, int seed) {
+    int turn = seed + seed / KeyForm.of(engine).size();
+    MigrationTool[] tools = MigrationTool.values();
+    List<Course> detours = List.copyOf(EnumSet.complementOf(EnumSet.of(Course.GUIDE_AND_BACK)));
+    Course detour = detours.get(turn % detours.size());
+    return Stream.of(
+        new Scenario(
+            engine, seed, tools[turn % 2], Course.GUIDE_AND_BACK, turn % 3 == 0 ? LARGE : SMALL),
+        new Scenario(engine, seed, tools[(turn + 1) % 2], detour, SMALL));
+  }
+
+  String name() {
+    return "%s-%s-%s-%s-%s".formatted(engine, seed, tool, course, rows).toLowerCase(Locale.ROOT);
+  }
+
+  Blueprint blueprint() {
+    return Blueprint.generate(engine, seed, course.requiredTraits());
+  }
+
+  void verify(Path directory) throws IOException {
+    Transcript transcript = new Transcript();
+    transcript.note(name(), blueprint().toString());
+    transcript.verify(
+        Path.of("target", "advice", name() + ".txt"),
+        () -> {
+          try (Rollout rollout =
+              Rollout.begin(blueprint(), rows, directory.resolve(name()), transcript)) {
+            course.follow(new Operator(rollout, tool, transcript), rollout);
+          }
+        });
+  }
+}

@@ -1,0 +1,125 @@
+package dev.latchkey.proof.advice.schema;
+
+import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Function;
+import javax.tools.ToolProvider;
+
+/** Generates and compiles the entities of a blueprint. */
+public record Entities(Blueprint blueprint) {
+
+  public static final String CUSTOMER = "shop.Customer";
+
+  private static final String IMPORTS =
+      "package shop; import jakarta.persistence.*; import org.hibernate.envers.*; import dev.latchkey.fields.annotation.*; import static dev.latchkey.fields.annotation.Normalization.*;\n";
+
+  private static final String REVISION =
+      """
+      @Entity @RevisionEntity class Revision {
+        @Id @GeneratedValue(strategy = GenerationType.IDENTITY) @RevisionNumber int id;
+        @RevisionTimestamp long made;
+      }
+      """;
+
+  public List<String> names() {
+    return blueprint.has(Trait.ENVERS) ? List.of(CUSTOMER, "shop.Revision") : List.of(CUSTOMER);
+  }
+
+  /** Compiles the version without Latchkey. */
+  public void compilePlain(Path directory) throws IOException {
+    compile(source(attribute -> ""), directory);
+  }
+
+  /**
+   * Compiles the version with {@code @Encrypted}.
+   *
+   * @param emailOptions further elements of the blind index of the email address, as Java has them
+   */
+  public void compileEncrypted(List<String> emailOptions, Path directory) throws IOException {
+    compile(
+        source(each -> encrypted(each, each.equals(blueprint.email()) ? emailOptions : List.of())),
+        directory);
+  }
+
+  private static String encrypted(Attribute attribute, List<String> options) {
+    return attribute.isIndexed()
+        ? "@Encrypted(value = \"customers\", index = @BlindIndex(keyset = \"%s-index\"%s))"
+            .formatted(attribute.name(), options.stream().map(", "::concat).collect(joining()))
+        : "@Encrypted(\"customers\")";
+  }
+
+  private String source(Function<Attribute, String> annotation) {
+    String customer =
+        """
+        @Entity @Table(name = "%s", uniqueConstraints = {%s}) class Customer {
+          @Id Long id;
+          String city;
+          @Column(name = "`group`") String team;
+          boolean deleted;
+          %s
+        }
+        """
+            .formatted(
+                mapped(blueprint.table()),
+                constraint(),
+                blueprint.attributes().stream()
+                    .map(each -> annotation.apply(each) + field(each))
+                    .collect(joining("\n")));
+    return IMPORTS + (blueprint.has(Trait.ENVERS) ? REVISION + "@Audited " : "") + customer;
+  }
+
+  private String field(Attribute attribute) {
+    boolean isUnique =
+        blueprint.has(Trait.KEY_IN_MAPPING)
+            && blueprint.key() == KeyForm.COLUMN
+            && attribute.equals(blueprint.email());
+    return " @Column(name = \"%s\", unique = %s%s) String %s;"
+        .formatted(
+            mapped(attribute.column()),
+            isUnique,
+            attribute.declaresLength() ? ", length = " + attribute.length() : "",
+            attribute.name());
+  }
+
+  private String constraint() {
+    if (!blueprint.has(Trait.KEY_IN_MAPPING)) {
+      return "";
+    }
+    String constraint =
+        switch (blueprint.key()) {
+          case TWO_ENCRYPTED -> "@UniqueConstraint(columnNames = {\"{email}\", \"phone\"})";
+          case WITHIN_GROUP -> "@UniqueConstraint(columnNames = {\"`group`\", \"{email}\"})";
+          default -> "";
+        };
+    return constraint.replace("{email}", mapped(blueprint.email().column()));
+  }
+
+  private String mapped(String name) {
+    return blueprint.has(Trait.RESERVED_WORDS) ? "`" + name + "`" : name;
+  }
+
+  private static void compile(String source, Path directory) throws IOException {
+    Path file =
+        Files.writeString(Files.createDirectories(directory).resolve("Customer.java"), source);
+    ByteArrayOutputStream errors = new ByteArrayOutputStream();
+    int status =
+        ToolProvider.getSystemJavaCompiler()
+            .run(
+                null,
+                errors,
+                errors,
+                "-proc:none",
+                "-cp",
+                System.getProperty("java.class.path"),
+                "-d",
+                directory.toString(),
+                file.toString());
+    assertThat(status).as("%s", errors).isZero();
+  }
+}
