@@ -30,6 +30,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -54,6 +55,8 @@ import tools.jackson.databind.json.JsonMapper;
 /** Authentication methods that need a platform, and the errors of every method. */
 @ExtendWith(OutputCaptureExtension.class)
 final class VaultLoginTests {
+
+  private static String accountKey;
 
   private final Map<String, String> answers = new ConcurrentHashMap<>();
   private final List<String> requests = new CopyOnWriteArrayList<>();
@@ -330,11 +333,15 @@ final class VaultLoginTests {
     bootstrap.register(LoginFactory.class, InstanceSupplier.of(login));
   }
 
-  private String serviceAccount(String name) throws Exception {
+  @BeforeAll
+  static void generateTheKeyOfServiceAccounts() throws Exception {
     KeyPairGenerator keys = KeyPairGenerator.getInstance("RSA");
     keys.initialize(2048);
-    String key =
+    accountKey =
         Base64.getEncoder().encodeToString(keys.generateKeyPair().getPrivate().getEncoded());
+  }
+
+  private String serviceAccount(String name) {
     return JsonMapper.shared()
         .writeValueAsString(
             Map.of(
@@ -342,7 +349,8 @@ final class VaultLoginTests {
                 "project_id", "project",
                 "private_key_id", "k",
                 "private_key",
-                    "-----BEGIN PRIVATE KEY-----\n%s\n-----END PRIVATE KEY-----\n".formatted(key),
+                    "-----BEGIN PRIVATE KEY-----\n%s\n-----END PRIVATE KEY-----\n"
+                        .formatted(accountKey),
                 "client_email", name,
                 "client_id", "1",
                 "token_uri", address() + "/token"));
