@@ -5,6 +5,7 @@ import dev.latchkey.property.internal.EffectiveProperty;
 import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -36,6 +37,7 @@ public final class StoreContext {
 
   private final ConfigurableEnvironment environment;
   private final Clock clock;
+  private final LongSupplier nanoTime;
   private final @Nullable BootstrapContext bootstrapContext;
   private final boolean readOnly;
   private final Connections connections = new Connections();
@@ -49,16 +51,27 @@ public final class StoreContext {
       ConfigurableEnvironment environment,
       Clock clock,
       @Nullable BootstrapContext bootstrapContext) {
-    this(environment, clock, bootstrapContext, false);
+    this(environment, clock, System::nanoTime, bootstrapContext);
+  }
+
+  /** Creates a context that measures durations with {@code nanoTime}. */
+  public StoreContext(
+      ConfigurableEnvironment environment,
+      Clock clock,
+      LongSupplier nanoTime,
+      @Nullable BootstrapContext bootstrapContext) {
+    this(environment, clock, nanoTime, bootstrapContext, false);
   }
 
   private StoreContext(
       ConfigurableEnvironment environment,
       Clock clock,
+      LongSupplier nanoTime,
       @Nullable BootstrapContext bootstrapContext,
       boolean readOnly) {
     this.environment = environment;
     this.clock = clock;
+    this.nanoTime = nanoTime;
     this.bootstrapContext = bootstrapContext;
     this.readOnly = readOnly;
   }
@@ -78,7 +91,7 @@ public final class StoreContext {
         .filter(each -> !ConfigurationPropertySources.isAttachedConfigurationPropertySource(each))
         .forEach(sources::addLast);
     ConfigurationPropertySources.attach(other);
-    return new StoreContext(other, clock, bootstrapContext, true);
+    return new StoreContext(other, clock, nanoTime, bootstrapContext, true);
   }
 
   /** Whether the store is only read: it is an error if it does not exist. */
@@ -92,6 +105,14 @@ public final class StoreContext {
 
   public Clock clock() {
     return clock;
+  }
+
+  /**
+   * Measures durations, as {@link System#nanoTime()} does. A test that moves the application's
+   * clock moves this time too.
+   */
+  public long nanoTime() {
+    return nanoTime.getAsLong();
   }
 
   /**

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -39,6 +39,9 @@ class LoadOnServerIntegrationTests {
   /** The last of them has a public half. */
   private static final int KEYSETS = 10;
 
+  private static final Predicate<String> POLL =
+      request -> request.contains("/detailed-metadata/") || request.endsWith("/.changes");
+
   private final BaoServer server = BaoServer.shared();
   private final List<ConfigurableApplicationContext> instances = new ArrayList<>();
   private String kv;
@@ -57,13 +60,17 @@ class LoadOnServerIntegrationTests {
 
   @Test
   @Tag("openbao")
-  void receivesAtMostAHundredRequestsAnHourWhileNothingChanges() {
+  void receivesAtMostAHundredRequestsAnHourAndSixForTheLeader() {
     try (RecordingProxy proxy = RecordingProxy.before(server)) {
       Map<String, Long> requests = requestsInAnHour(proxy);
 
       assertThat(requests)
           .containsEntry("GET /v1/KV/detailed-metadata/latchkey/shop?list=true", 60L)
+          .containsEntry("POST /v1/cubbyhole/latchkey", 6L)
           .doesNotContainKey("GET /v1/KV/data/latchkey/shop/KEYSET.usage");
+      assertThat(requests.remove("GET /v1/sys/leader"))
+          .as("one for each proof, because this server reports no replication index")
+          .isEqualTo(6);
       assertThat(sum(requests)).isLessThanOrEqualTo(100);
     }
   }
@@ -76,6 +83,7 @@ class LoadOnServerIntegrationTests {
 
       assertThat(requests)
           .containsEntry("GET /v1/KV/data/latchkey/shop/.changes", 60L)
+          .containsEntry("POST /v1/cubbyhole/latchkey", 6L)
           .containsEntry("GET /v1/KV/data/latchkey/shop/KEYSET", 2L * KEYSETS)
           .containsEntry("GET /v1/KV/data/latchkey/shop/KEYSET.usage", (long) KEYSETS)
           .containsEntry("GET /v1/KV/data/latchkey/shop/KEYSET.public", 6L);
@@ -131,10 +139,7 @@ class LoadOnServerIntegrationTests {
         + "  path \"%s\" { capabilities = [\"%s\"] }".formatted(path, capability);
   }
 
-  /**
-   * Counts the requests of an instance at rest, and adds the proofs that reads are current: one
-   * every ten minutes of real time.
-   */
+  /** Counts the requests of an instance at rest. */
   private Map<String, Long> requestsInAnHour(RecordingProxy proxy, String... more) {
     int earlier = proxy.requests().size();
     RotationService rotation = start(proxy.uri().toString(), "10d", more);
@@ -156,7 +161,6 @@ class LoadOnServerIntegrationTests {
             .map(it -> it.replace(kv, "KV").replace(transit, "TRANSIT"))
             .map(it -> it.replaceAll("\\bk\\d+\\b", "KEYSET"))
             .collect(Collectors.groupingBy(it -> it, TreeMap::new, Collectors.counting()));
-    requests.merge("POST /v1/cubbyhole/latchkey", 6L, Long::sum);
     System.out.printf("%d requests in an hour: %s%n", sum(requests), requests);
     return requests;
   }
@@ -186,21 +190,31 @@ class LoadOnServerIntegrationTests {
     assertThat(all).allMatch(it -> activeKey(it) == active);
   }
 
+  /** {@code PollsTests} shows that the next poll is at most one interval away. */
   @Test
-  void everyInstanceUsesANewKeyWithinItsPollingInterval() {
-    List<RotationService> all =
-        IntStream.range(0, 4).mapToObj(i -> start(server.uri().toString(), "2s")).toList();
-    long start = System.nanoTime();
-    all.get(0).find("k1").orElseThrow().perform(KeyAction.ROTATE, null, true, "unknown");
-    long active = activeKey(all.get(0));
+  void usesANewKeyAfterItsNextScheduledPoll() {
+    RotationService rotating = start(server.uri().toString(), "1h");
+    try (RecordingProxy proxy = RecordingProxy.before(server)) {
+      RotationService following = start(proxy.uri().toString(), "2s");
+      int atStartup = proxy.requests().size();
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> proxy.requests().stream().skip(atStartup).anyMatch(POLL));
 
-    while (!all.stream().allMatch(it -> activeKey(it) == active)) {
-      LockSupport.parkNanos(1_000_000);
-      assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(20));
+      rotating.find("k1").orElseThrow().perform(KeyAction.ROTATE, null, true, "unknown");
+      int atRotation = proxy.requests().size();
+
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> activeKey(following) == activeKey(rotating));
+      assertThat(
+              proxy.requests().stream()
+                  .skip(atRotation)
+                  .takeWhile(it -> !it.endsWith("/shop/k1"))
+                  .filter(POLL))
+          .as("the polls until the keyset was read")
+          .hasSizeLessThanOrEqualTo(1);
     }
-    System.out.printf(
-        "4 instances that poll every 2 s used a new key after %d ms%n",
-        Duration.ofNanos(System.nanoTime() - start).toMillis());
   }
 
   @Test

@@ -101,7 +101,8 @@ public final class BackendHolder implements AutoCloseable {
   }
 
   private StoreContext newContext() {
-    StoreContext created = new StoreContext(environment, time.clock(), bootstrapContext);
+    StoreContext created =
+        new StoreContext(environment, time.clock(), time::nanoTime, bootstrapContext);
     connections.add(created.connections());
     created.connections().observe(observations);
     return created;

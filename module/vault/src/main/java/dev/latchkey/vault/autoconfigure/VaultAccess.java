@@ -110,7 +110,7 @@ final class VaultAccess implements Connection, StorePolicies, VaultServer {
     VaultSettings settings = Settings.of(properties, requiredBy, context.environment());
     LoginFactory registered = context.registered(LoginFactory.class);
     return registered != null
-        ? VaultConnection.to(settings, registered::create)
+        ? VaultConnection.to(settings, registered::create, context::nanoTime)
         : new VaultLogin(context, properties.ssl().bundle()).connect(settings);
   }
 

@@ -86,8 +86,8 @@ public final class VaultConnection implements AutoCloseable {
 
   /** Prepares a connection whose token is provided from outside, without a request to log in. */
   public static VaultConnection withToken(
-      VaultSettings settings, Supplier<ClientAuthentication> token) {
-    return new VaultConnection(settings, http -> token.get(), System::nanoTime);
+      VaultSettings settings, Supplier<ClientAuthentication> token, LongSupplier nanoTime) {
+    return new VaultConnection(settings, http -> token.get(), nanoTime);
   }
 
   /** Reads a path whose response holds no stored data. */

@@ -10,6 +10,7 @@ import dev.latchkey.vault.internal.client.VaultConnection;
 import dev.latchkey.vault.internal.client.VaultSettings;
 import dev.latchkey.vault.internal.login.VaultLoginProperties.Authentication;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.PropertyMapper;
@@ -52,12 +53,14 @@ public final class VaultLogin implements Function<RestOperations, ClientAuthenti
   private final @Nullable String sslBundle;
   private final Credentials credentials;
   private final RequiredInput required;
+  private final LongSupplier nanoTime;
 
   public VaultLogin(StoreContext context, @Nullable String sslBundle) {
     this.properties = context.bind(PREFIX, VaultLoginProperties.class);
     this.methods =
         SingletonSupplier.of(() -> context.bind(PREFIX, VaultLoginProperties.Methods.class));
     this.sslBundle = sslBundle;
+    this.nanoTime = context::nanoTime;
     this.credentials = new Credentials(new CredentialOrigins(context.environment()), properties);
     this.required = new RequiredInput(properties.authentication());
   }
@@ -67,9 +70,9 @@ public final class VaultLogin implements Function<RestOperations, ClientAuthenti
    */
   public VaultConnection connect(VaultSettings settings) {
     return switch (properties.authentication()) {
-      case TOKEN -> VaultConnection.withToken(settings, this::token);
-      case NONE -> VaultConnection.withToken(settings, () -> BY_AGENT);
-      default -> VaultConnection.to(settings, this);
+      case TOKEN -> VaultConnection.withToken(settings, this::token, nanoTime);
+      case NONE -> VaultConnection.withToken(settings, () -> BY_AGENT, nanoTime);
+      default -> VaultConnection.to(settings, this, nanoTime);
     };
   }
 
