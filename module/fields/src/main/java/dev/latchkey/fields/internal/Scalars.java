@@ -50,7 +50,7 @@ final class Scalars {
     return loader == null || loader.equals(ClassLoader.getPlatformClassLoader());
   }
 
-  /** Returns the type by which an application knows a value, such as {@code Charset} for UTF-8. */
+  /** Returns the type by which an application knows a value. For UTF-8, that is {@code Charset}. */
   static Class<?> publicType(Object value) {
     if (value instanceof Enum<?> constant) {
       return constant.getDeclaringClass();

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** Signs certificates, and lists the issuers to trust. It never sees a private key. */
 public interface CertificateAuthority {
 
-  /** Returns the type of key to create if the request names no type. */
+  /** Returns the type of key to create for a request without a key type. */
   KeyType keyType(CertificateRequest request);
 
   /**
