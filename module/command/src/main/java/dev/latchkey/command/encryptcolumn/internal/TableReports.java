@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
 final class TableReports {
 
   private final List<Attribute> located;
+  private final List<Attribute> unlocated;
   private final DataSource database;
   private final ToIntFunction<Attribute> overhead;
   private final Steps steps;
@@ -53,6 +54,7 @@ final class TableReports {
       ToIntFunction<Attribute> overhead,
       Steps steps) {
     this.located = attributes.stream().filter(each -> each.declaration().isLocated()).toList();
+    this.unlocated = attributes.stream().filter(each -> !each.declaration().isLocated()).toList();
     this.database = database;
     this.overhead = overhead;
     this.steps = steps;
@@ -80,6 +82,14 @@ final class TableReports {
     List<Finding> findings = new ArrayList<>();
     try (Connection connection = database.getConnection()) {
       forbidWrites(connection);
+      for (Attribute each : unlocated) {
+        findings.add(
+            Finding.of(
+                needs(each, connection),
+                Weight.PROBLEM,
+                "Its table was not examined. If a unique key covers its blind index, move that key"
+                    + " back to the value before you deploy the version without Latchkey"));
+      }
       Map<String, List<ColumnNeeds>> tables = new LinkedHashMap<>();
       for (Attribute each : located) {
         tables

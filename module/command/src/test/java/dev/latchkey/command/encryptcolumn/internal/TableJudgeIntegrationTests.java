@@ -95,6 +95,9 @@ class TableJudgeIntegrationTests {
       })
   void movesAKeyOfMySqlThatComputes(String key) throws SQLException {
     connect(MySqlServer.shared().url(), TABLE, key);
+    assertThat(judge().texts())
+        .filteredOn(it -> it.contains("index k would be too wide"))
+        .hasSize(key.contains("lower") ? 1 : 0);
     movesAKeyOfTheRowsThatAreNotGone();
   }
 

@@ -74,8 +74,30 @@ final class TypeRules {
     Ddl.Alteration alteration =
         table.ddl().alter(SqlName.of(any.needs().table()), List.copyOf(types.values()), indexes);
     changes.addAll(0, alteration.changes());
+    for (int i = 0; i < indexes.size(); i++) {
+      judgeExpressions(indexes.get(i), alteration.indexes().get(i));
+    }
     indexes = alteration.indexes();
     dropDefaults = alteration.dropDefaults();
+  }
+
+  /** A query uses the index of an expression only if it has exactly that expression. */
+  private void judgeExpressions(TableIndex before, TableIndex after) {
+    if (KeyMeaning.of(before).comparesLike(KeyMeaning.of(after))) {
+      return;
+    }
+    table.columns().stream()
+        .filter(column -> newType(column) != null && before.covers(column.name()))
+        .forEach(
+            column ->
+                table.add(
+                    column,
+                    Weight.PROBLEM,
+                    ("The index %s would be too wide for its expression, so step 1 changes it."
+                            + " A query for the present expression then reads and locks all rows."
+                            + " First let such queries compare %s itself, with an index on it, or"
+                            + " declare a shorter length")
+                        .formatted(before.name(), column.needs())));
   }
 
   private void judgeValue(Column column) throws SQLException {

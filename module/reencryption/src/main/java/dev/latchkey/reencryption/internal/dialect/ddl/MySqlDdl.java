@@ -65,7 +65,8 @@ public final class MySqlDdl extends Ddl {
       TableIndex fitted = index.options().method().isEmpty() ? width.fitted(index, before) : index;
       after.add(fitted);
       if (!fitted.equals(index)) {
-        changes.add(shorten(fitted));
+        changes.add(
+            Change.clause(Phase.ALTER, index.table(), drop(index).text() + ", " + add(fitted)));
       }
     }
     if (types.stream().anyMatch(type -> type.shape().type().startsWith("timestamp"))) {
@@ -107,18 +108,6 @@ public final class MySqlDdl extends Ddl {
             List.of(
                 "Altering a column may copy the table. Reads continue, and writes wait"
                     + " until it has finished."));
-  }
-
-  private Change shorten(TableIndex index) {
-    boolean isComputed = index.parts().stream().anyMatch(part -> part.column() == null);
-    return Change.clause(Phase.ALTER, index.table(), drop(index).text() + ", " + add(index))
-        .withEffects(
-            isComputed
-                ? List.of(
-                    ("The index %s would be too wide. Queries for its present expression no"
-                            + " longer use it.")
-                        .formatted(index.name()))
-                : List.of());
   }
 
   /** The text of a timestamp is in the zone of the session, which must be the application's. */
