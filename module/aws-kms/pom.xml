@@ -12,7 +12,7 @@
 
   <artifactId>latchkey-kms-aws</artifactId>
   <name>Latchkey AWS KMS</name>
-  <description>Key-encryption keys in AWS KMS</description>
+  <description>Key-encryption keys and signing keys in AWS KMS</description>
 
   <properties>
     <maven.javadoc.skip>true</maven.javadoc.skip>

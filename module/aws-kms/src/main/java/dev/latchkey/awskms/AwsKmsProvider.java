@@ -10,7 +10,7 @@ import dev.latchkey.store.StorePolicies;
 import java.util.Optional;
 import software.amazon.awssdk.services.kms.KmsClient;
 
-/** Wraps keysets with AWS KMS. */
+/** Wraps keysets, and signs, with AWS KMS. */
 final class AwsKmsProvider implements KmsProvider {
 
   @Override
@@ -22,7 +22,10 @@ final class AwsKmsProvider implements KmsProvider {
   public KeyEncryptionKeys open(StoreContext context) {
     AwsKmsProperties properties = properties(context);
     return new AwsKeyEncryptionKeys(
-        connect(properties, context)::client, properties.keyId(), properties.sharedKey());
+        connect(properties, context)::client,
+        properties.keyId(),
+        properties.sharedKey(),
+        context.clock());
   }
 
   @Override

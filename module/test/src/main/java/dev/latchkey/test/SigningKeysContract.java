@@ -45,6 +45,11 @@ public abstract class SigningKeysContract extends OperatorContract {
     return Stream.of(SigningAlgorithm.values());
   }
 
+  /** Whether the KMS signs an empty message. If it does not, it must refuse the message. */
+  protected boolean signsEmptyMessage(SigningAlgorithm algorithm) {
+    return true;
+  }
+
   @BeforeEach
   final void prepareKeyset() {
     prepare(keyset);
@@ -61,7 +66,14 @@ public abstract class SigningKeysContract extends OperatorContract {
               assertThat(key.algorithm()).isEqualTo(algorithm);
               assertThat(size(key)).isEqualTo(algorithm.keySize());
               assertThat(signs(key, MESSAGE)).as("signature of %s", algorithm).isTrue();
-              assertThat(signs(key, new byte[0])).as("empty message, %s", algorithm).isTrue();
+              if (signsEmptyMessage(algorithm)) {
+                assertThat(signs(key, new byte[0])).as("empty message, %s", algorithm).isTrue();
+              } else {
+                assertThatThrownBy(() -> signs(key, new byte[0]))
+                    .isInstanceOf(LatchkeyException.class);
+              }
+              assertThat(keys().list(keyset, algorithm, List.of(key)))
+                  .anyMatch(listed -> listed.is(key));
               assertThat(keys().list(keyset, algorithm)).anyMatch(listed -> listed.is(key));
             });
   }

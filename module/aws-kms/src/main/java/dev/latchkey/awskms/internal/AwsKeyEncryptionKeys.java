@@ -5,7 +5,9 @@ import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.ErasureStep;
 import dev.latchkey.key.document.KekVersion;
 import dev.latchkey.key.document.OperatorNeededException;
+import dev.latchkey.key.document.SigningKeys;
 import dev.latchkey.key.envelope.internal.EnvelopeKeyEncryptionKeys;
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +30,7 @@ public final class AwsKeyEncryptionKeys extends EnvelopeKeyEncryptionKeys {
   private final Supplier<KmsClient> client;
   private final String keyId;
   private final boolean sharedKey;
+  private final SigningKeys signingKeys;
   private final Map<KmsKeyName, KeysetId> users = new ConcurrentHashMap<>();
 
   /**
@@ -36,10 +39,21 @@ public final class AwsKeyEncryptionKeys extends EnvelopeKeyEncryptionKeys {
    * @param sharedKey whether several keysets may use the same key
    */
   public AwsKeyEncryptionKeys(Supplier<KmsClient> client, String keyId, boolean sharedKey) {
+    this(client, keyId, sharedKey, Clock.systemUTC());
+  }
+
+  public AwsKeyEncryptionKeys(
+      Supplier<KmsClient> client, String keyId, boolean sharedKey, Clock clock) {
     super(TYPE);
     this.client = client;
     this.keyId = keyId;
     this.sharedKey = sharedKey;
+    this.signingKeys = new AwsSigningKeys(client, keyId, clock);
+  }
+
+  @Override
+  public Optional<SigningKeys> signingKeys() {
+    return Optional.of(signingKeys);
   }
 
   @Override

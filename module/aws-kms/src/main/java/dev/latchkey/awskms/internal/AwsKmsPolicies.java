@@ -3,6 +3,8 @@ package dev.latchkey.awskms.internal;
 import dev.latchkey.key.KeysetAccess;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.store.StorePolicies;
+import dev.latchkey.store.StorePolicies.Access;
+import dev.latchkey.store.StorePolicies.Keyset;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +25,12 @@ public record AwsKmsPolicies(AwsKms kms, String keyId) implements StorePolicies 
     List<KeysetId> read = with(KeysetAccess.READ, access);
     Map<String, String> texts = new LinkedHashMap<>();
     if (!own.isEmpty() || !read.isEmpty()) {
-      texts.put("application", policy.text(own, read));
+      List<KeysetId> signing =
+          access.keysets().stream()
+              .filter(it -> it.access().owns() && it.signsInKms() != null)
+              .map(Keyset::id)
+              .toList();
+      texts.put("application", policy.text(own, read, signing));
     }
     if (!own.isEmpty()) {
       texts.put("consumer", policy.text(List.of(), own));

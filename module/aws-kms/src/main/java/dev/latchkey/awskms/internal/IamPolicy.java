@@ -39,12 +39,18 @@ record IamPolicy(KmsKeyName key, String region) {
    * @param read keysets that it only reads
    */
   String text(Collection<KeysetId> written, Collection<KeysetId> read) {
+    return text(written, read, List.of());
+  }
+
+  /** A whole policy for an application that also signs in the KMS for some keysets. */
+  String text(Collection<KeysetId> written, Collection<KeysetId> read, List<KeysetId> signing) {
     return IamDocument.of(
         Stream.of(
                 statements(List.of("kms:GenerateDataKey", "kms:Decrypt"), written),
                 statements(List.of("kms:Decrypt"), read),
                 statements(List.of(DESCRIBE), written),
-                key.isAlias() ? Stream.empty() : byTag().ofOtherKeys(written, read))
+                key.isAlias() ? Stream.empty() : byTag().ofOtherKeys(written, read),
+                new SigningPolicy(signing, region).statements().stream())
             .flatMap(it -> it)
             .toList());
   }

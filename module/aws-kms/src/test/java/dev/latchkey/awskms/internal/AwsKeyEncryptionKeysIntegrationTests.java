@@ -16,6 +16,7 @@ import dev.latchkey.key.envelope.internal.DataKeys.DataKey;
 import dev.latchkey.key.envelope.internal.EnvelopeAead;
 import dev.latchkey.test.KeyEncryptionKeysContract;
 import dev.latchkey.test.MotoServer;
+import dev.latchkey.test.internal.aws.IamEvaluation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;

@@ -1,4 +1,4 @@
-package dev.latchkey.awskms.internal;
+package dev.latchkey.test.internal.aws;
 
 import java.util.List;
 import java.util.Map;
@@ -9,14 +9,14 @@ import tools.jackson.databind.json.JsonMapper;
  * Evaluates an IAM policy as far as ours go: actions, resources with {@code *}, and the conditions
  * {@code StringEquals} and {@code ForAllValues:StringEquals}.
  */
-record IamEvaluation(String policy) {
+public record IamEvaluation(String policy) {
 
   /**
    * Whether the policy allows a request.
    *
    * @param context condition keys of the request, with their values
    */
-  boolean allows(String action, String resource, Map<String, List<String>> context) {
+  public boolean allows(String action, String resource, Map<String, List<String>> context) {
     return JsonMapper.shared()
         .readTree(policy)
         .path("Statement")
@@ -24,11 +24,17 @@ record IamEvaluation(String policy) {
         .anyMatch(
             statement ->
                 texts(statement.path("Action")).contains(action)
-                    && resource.matches(statement.path("Resource").asString().replace("*", ".*"))
+                    && (statement.has("NotResource")
+                        ? !matches(resource, statement.path("NotResource"))
+                        : matches(resource, statement.path("Resource")))
                     && statement
                         .path("Condition")
                         .propertyStream()
                         .allMatch(each -> holds(each.getKey(), each.getValue(), context)));
+  }
+
+  private static boolean matches(String resource, JsonNode patterns) {
+    return texts(patterns).stream().anyMatch(each -> resource.matches(each.replace("*", ".*")));
   }
 
   private static boolean holds(
