@@ -6,6 +6,7 @@ import dev.latchkey.WriteConflictException;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.StoredDocument;
+import dev.latchkey.key.internal.KeyLife;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.RotationPolicy;
 import dev.latchkey.key.rotation.RotationRefusedException;
@@ -105,6 +106,7 @@ class RemoteKeysModelTests {
     for (int day = 0; day < 10; day++) {
       pass(Duration.ofDays(1));
       operate(instances.get(0));
+      destroyRestoredKeys();
     }
     pass(Duration.ofHours(1));
     settle();
@@ -226,6 +228,19 @@ class RemoteKeysModelTests {
     if (looking.attention().toString().contains("creates no further key")) {
       looking.perform(KeyAction.ROTATE, null, true);
       settle();
+    }
+  }
+
+  /** Follows the advice for destroyed keys that a backup of the store has brought back. */
+  private void destroyRestoredKeys() {
+    if (instances.stream()
+        .anyMatch(each -> each.attention().toString().contains("has been restored"))) {
+      pass(Duration.ofDays(1));
+      instances.replaceAll(each -> started());
+      Issuer first = instances.get(0);
+      first.status().metadata().keys().stream()
+          .filter(KeyLife::isKept)
+          .forEach(key -> first.perform(KeyAction.DESTROY, key.id(), false));
     }
   }
 
