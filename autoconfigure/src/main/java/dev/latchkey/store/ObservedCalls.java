@@ -125,7 +125,7 @@ final class ObservedCalls {
     try (Observation.Scope scope = observation.openScope()) {
       return invoke(target, method, arguments);
     } catch (StoreUnavailableException ex) {
-      outcome = "unavailable";
+      outcome = Thread.currentThread().isInterrupted() ? "failure" : "unavailable";
       throw ex;
     } catch (WriteConflictException ex) {
       outcome = "conflict";
