@@ -13,7 +13,7 @@ import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.key.rotation.internal.Rotator;
-import dev.latchkey.key.rotation.internal.column.ColumnSource;
+import dev.latchkey.key.rotation.internal.column.ColumnStatusSource;
 import dev.latchkey.secret.LookupStatus;
 import dev.latchkey.secret.rotating.internal.RotatingSecrets;
 import java.time.Instant;
@@ -63,7 +63,7 @@ public class RotationEndpoint implements EnvironmentAware {
 
   private final Supplier<List<LookupStatus>> lookups;
   private final ProblemList problems;
-  private final ColumnSource columns;
+  private final ColumnStatusSource columns;
 
   private final ApplicationEventPublisher events;
 
@@ -128,7 +128,7 @@ public class RotationEndpoint implements EnvironmentAware {
   /** The endpoint that auto-configuration creates. It shows the problems of all modules. */
   public RotationEndpoint(
       ProblemList problems,
-      ColumnSource columns,
+      ColumnStatusSource columns,
       RotationService rotation,
       RotatingSecrets secrets,
       RotatingCertificates certificates,

@@ -19,6 +19,7 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
@@ -101,6 +102,26 @@ final class IgnoredSettingsIntegrationTests {
             "redis.password-field=key",
             "rabbitmq.drain=1m",
             "security.jwt.types=JWT"));
+  }
+
+  @Test
+  void namesWhatTheSourceOfAnImportHasNoUseFor(CapturedOutput output) {
+    environment
+        .getPropertySources()
+        .addFirst(new MapPropertySource("app", Map.of("app.key", "canary".repeat(8))));
+    assertWarns(
+        output,
+        List.of(
+            "store.type=memory",
+            "keysets.tokens.template=JWT_HS256",
+            "keysets.tokens.import-from=property:app.key",
+            "keysets.tokens.import-encoding=text",
+            "keysets.tokens.import-kid=old"),
+        List.of(
+            "keysets.tokens.import-alias=old",
+            "keysets.tokens.import-password=canary",
+            "keysets.tokens.import-associated-data=shop",
+            "keysets.tokens.import.kms.type=file"));
   }
 
   @Test

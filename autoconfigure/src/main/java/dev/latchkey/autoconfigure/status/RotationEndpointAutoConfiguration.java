@@ -14,7 +14,7 @@ import dev.latchkey.internal.ApplicationTime;
 import dev.latchkey.internal.problem.ProblemList;
 import dev.latchkey.key.rotation.RotationStatus;
 import dev.latchkey.key.rotation.internal.RotationService;
-import dev.latchkey.key.rotation.internal.column.ColumnSource;
+import dev.latchkey.key.rotation.internal.column.ColumnStatusSource;
 import dev.latchkey.secret.rotating.internal.RotatingSecrets;
 import dev.latchkey.store.Backend;
 import dev.latchkey.store.StorePolicies;
@@ -56,7 +56,7 @@ public final class RotationEndpointAutoConfiguration {
       ObjectProvider<RotatingCertificates> bundles,
       ObjectProvider<PropertyLookups> lookups,
       ProblemList problems,
-      ObjectProvider<ColumnSource> columns,
+      ObjectProvider<ColumnStatusSource> columns,
       ApplicationEventPublisher events) {
     return new RotationEndpoint(
         problems,

@@ -51,6 +51,8 @@ final class KeysetImport {
   /** IDs of the keys that the keyset was to start with; null if the keyset existed. */
   private volatile @Nullable Set<Long> keyIds;
 
+  private volatile Set<Long> compared = Set.of();
+
   /** The keys for tokens that the keyset was to start with, until they are compared with it. */
   private volatile @Nullable ImportedJwtKeys tokenKeys;
 
@@ -137,6 +139,11 @@ final class KeysetImport {
     return moved.metadata().keys().stream().map(KeyMetadata::id).collect(Collectors.toSet());
   }
 
+  /** The IDs of the keys from outside of Latchkey, as of the last comparison. */
+  Set<Long> importedKeys() {
+    return store == null ? compared : Set.of();
+  }
+
   /** The guesses that reading the source has taken so far. */
   List<String> doubts() {
     return List.copyOf(doubts);
@@ -169,6 +176,7 @@ final class KeysetImport {
 
   private ImportOutcome outcome(
       Set<Long> imported, KeysetMetadata held, Optional<String> difference) {
+    compared = Set.copyOf(imported);
     Set<Long> missing = new TreeSet<>(imported);
     missing.removeIf(id -> held.state(id).isPresent());
     return new ImportOutcome(

@@ -16,6 +16,7 @@ import dev.latchkey.store.internal.ImportProblems;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -126,6 +127,7 @@ public final class KeysetImports implements AutoCloseable {
     private final KeysetTemplate configured;
     private volatile @Nullable KeysetImport started;
     private volatile boolean skipped;
+    private volatile Set<Long> importedKeys = Set.of();
 
     Origin(
         ImportFrom from,
@@ -170,16 +172,21 @@ public final class KeysetImports implements AutoCloseable {
         return;
       }
       KeysetImport done = started;
-      if (done != null) {
-        done.report(held, configured, problems);
-      } else if (from.exists(context.environment())) {
-        open().report(held, configured, problems);
+      if (done != null || from.exists(context.environment())) {
+        KeysetImport source = done != null ? done : open();
+        source.report(held, configured, problems);
+        importedKeys = source.importedKeys();
       } else {
         logger.info(
             "Keyset {} already exists: ignoring {}.import-from; remove it once every environment has imported the keys",
             held.metadata().name(),
             from.property());
       }
+    }
+
+    @Override
+    public Set<Long> importedKeys() {
+      return importedKeys;
     }
 
     void moveReferences(KeysetOwner moved) {

@@ -2,8 +2,8 @@ package dev.latchkey.actuate.internal.text;
 
 import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.key.rotation.internal.Rotator;
-import dev.latchkey.key.rotation.internal.column.ColumnSource;
 import dev.latchkey.key.rotation.internal.column.ColumnStatus;
+import dev.latchkey.key.rotation.internal.column.ColumnStatusSource;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -20,7 +20,7 @@ public record KeysetNotes(
 
   public static final KeysetNotes NONE = new KeysetNotes(List.of(), null, Set.of());
 
-  public static KeysetNotes of(Rotator keyset, ColumnSource source) {
+  public static KeysetNotes of(Rotator keyset, ColumnStatusSource source) {
     List<ColumnStatus> columns = source.columns(keyset.name());
     if (!(keyset instanceof KeysetOwner owner)) {
       return new KeysetNotes(columns, null, Set.of());

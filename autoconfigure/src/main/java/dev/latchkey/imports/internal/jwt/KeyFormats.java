@@ -34,17 +34,20 @@ final class KeyFormats {
   Optional<List<ExistingKey>> read(byte[] content) {
     Optional<String> decoded = TextFiles.decode(content).filter(KeyFormats::isPrintable);
     if (decoded.isPresent() && source.options().encoding() != null) {
-      return one(new SharedSecret(source, decoded.get()).read());
+      return secret(decoded.get());
     }
     // PEM is ASCII, whatever the encoding of the comments around it is.
     String text = decoded.orElseGet(() -> new String(content, ISO_8859_1));
     if (decoded.isPresent() && JWK_TYPE.matcher(text).find()) {
+      source.ignores("import-password", source.options().password(), "JSON");
       return Optional.of(new JsonWebKeys(source).read(text));
     }
     if (PemKeys.isKeyFile(text)) {
+      source.ignores("import-alias", source.options().alias(), "a PEM file");
       return one(new PemKeys(source).read(text));
     }
     if (decoded.isEmpty()) {
+      source.ignores("import-encoding", source.options().encoding(), "binary");
       return BinaryKeys.isKeyFile(content)
           ? one(new BinaryKeys(source).read(content))
           : Optional.empty();
@@ -54,9 +57,15 @@ final class KeyFormats {
       return Optional.empty();
     }
     if (family == PrimitiveFamily.JWT_MAC && source.options().password() == null) {
-      return one(new SharedSecret(source, text).read());
+      return secret(text);
     }
     return SecretEncoding.validBase64(text).filter(it -> it.length > 0).flatMap(this::read);
+  }
+
+  private Optional<List<ExistingKey>> secret(String text) {
+    source.ignores("import-alias", source.options().alias(), "a secret");
+    source.ignores("import-password", source.options().password(), "a secret");
+    return one(new SharedSecret(source, text).read());
   }
 
   private static Optional<List<ExistingKey>> one(Key key) {

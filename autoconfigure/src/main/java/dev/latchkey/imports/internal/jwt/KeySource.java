@@ -4,6 +4,8 @@ import dev.latchkey.LatchkeyException;
 import java.util.Collection;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Where a key for tokens comes from, and how to read it.
@@ -15,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record KeySource(
     String name, String property, KeyOptions options, boolean exact, Consumer<String> doubts) {
+
+  private static final Logger logger = LoggerFactory.getLogger(KeySource.class);
 
   /**
    * A problem of the source. It has no cause, since a parser's message may quote the key.
@@ -30,6 +34,13 @@ public record KeySource(
   void doubt(String problem, String action) {
     if (options.sampleToken() == null) {
       doubts.accept("%s %s. %s".formatted(name, problem, action.replace("%1$s", property)));
+    }
+  }
+
+  /** Warns of an option that is set, although the format of the source has no use for it. */
+  void ignores(String option, @Nullable Object value, String format) {
+    if (value != null) {
+      logger.warn("{}.{} has no effect: {} is {}. Remove it", property, option, name, format);
     }
   }
 

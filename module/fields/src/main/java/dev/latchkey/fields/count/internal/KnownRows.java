@@ -10,8 +10,8 @@ import dev.latchkey.internal.DaemonThreads;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemSource;
 import dev.latchkey.key.live.internal.KeysetRegistry;
-import dev.latchkey.key.rotation.internal.column.ColumnSource;
 import dev.latchkey.key.rotation.internal.column.ColumnStatus;
+import dev.latchkey.key.rotation.internal.column.ColumnStatusSource;
 import dev.latchkey.key.rotation.internal.data.OnePassCount;
 import dev.latchkey.reencryption.internal.count.ColumnCounter;
 import dev.latchkey.reencryption.internal.count.RegisteredColumn;
@@ -33,7 +33,8 @@ import org.springframework.context.SmartLifecycle;
  * What this instance knows about the rows of all encrypted fields. The list of problems, the page
  * and searches ask here, and none of them sends a query.
  */
-public final class KnownRows implements ColumnCounter, ProblemSource, ColumnSource, SmartLifecycle {
+public final class KnownRows
+    implements ColumnCounter, ProblemSource, ColumnStatusSource, SmartLifecycle {
 
   /** How long startup waits for small tables to be counted, and shutdown for a statement. */
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(2);

@@ -4,7 +4,7 @@ import java.util.List;
 
 /** Describes encrypted columns. The page shows the columns of each bean of this type. */
 @FunctionalInterface
-public interface ColumnSource {
+public interface ColumnStatusSource {
 
   /** The columns that are encrypted with a keyset. Answers from memory, without a query. */
   List<ColumnStatus> columns(String keyset);
