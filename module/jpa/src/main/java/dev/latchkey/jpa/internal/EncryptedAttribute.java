@@ -10,6 +10,7 @@ import dev.latchkey.fields.annotation.Encrypted;
 import dev.latchkey.fields.annotation.Formerly;
 import dev.latchkey.fields.annotation.Normalization;
 import dev.latchkey.fields.internal.FieldCodec;
+import dev.latchkey.fields.rule.internal.AttributeRules;
 import dev.latchkey.fields.table.internal.DeclaredColumn;
 import dev.latchkey.fields.table.internal.DeclaredColumn.Attribute;
 import dev.latchkey.fields.value.internal.ColumnCiphers;
@@ -23,10 +24,6 @@ import dev.latchkey.jpa.column.internal.DeclaredLimits;
 import dev.latchkey.jpa.column.internal.HibernateConventions;
 import dev.latchkey.jpa.index.internal.HiddenIndex;
 import jakarta.persistence.AttributeConverter;
-import jakarta.persistence.ElementCollection;
-import jakarta.persistence.EmbeddedId;
-import jakarta.persistence.Id;
-import jakarta.persistence.Version;
 import java.io.Serializable;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Field;
@@ -46,9 +43,6 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.hibernate.Length;
-import org.hibernate.annotations.NaturalId;
-import org.hibernate.annotations.PartitionKey;
-import org.hibernate.annotations.TenantId;
 import org.hibernate.bytecode.enhance.spi.LazyPropertyInitializer;
 import org.hibernate.dialect.Dialect;
 import org.hibernate.engine.jdbc.spi.JdbcServices;
@@ -76,16 +70,6 @@ public final class EncryptedAttribute implements UserType<Object> {
 
   /** The most bytes of UTF-8 for a character. */
   private static final int BYTES_PER_CHARACTER = 4;
-
-  private static final Map<Class<? extends Annotation>, String> UNSUPPORTED =
-      Map.of(
-          Id.class, "it is an ID",
-          EmbeddedId.class, "it is an ID",
-          NaturalId.class, "it is a natural ID",
-          Version.class, "it is a version",
-          TenantId.class, "it is the ID of a tenant",
-          PartitionKey.class, "it is a partition key",
-          ElementCollection.class, "it is a collection with a table of its own");
 
   /** Identifies the cache instead of a row, in a form that no row has. */
   private static final String CACHE = "\0cache";
@@ -124,13 +108,12 @@ public final class EncryptedAttribute implements UserType<Object> {
         ClassUtils.getShortName(member.getDeclaringType().getClassName())
             + "."
             + member.resolveAttributeName();
-    UNSUPPORTED.forEach(
-        (marker, reason) -> {
-          if (member.hasDirectAnnotationUsage(marker)) {
-            throw refused(name, reason);
-          }
-        });
     Encrypted annotation = requireNonNull(member.getDirectAnnotationUsage(Encrypted.class));
+    AttributeRules.refusal(name, mappingAnnotations(member), DeclaredColumn.hasIndex(annotation))
+        .ifPresent(
+            refusal -> {
+              throw refusal;
+            });
     ColumnKeys unused = DeclaredColumn.keys(name, annotation.value(), ciphers); // fails early
     Type type = type(member.toJavaMember());
     if (!FieldCodec.of(type).isSupported()) {
@@ -165,21 +148,15 @@ public final class EncryptedAttribute implements UserType<Object> {
     }
   }
 
-  /** The error for an attribute whose values the database or Hibernate must compare. */
-  static LatchkeyException refused(String name, String reason) {
-    return new LatchkeyException(
-        "%s cannot be encrypted: %s".formatted(name, reason),
-        "Ciphertexts of equal values differ, so nothing can compare them. Remove @Encrypted, or"
-            + " encrypt another attribute.");
-  }
-
-  /** The same for a unique constraint, which an index can take over. */
-  static LatchkeyException refusedAsUnique(String name) {
-    return new LatchkeyException(
-        "%s cannot be encrypted: it has a unique constraint".formatted(name),
-        "Ciphertexts of equal values differ, so the constraint would notice no duplicate. Add"
-            + " index = @BlindIndex(keyset = ...) to @Encrypted: the constraint then applies to"
-            + " the index.");
+  private static List<String> mappingAnnotations(MemberDetails member) {
+    return member.getDirectAnnotationUsages().stream()
+        .map(Annotation::annotationType)
+        .filter(
+            each ->
+                List.of("jakarta.persistence", "org.hibernate.annotations")
+                    .contains(each.getPackageName()))
+        .map(Class::getSimpleName)
+        .toList();
   }
 
   private static Type type(Member member) {

@@ -6,6 +6,7 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.BlindIndexes;
 import dev.latchkey.fields.internal.EncryptedType;
 import dev.latchkey.fields.internal.EncryptedTypes;
+import dev.latchkey.fields.rule.internal.AttributeRules;
 import dev.latchkey.fields.table.internal.MappedColumn;
 import dev.latchkey.fields.value.internal.ColumnCiphers;
 import dev.latchkey.jpa.column.internal.BulkWrites;
@@ -173,7 +174,7 @@ public final class EncryptedAttributes implements EncryptedTypes {
   public void bind(@Nullable PersistentClass entity, Property attribute) {
     EncryptedAttribute encrypted = find(attribute.getValue());
     if (entity == null) {
-      refusal = EncryptedAttribute.refused(String.valueOf(encrypted), "it is in a collection");
+      refusal = AttributeRules.compared(String.valueOf(encrypted), "it is in a collection");
       return;
     }
     if (!(attribute.getValue() instanceof BasicValue value

@@ -1,6 +1,7 @@
 package dev.latchkey.jpa.internal;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.fields.rule.internal.AttributeRules;
 import dev.latchkey.jpa.column.internal.Leaves;
 import java.util.Collection;
 import java.util.List;
@@ -75,6 +76,8 @@ public final class EncryptedEntities implements Integrator {
     EventListenerRegistry listeners =
         factory.getServiceRegistry().requireService(EventListenerRegistry.class);
     rows.opening().register(listeners);
+NaturalIds.replaceIn(metadata, listeners);
+new CustomStatements(metadata, mapped).register(listeners);
     BeforeWriting steps = new BeforeWriting();
     new GeneratedValues().register(listeners);
     if (mapped.readable().stream().anyMatch(column -> column.index() != null)) {
@@ -152,7 +155,7 @@ public final class EncryptedEntities implements Integrator {
       encrypted(id.getProperties())
           .forEach(
               attribute -> {
-                throw EncryptedAttribute.refused(attribute.toString(), "it is part of an ID");
+                throw AttributeRules.compared(attribute.toString(), "it is part of an ID");
               });
     }
   }
@@ -164,7 +167,7 @@ public final class EncryptedEntities implements Integrator {
           && (column.isUnique()
               || table.getUniqueKeys().values().stream()
                   .anyMatch(key -> key.containsColumn(column)))) {
-        throw EncryptedAttribute.refusedAsUnique(attribute.toString());
+        throw AttributeRules.unique(attribute.toString());
       }
     }
   }
@@ -208,7 +211,7 @@ public final class EncryptedEntities implements Integrator {
         .filter(Objects::nonNull)
         .forEach(
             attribute -> {
-              throw EncryptedAttribute.refused(attribute.toString(), "an association refers to it");
+              throw AttributeRules.compared(attribute.toString(), "an association refers to it");
             });
   }
 }

@@ -1,6 +1,7 @@
 package dev.latchkey.jpa.internal;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.fields.rule.internal.AttributeRules;
 import dev.latchkey.jpa.column.internal.Leaves;
 import dev.latchkey.reencryption.internal.syntax.Assignments;
 import dev.latchkey.reencryption.internal.syntax.QueryUse;
@@ -69,6 +70,15 @@ record SqlFragments(Property property, EncryptedAttribute attribute) {
     }
   }
 
+  /** Whether SQL in any mapping tells the plaintext of a column from its ciphertexts. */
+  static boolean expectsPlaintext(Metadata metadata, String column) {
+    return Stream.concat(
+            metadata.getEntityBindings().stream().map(SqlFragments::fragments),
+            metadata.getCollectionBindings().stream().map(SqlFragments::fragments))
+        .flatMap(List::stream)
+        .anyMatch(each -> SqlUses.testsMarker(each.sql, column));
+  }
+
   /** SQL about a row, and the annotation that has it. */
   private record Fragment(String source, String sql) {
 
@@ -135,7 +145,7 @@ record SqlFragments(Property property, EncryptedAttribute attribute) {
     for (Property other : Leaves.of(entity.getPropertyClosure()).toList()) {
       if (EncryptedAttributes.find(other.getValue()) == null && reads(other.getValue())) {
         if (!(other.getValue() instanceof BasicValue)) {
-          throw EncryptedAttribute.refused(attribute.toString(), "an association refers to it");
+          throw AttributeRules.compared(attribute.toString(), "an association refers to it");
         }
         if (entity.getClassName() != null) {
           attributes.show(entity.getMappedClass(), other.getName(), attribute);
@@ -143,7 +153,7 @@ record SqlFragments(Property property, EncryptedAttribute attribute) {
       }
     }
     if (entity.getDiscriminator() != null && reads(entity.getDiscriminator())) {
-      throw EncryptedAttribute.refused(attribute.toString(), "it is a discriminator");
+      throw AttributeRules.compared(attribute.toString(), "it is a discriminator");
     }
     for (Sql value : assigned("@SQLDelete", entity.getCustomSQLDelete())) {
       if (!keeps(value) && uses().inRow(value.toString()) != Use.NONE) {
@@ -178,7 +188,7 @@ record SqlFragments(Property property, EncryptedAttribute attribute) {
         && indexed.getIndex() instanceof BasicValue index
         && EncryptedAttributes.find(index) == null
         && reads(index)) {
-      throw EncryptedAttribute.refused(
+      throw AttributeRules.compared(
           attribute.toString(), "it is the key or order column of " + collection.getRole());
     }
     List<String> path =
@@ -201,7 +211,11 @@ record SqlFragments(Property property, EncryptedAttribute attribute) {
       if (!uses().isColumn(each.sql)) {
         Use use = isOwn ? uses().inRow(each.sql) : uses().inSubqueries(each.sql);
         judge(
-            each.source, use.then(uses().testsMarker(each.sql) ? Use.UNRECOGNIZED : Use.COMPUTES));
+            each.source,
+            use.then(
+                SqlUses.testsMarker(each.sql, uses().column().getName())
+                    ? Use.UNRECOGNIZED
+                    : Use.COMPUTES));
       }
     }
   }

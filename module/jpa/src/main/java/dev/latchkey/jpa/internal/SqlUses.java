@@ -22,9 +22,9 @@ record SqlUses(Table table, Column column) {
   }
 
   /** Whether SQL names the column and the marker, as it does to tell ciphertexts from plaintext. */
-  boolean testsMarker(String text) {
+  static boolean testsMarker(String text, String column) {
     return Sql.read(text)
-        .filter(sql -> sql.names(column.getName()) && sql.all().anyMatch(Token::isMarker))
+        .filter(sql -> sql.names(column) && sql.all().anyMatch(Token::isMarker))
         .isPresent();
   }
 

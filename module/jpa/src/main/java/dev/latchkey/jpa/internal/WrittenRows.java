@@ -117,8 +117,7 @@ final class WrittenRows
   }
 
   @SuppressWarnings("unchecked") // the binder of each value's own type
-  private static ReadBack.Key key(
-      TableDetails table, Object id, SharedSessionContractImplementor session) {
+  static ReadBack.Key key(TableDetails table, Object id, SharedSessionContractImplementor session) {
     List<KeyColumn> parts = new ArrayList<>();
     List<@Nullable Object> values = new ArrayList<>();
     table

@@ -15,6 +15,7 @@ import dev.latchkey.reencryption.internal.Route;
 import dev.latchkey.reencryption.internal.catalog.SqlName;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +60,15 @@ public record MappedColumn(
       BlindIndex index,
       Normalization normalization,
       boolean isOfText,
-      List<List<String>> uniqueKeys) {}
+      List<List<String>> uniqueKeys) {
+
+    /** Whether a search for a value finds the current row, which includes this column. */
+    public boolean finds(Object value, ResultSet row) throws SQLException {
+      byte[] stored = row.getBytes(SqlName.of(name).name());
+      return Arrays.equals(stored, index.toStore(value))
+          || index.of(value).stream().anyMatch(each -> Arrays.equals(stored, each));
+    }
+  }
 
   /**
    * What the mapping says about the column.
@@ -98,7 +107,7 @@ public record MappedColumn(
         }
       }
     }
-    return reencryptions(bound(stored), indexed, database);
+    return reencryptions(withItsIndex(stored), indexed, database);
   }
 
   private Stream<Reencryption<?>> reencryptions(
@@ -129,6 +138,41 @@ public record MappedColumn(
     return rows.isEmpty()
         ? stored
         : stored.withAssociatedDataFrom(this::contexts, rowColumns().toArray(String[]::new));
+  }
+
+  /**
+   * Leaves a row in plaintext while its index is wrong, because a search finds a ciphertext only by
+   * its index. SQL may have changed the value since the run computed the indexes.
+   */
+  private JdbcColumn<?> withItsIndex(JdbcColumn<?> stored) {
+    if (index == null
+        || !declared.cipher().acceptsPlaintext()
+        || declared.cipher().writesPlaintext()) {
+      return bound(stored);
+    }
+    return stored.withAssociatedDataFrom(
+        row -> {
+          byte[] contexts = rows.isEmpty() ? new byte[0] : contexts(row);
+          Object plaintext = plaintext(row);
+          if (plaintext != null && !requireNonNull(index).finds(plaintext, row)) {
+            throw new LatchkeyException(
+                "%s stays plaintext: the index of the row is not the index of its value"
+                    .formatted(this),
+                "If the value is a duplicate, correct it. Then send \"reencrypt\" again.");
+          }
+          return contexts;
+        },
+        Stream.concat(rowColumns(), Stream.of(index.name)).toArray(String[]::new));
+  }
+
+  /** Null for a ciphertext, and for unreadable plaintext, which the run reports by itself. */
+  private @Nullable Object plaintext(ResultSet row) throws SQLException {
+    byte[] stored = stored(row);
+    try {
+      return stored != null && declared.cipher().isPlaintext(stored, form()) ? value(row) : null;
+    } catch (IllegalStateException | IllegalArgumentException ex) {
+      return null;
+    }
   }
 
   private boolean sharesIndexWith(MappedColumn other) {

@@ -50,6 +50,11 @@ public record ValueCipher<T>(
         name, codec, contexts, plaintext, plaintextReads, writesPlaintext, false, inexact);
   }
 
+  /** The same, for a value that the application's own SQL has just stored as plaintext. */
+  public ValueCipher<T> acceptingPlaintext() {
+    return with(new LongAdder(), writesPlaintext);
+  }
+
   public boolean acceptsPlaintext() {
     return plaintextReads != null;
   }
@@ -230,7 +235,7 @@ public record ValueCipher<T>(
   }
 
   /** A ciphertext that is taken for plaintext would be encrypted again, and so be lost. */
-  boolean isPlaintext(byte[] stored, StoredForm form) {
+  public boolean isPlaintext(byte[] stored, StoredForm form) {
     return !form.isCiphertext(stored)
         && !StoredForm.isLaterFormat(stored)
         && !namesKey(form == StoredForm.TEXT ? StoredForm.prefixWithoutMarker(stored) : stored);
