@@ -129,6 +129,15 @@ public final class Club {
 
     @NativeQuery("select * from club_member where email = ?1")
     List<Member> login(String email);
+
+    @NativeQuery("select * from club_member where id > ?1")
+    List<Member> after(Long id);
+
+    @NativeQuery("select email from club_member")
+    List<String> emails();
+
+    @Query(value = "update club_member set email = ?2 where id = ?1", nativeQuery = true)
+    void change(Long id, String email);
   }
 
   public interface Visits extends JpaRepository<Visit, Long> {

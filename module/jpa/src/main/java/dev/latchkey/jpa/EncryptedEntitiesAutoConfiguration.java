@@ -12,8 +12,8 @@ import dev.latchkey.fields.internal.WriteChecks;
 import dev.latchkey.fields.value.internal.ColumnCiphers;
 import dev.latchkey.jpa.internal.EncryptedAttributes;
 import dev.latchkey.jpa.internal.EncryptedFactories;
-import dev.latchkey.jpa.query.internal.DerivedQueries;
 import dev.latchkey.jpa.query.internal.GuardedTranslatorFactory;
+import dev.latchkey.jpa.query.internal.RepositoryMethods;
 import dev.latchkey.key.rotation.RotationEvent;
 import dev.latchkey.reencryption.ReencryptionRegistry;
 import dev.latchkey.reencryption.ReencryptionSource;
@@ -106,8 +106,8 @@ public final class EncryptedEntitiesAutoConfiguration {
   static class Repositories {
 
     @Bean
-    static DerivedQueries latchkeyDerivedQueries() {
-      return new DerivedQueries();
-    }
+    static RepositoryMethods latchkeyRepositoryMethods(ObjectProvider<EncryptedEntitiesAutoConfiguration> entities) {
+return new RepositoryMethods(entity -> entities.getObject().factories.columnsBeside(entity));
+}
   }
 }

@@ -4,6 +4,7 @@ import dev.latchkey.fields.check.internal.KnownColumns;
 import dev.latchkey.fields.check.internal.TableProblems;
 import dev.latchkey.fields.count.internal.KnownRows;
 import dev.latchkey.fields.internal.WriteChecks;
+import dev.latchkey.fields.table.internal.MappedColumn;
 import dev.latchkey.jpa.index.internal.UnindexedRows;
 import dev.latchkey.reencryption.Reencryption;
 import dev.latchkey.reencryption.internal.TenantRoutes;
@@ -66,7 +67,12 @@ public final class EncryptedFactories {
     factories.forEach(EncryptedFactory::checkRows);
   }
 
-  /** Empties the caches of entities and plans that depend on the keys of a keyset. */
+  /** The encrypted columns of the factories that map an entity. */
+public List<MappedColumn> columnsBeside(Class<?> entity) {
+return factories.stream().filter(each -> each.factory().getMappingMetamodel().findEntityDescriptor(entity) != null).flatMap(each -> each.stored().stream()).toList();
+}
+
+/** Empties the caches of entities and plans that depend on the keys of a keyset. */
   public void evict(String keyset) {
     factories.stream().filter(each -> each.factory().isOpen()).forEach(each -> each.evict(keyset));
   }

@@ -6,6 +6,7 @@ import dev.latchkey.autoconfigure.internal.ConfiguredPolicies;
 import dev.latchkey.autoconfigure.internal.UnknownProperties;
 import dev.latchkey.autoconfigure.internal.check.ModuleChecks;
 import dev.latchkey.autoconfigure.internal.check.RequiredLibrary;
+import dev.latchkey.command.encryptcolumn.internal.RefusedMappings;
 import dev.latchkey.command.internal.Advice;
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.Project;
@@ -28,6 +29,7 @@ import dev.latchkey.store.StoreContext;
 import dev.latchkey.store.StorePolicies.Access;
 import dev.latchkey.store.StorePolicies.Keyset;
 import dev.latchkey.store.StorePolicies.Secret;
+import java.io.IOException;
 import java.time.Clock;
 import java.util.HashSet;
 import java.util.List;
@@ -85,6 +87,7 @@ public final class CheckCommand implements Callable<Integer> {
         });
     RequiredLibrary.problemsIn(classPath, references.environment())
         .forEach(each -> report("libraries", String.valueOf(each.getMessage()), each.action()));
+    checkMappings(references.environment());
     List<ModuleChecks.Check> ofModules = ModuleChecks.in(references.environment());
     if (usesStore(environment, references) || !ofModules.isEmpty()) {
       checkStore(environment, references, ofModules);
@@ -93,6 +96,15 @@ public final class CheckCommand implements Callable<Integer> {
     }
     console.line(problems.isEmpty() ? "No problems" : "Problems: %s", problems.size());
     return problems.isEmpty() ? 0 : 1;
+  }
+
+  private void checkMappings(ConfigurableEnvironment environment) {
+    try {
+      RefusedMappings.in(project.directory(), environment)
+          .forEach(each -> report("entities", String.valueOf(each.getMessage()), each.action()));
+    } catch (IOException | LatchkeyException ex) {
+      console.line("The entities were not examined: %s", String.valueOf(ex.getMessage()));
+    }
   }
 
   /** An application that only has secrets from elsewhere needs neither a server nor a store. */

@@ -18,14 +18,17 @@ record ColumnReport(List<String> lines, Weight weight, boolean isCountable) {
   /** The findings for a column, followed by those for the attribute and its repositories. */
   static ColumnReport of(Attribute attribute, List<Finding> findings, boolean isCountable) {
     List<String> methods = attribute.declaration().refusedMethods();
+    MappingReview.Verdict mapping = attribute.declaration().mapping();
     return new ColumnReport(
-        Stream.concat(findings.stream().map(Finding::text).distinct(), methods.stream())
+        Stream.of(
+                findings.stream().map(Finding::text).distinct(), mapping.lines(), methods.stream())
+            .flatMap(each -> each)
             .map(each -> Steps.inOneLine(each) + ".")
             .toList(),
         findings.stream()
             .map(Finding::weight)
             .reduce(
-                methods.isEmpty() ? Weight.NOTE : Weight.PROBLEM,
+                methods.isEmpty() && mapping.refusal() == null ? Weight.NOTE : Weight.PROBLEM,
                 (one, other) -> one.isAtLeast(other) ? one : other),
         isCountable);
   }

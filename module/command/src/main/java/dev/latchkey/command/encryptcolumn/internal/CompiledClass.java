@@ -55,7 +55,12 @@ record CompiledClass(
     static final String UNKNOWN = "unknown";
   }
 
-  record Method(String name, Annotations annotations) {}
+  /**
+   * An abstract method.
+   *
+   * @param returns its return type and the arguments of that type, with slashes
+   */
+  record Method(String name, List<String> returns, Annotations annotations) {}
 
   String simpleName() {
     return name.replaceFirst(".*[/$]", "");
@@ -235,7 +240,8 @@ record CompiledClass(
         String @Nullable [] exceptions) {
       Annotations ofMethod = new Annotations(new HashMap<>());
       if ((access & Opcodes.ACC_ABSTRACT) != 0) {
-        methods.add(new Method(name, ofMethod));
+        String types = signature == null ? descriptor : signature;
+        methods.add(new Method(name, classesIn(types.substring(types.indexOf(')') + 1)), ofMethod));
       }
       return new MethodVisitor(SpringAsmInfo.ASM_VERSION) {
         @Override

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param isLocated whether its table, its column and the ID of its rows are certain
  * @param table what it requires of its table
  * @param refusedMethods a sentence for each repository method that will stop working
+ * @param mapping what startup will say about its mapping
  */
 record Declaration(
     String name,
@@ -21,7 +22,8 @@ record Declaration(
     TableDeclaration table,
     Plaintext plaintext,
     @Nullable Index index,
-    List<String> refusedMethods) {
+    List<String> refusedMethods,
+    MappingReview.Verdict mapping) {
 
   /** The constant of an enum that a class file names. */
   static <E extends Enum<E>> E constant(@Nullable String name, E unset) {

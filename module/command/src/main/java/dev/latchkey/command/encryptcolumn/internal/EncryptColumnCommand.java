@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -41,9 +42,6 @@ import picocli.CommandLine.Option;
         "Reports what the columns of attributes annotated with @Encrypted need, and encrypts or"
             + " decrypts their rows.")
 public final class EncryptColumnCommand implements Callable<Integer> {
-
-  private static final List<String> OF_GRADLE =
-      List.of("build/classes/java/main", "build/classes/kotlin/main", "build/resources/main");
 
   @Mixin private final Console console = new Console();
 
@@ -234,10 +232,10 @@ public final class EncryptColumnCommand implements Callable<Integer> {
   }
 
   private List<Attribute> attributes(ConfigurableEnvironment environment) throws IOException {
-    List<Path> directories = existing(List.of(classes == null ? "target/classes" : classes));
-    if (directories.isEmpty() && classes == null) {
-      directories = existing(OF_GRADLE);
-    }
+    List<Path> directories =
+        classes == null
+            ? EncryptedAttributes.buildOutput(project.directory())
+            : Stream.of(project.directory().resolve(classes)).filter(Files::exists).toList();
     List<Attribute> attributes = EncryptedAttributes.in(directories, environment);
     if (attributes.isEmpty()) {
       throw new LatchkeyException(
@@ -247,10 +245,6 @@ public final class EncryptColumnCommand implements Callable<Integer> {
               + " name its classes with --classes.");
     }
     return attributes;
-  }
-
-  private List<Path> existing(List<String> directories) {
-    return directories.stream().map(project.directory()::resolve).filter(Files::exists).toList();
   }
 
   /** Null if there is no store, and none is needed to count the rows. */

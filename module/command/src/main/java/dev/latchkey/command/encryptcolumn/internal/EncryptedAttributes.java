@@ -6,6 +6,7 @@ import dev.latchkey.command.encryptcolumn.internal.CompiledClass.Annotations;
 import dev.latchkey.command.encryptcolumn.internal.CompiledClass.Field;
 import dev.latchkey.fields.annotation.Normalization;
 import dev.latchkey.fields.annotation.Plaintext;
+import dev.latchkey.fields.rule.internal.Searchable;
 import dev.latchkey.fields.value.internal.StoredForm;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -134,6 +135,17 @@ record EncryptedAttributes(Map<String, CompiledClass> classes, Naming naming) {
     return new EncryptedAttributes(classes, Naming.of(environment, classes.values(), files)).find();
   }
 
+  /** The directories into which Maven, or else Gradle, has compiled a project. */
+  static List<Path> buildOutput(Path project) {
+    Path maven = project.resolve("target/classes");
+    return Files.exists(maven)
+        ? List.of(maven)
+        : Stream.of("build/classes/java/main", "build/classes/kotlin/main", "build/resources/main")
+            .map(project::resolve)
+            .filter(Files::exists)
+            .toList();
+  }
+
   private List<Attribute> find() {
     List<Attribute> all =
         classes.values().stream()
@@ -232,6 +244,8 @@ record EncryptedAttributes(Map<String, CompiledClass> classes, Naming naming) {
   }
 
   private Declaration declaration(CompiledClass entity, Field field, boolean isLocated) {
+    boolean isCertain = naming.doubt() == null && !isConverted(field);
+    MappingReview mapping = new MappingReview(classes, hierarchy(entity), field);
     Annotations annotations = field.annotations();
     Declaration.Index index = index(entity, field);
     Repositories.Target target =
@@ -240,14 +254,37 @@ record EncryptedAttributes(Map<String, CompiledClass> classes, Naming naming) {
             field.name(),
             Naming.underscored(table(entity)),
             column(field),
-            entity.annotations().has("Entity") ? index : null);
+            index == null ? null : index.column(),
+            searchable(entity, field, index));
     return new Declaration(
         entity.simpleName() + "." + field.name(),
         isLocated,
         TableDeclaration.of(entity, fields(entity), field, isShort(field), history(entity, field)),
         Declaration.constant(annotations.text("Encrypted", "plaintext"), Plaintext.REFUSE),
         index,
-        new Repositories(classes).refused(target));
+        Stream.concat(
+                new Repositories(classes).refused(target).stream(), mapping.loadsByNaturalId())
+            .toList(),
+        mapping.verdict(isCertain));
+  }
+
+  /** Only JPA searches an index. */
+  private Searchable searchable(
+      CompiledClass entity, Field field, Declaration.@Nullable Index index) {
+    Class<?> type = ofJdk(field.type());
+    if (type == null) { // of a library's class or a getter, assume a type that can be searched
+      CompiledClass own = classes.get(field.type().replace('.', '/'));
+      type = own == null || own.parent().equals("java/lang/Enum") ? Enum.class : Object.class;
+    }
+    if (index == null || !entity.annotations().hasAny(List.of("Entity", "Embeddable"))) {
+      return Searchable.withoutIndex(type);
+    }
+    List<Normalization> all = new ArrayList<>(List.of(index.normalization()));
+    if (field.annotations().value("Encrypted", "index.formerly") instanceof List<?> former) {
+      former.forEach(each -> all.add(Declaration.constant(each.toString(), Normalization.UNICODE)));
+    }
+    return new Searchable(
+        type, String.valueOf(field.annotations().text("Encrypted", "index.keyset")), all);
   }
 
   private Declaration.@Nullable Index index(CompiledClass entity, Field field) {

@@ -2,9 +2,9 @@ package dev.latchkey.command.encryptcolumn.internal;
 
 import dev.latchkey.command.encryptcolumn.internal.CompiledClass.Annotations;
 import dev.latchkey.command.encryptcolumn.internal.CompiledClass.Method;
-import dev.latchkey.command.encryptcolumn.query.internal.MethodName;
-import dev.latchkey.command.encryptcolumn.query.internal.QueryText;
-import dev.latchkey.command.encryptcolumn.query.internal.QueryUse;
+import dev.latchkey.fields.rule.internal.MethodUses;
+import dev.latchkey.fields.rule.internal.Searchable;
+import dev.latchkey.fields.rule.internal.Searchable.Use;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -27,19 +27,15 @@ record Repositories(Map<String, CompiledClass> classes) {
   /**
    * An attribute that will be encrypted.
    *
-   * @param index null if queries cannot use one
+   * @param index the column of its blind index, if it has one
    */
   record Target(
       CompiledClass entity,
       String field,
       String table,
       String column,
-      Declaration.@Nullable Index index) {
-
-    boolean supports(QueryUse use) {
-      return index != null && use.worksWithIndex(index.foldsCase());
-    }
-  }
+      @Nullable String index,
+      Searchable searchable) {}
 
   /** A sentence for each method. */
   List<String> refused(Target target) {
@@ -51,15 +47,13 @@ record Repositories(Map<String, CompiledClass> classes) {
         methods(repository)
             .forEach(
                 method ->
-                    uses(method, root, target).stream()
-                        .filter(use -> !target.supports(use))
+                    target
+                        .searchable
+                        .unsupported(uses(method, root, target), target.field)
                         .map(
                             use ->
                                 "%s.%s will stop working: it %s"
-                                    .formatted(
-                                        repository.simpleName(),
-                                        method.name(),
-                                        use.of(target.field)))
+                                    .formatted(repository.simpleName(), method.name(), use))
                         .forEach(sentences::add));
       }
     }
@@ -90,25 +84,70 @@ record Repositories(Map<String, CompiledClass> classes) {
             .flatMap(each -> each.methods().stream()));
   }
 
-  private Set<QueryUse> uses(Method method, CompiledClass root, Target target) {
+  private Set<Use> uses(Method method, CompiledClass root, Target target) {
     Annotations annotations = method.annotations();
     String query = annotations.text("Query", "value");
     boolean isJpql =
         root.annotations().has("Entity")
             && !Objects.equals(annotations.value("Query", "nativeQuery"), true);
     if (query != null && isJpql) {
-      return new QueryText(
+      return new MethodUses(
               entityName(target.entity), associations(target.entity), ids(), target.field)
-          .uses(query.replace("#{#entityName}", entityName(root)));
+          .inJpql(query.replace("#{#entityName}", entityName(root)));
     }
-    String sql = query == null ? annotations.text("NativeQuery", "value") : query;
-    if (sql != null) {
-      QueryText column = new QueryText(target.table, Set.of(), ids(), target.column);
-      return column.uses(sql).isEmpty() ? Set.of() : Set.of(QueryUse.SQL);
+    Set<Use> uses = EnumSet.noneOf(Use.class);
+    List<String> statements = sql(method, root);
+    for (String sql : statements) {
+      uses.addAll(
+          MethodUses.inSql(
+              sql,
+              target.table,
+              target.column,
+              target.index,
+              column -> returns(method, root, column)));
     }
-    Set<QueryUse> uses = EnumSet.noneOf(QueryUse.class);
-    paths(root, target, 3).forEach(path -> uses.addAll(MethodName.uses(method.name(), path)));
+    if (statements.isEmpty()) {
+      paths(root, target, 3).forEach(path -> uses.addAll(MethodUses.inName(method.name(), path)));
+    }
     return uses;
+  }
+
+  /** The native queries of a method: those of its annotation, or a named query of its entity. */
+  private static List<String> sql(Method method, CompiledClass root) {
+    String annotation = method.annotations().has("Query") ? "Query" : "NativeQuery";
+    String name =
+        Objects.requireNonNullElse(
+            method.annotations().text(annotation, "name"), root.simpleName() + "." + method.name());
+    List<String> found = new ArrayList<>();
+    Stream.of("value", "countQuery")
+        .flatMap(each -> Stream.ofNullable(method.annotations().text(annotation, each)))
+        .forEach(found::add);
+    List<?> named =
+        root.annotations().value("NamedNativeQueries", "value") instanceof List<?> several
+            ? several
+            : List.of(root.annotations().values().getOrDefault("NamedNativeQuery", Map.of()));
+    for (Object each : named) {
+      if (each instanceof Map<?, ?> query && name.equals(query.get("name"))) {
+        found.add(String.valueOf(query.get("query")));
+      }
+    }
+    return found;
+  }
+
+  /**
+   * An entity decrypts its columns, and a projection shows only the columns that it has getters
+   * for.
+   */
+  private boolean returns(Method method, CompiledClass root, String column) {
+    return method.returns().stream()
+        .flatMap(this::named)
+        .allMatch(
+            result ->
+                !result.equals(root)
+                    && !result.annotations().has("Entity")
+                    && (result.methods().isEmpty()
+                        || methods(result)
+                            .anyMatch(each -> MethodUses.isGetter(each.name(), column))));
   }
 
   private static String entityName(CompiledClass entity) {

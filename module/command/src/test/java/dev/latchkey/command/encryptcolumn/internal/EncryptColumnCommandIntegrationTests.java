@@ -204,7 +204,8 @@ class EncryptColumnCommandIntegrationTests {
                 new TableDeclaration(0, null, "", List.of(), null, false),
                 Plaintext.ACCEPT,
                 null,
-                List.of()));
+                List.of(),
+                new MappingReview.Verdict(null, null, List.of())));
     for (List<String> database :
         List.of(
             List.of(PostgresServer.shared().url(), "postgres", "bytea"),

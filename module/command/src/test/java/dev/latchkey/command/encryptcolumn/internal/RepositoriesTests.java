@@ -15,6 +15,8 @@ class RepositoriesTests {
     Path classes = Path.of(Club.class.getResource("Club.class").toURI()).getParent();
 
     assertThat(EncryptedAttributes.in(List.of(classes), new StandardEnvironment()))
+        // the other versions of Member map the same table
+        .filteredOn(each -> !each.declaration().name().matches(".+Member.email"))
         .flatMap(each -> each.declaration().refusedMethods())
         .map(each -> each.replace(" will stop working: it", ""))
         .containsExactlyInAnyOrder(
@@ -24,6 +26,8 @@ class RepositoriesTests {
             "Members.perEmail sorts or groups by email",
             "Members.login uses the column of email in SQL, which sees ciphertexts",
             "Visits.findByMember_EmailContaining compares email with a pattern or a range",
+            "Members.emails selects the column of email in SQL, which returns ciphertexts",
+            "Members.change writes the column of email in SQL, which stores plaintext",
             "Visits.planned sorts or groups by email",
             "Visits.findByBegan searches by began, which has no blind index that this query can use");
   }

@@ -7,9 +7,9 @@ import static java.util.Objects.requireNonNull;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.annotation.Encrypted;
+import dev.latchkey.fields.rule.internal.Searchable;
 import dev.latchkey.fields.table.internal.DeclaredColumn;
 import dev.latchkey.fields.value.internal.StoredForm;
-import dev.latchkey.jpa.index.internal.Searchable;
 import dev.latchkey.jpa.internal.EncryptedAttribute;
 import dev.latchkey.jpa.internal.EncryptedAttributes;
 import dev.latchkey.jpa.search.internal.Findings;
@@ -275,11 +275,8 @@ final class QueryGuard extends BaseSemanticQueryWalker {
     if (attribute == null || annotation == null || !DeclaredColumn.hasIndex(annotation)) {
       return false;
     }
-    Searchable.obstacle(
-            name(attribute),
-            path.getResolvedModel().getBindableJavaType(),
-            annotation.index(),
-            ignoresCase)
+    Searchable.of(path.getResolvedModel().getBindableJavaType(), annotation)
+        .obstacle(name(attribute), ignoresCase)
         .ifPresent(
             obstacle -> {
               throw logged(name(attribute), obstacle);

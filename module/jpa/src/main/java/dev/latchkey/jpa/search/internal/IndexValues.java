@@ -5,8 +5,8 @@ import static java.util.stream.Collectors.toSet;
 
 import dev.latchkey.fields.BlindIndex;
 import dev.latchkey.fields.annotation.Normalization;
+import dev.latchkey.fields.rule.internal.Searchable;
 import dev.latchkey.fields.value.internal.StoredForm;
-import dev.latchkey.jpa.index.internal.Searchable;
 import dev.latchkey.jpa.internal.EncryptedAttribute;
 import dev.latchkey.jpa.internal.EncryptedAttributes;
 import dev.latchkey.key.internal.KeyIds;
@@ -54,7 +54,7 @@ final class IndexValues implements Placeholders.Values {
     int limit =
         dialect.getParameterCountLimit() > 0 ? dialect.getParameterCountLimit() : USUAL_LIMIT;
     this.omitsUnfolded =
-        Searchable.foldsCase(attribute.annotation().index())
+        Searchable.of(attribute.returnedClass(), attribute.annotation()).foldsCase()
             && (long) arguments.size() * index.count() > limit / 2;
     this.perValue = searched() + (arguments.size() <= SHORT_LIST ? SURPLUS : 0);
   }

@@ -1,8 +1,8 @@
 package dev.latchkey.jpa.search.internal;
 
+import dev.latchkey.fields.rule.internal.Searchable;
 import dev.latchkey.fields.value.internal.PlaintextSpellings;
 import dev.latchkey.fields.value.internal.StoredForm;
-import dev.latchkey.jpa.index.internal.Searchable;
 import dev.latchkey.jpa.internal.EncryptedAttribute;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,0 +1,255 @@
+package dev.latchkey.command.encryptcolumn.internal;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.command.encryptcolumn.internal.CompiledClass.Annotations;
+import dev.latchkey.command.encryptcolumn.internal.CompiledClass.Field;
+import dev.latchkey.fields.rule.internal.AttributeRules;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.StringUtils;
+
+/**
+ * Tells from class files whether startup accepts the mapping of an attribute. Only Hibernate can
+ * resolve all of a mapping, so anything but the simple annotations counts as not examined.
+ *
+ * @param hierarchy the class of the attribute's entity, followed by its mapped superclasses
+ */
+record MappingReview(
+    Map<String, CompiledClass> classes, List<CompiledClass> hierarchy, Field field) {
+
+  /** The annotations of JPA and Hibernate on an attribute that startup accepts with any values. */
+  private static final Set<String> SIMPLE_ON_ATTRIBUTE =
+      Set.of("Column", "Basic", "Lob", "Enumerated", "Nationalized", "NaturalId", "Comment");
+
+  private static final Set<String> SIMPLE_ON_CLASS =
+      Set.of(
+          "Entity",
+          "MappedSuperclass",
+          "Table",
+          "DynamicUpdate",
+          "DynamicInsert",
+          "EntityListeners",
+          "Cache",
+          "Cacheable",
+          "BatchSize",
+          "NamedQuery",
+          "NamedQueries",
+          "NamedNativeQuery",
+          "NamedNativeQueries",
+          "NamedEntityGraph",
+          "SequenceGenerator",
+          "Comment");
+
+  /**
+   * What startup will say. It accepts the mapping if both {@code refusal} and {@code unexamined}
+   * are null.
+   *
+   * @param unexamined the part of the mapping that only startup checks, such as {@code @Formula}
+   * @param warnings what startup accepts with a warning
+   */
+  record Verdict(
+      @Nullable LatchkeyException refusal, @Nullable String unexamined, List<String> warnings) {
+
+    /** Sentences for the report, without their last period. */
+    Stream<String> lines() {
+      if (refusal != null) {
+        return Stream.of(
+            "Startup will fail: " + refusal.getMessage(),
+            StringUtils.trimTrailingCharacter(refusal.action(), '.'));
+      }
+      return Stream.concat(
+          warnings.stream(),
+          Stream.ofNullable(unexamined)
+              .map(
+                  each ->
+                      "Not examined: %s. Start the application on a test database before you alter the table"
+                          .formatted(each)));
+    }
+  }
+
+  /**
+   * Reviews the attribute.
+   *
+   * @param isCertain false if settings, XML or converters of the application may change the mapping
+   */
+  Verdict verdict(boolean isCertain) {
+    CompiledClass entity = hierarchy.get(0);
+    if (!entity.annotations().has("Entity")) {
+      return new Verdict(null, "how %s is mapped".formatted(entity.simpleName()), List.of());
+    }
+    String name = entity.simpleName() + "." + field.name();
+    List<String> annotations = mapping(field.annotations(), hierarchy).toList();
+    LatchkeyException refusal =
+        AttributeRules.refusal(name, annotations, hasIndex())
+            .orElseGet(
+                () ->
+                    !hasIndex()
+                            && Objects.equals(field.annotations().value("Column", "unique"), true)
+                        ? AttributeRules.unique(name)
+                        : null);
+    return new Verdict(
+        refusal,
+        isCertain
+            ? unexamined(annotations).findFirst().orElse(null)
+            : "the settings and converters of JPA",
+        annotations.contains("NaturalId")
+            ? List.of(AttributeRules.noteOnNaturalId(name))
+            : List.of());
+  }
+
+  /** A sentence for each class that names the entity, and loads entities by their natural ID. */
+  Stream<String> loadsByNaturalId() {
+    return classes.values().stream()
+        .filter(
+            each ->
+                field.annotations().has("NaturalId")
+                    && each.constants().contains(hierarchy.get(0).name()))
+        .filter(
+            each ->
+                Stream.of(
+                        "NaturalIdLoadAccess", "NaturalIdMultiLoadAccess", "org/hibernate/KeyType")
+                    .anyMatch(each.constants()::contains))
+        .map(
+            each ->
+                "%s will stop working where it loads %s by its natural ID"
+                    .formatted(each.simpleName(), hierarchy.get(0).simpleName()))
+        .sorted();
+  }
+
+  private boolean hasIndex() {
+    return field.annotations().text("Encrypted", "index.keyset", "index.attribute") != null;
+  }
+
+  private Stream<String> unexamined(List<String> annotations) {
+    return Stream.of(
+            annotations.stream()
+                .filter(each -> !SIMPLE_ON_ATTRIBUTE.contains(each))
+                .map(each -> "@" + each),
+            hierarchy.stream()
+                .flatMap(each -> mapping(each.annotations(), hierarchy))
+                .filter(each -> !SIMPLE_ON_CLASS.contains(each))
+                .map(each -> "@" + each),
+            Stream.of("bindTo", "context", "formerly", "index.attribute", "index.column")
+                .filter(each -> field.annotations().value("Encrypted", each) != null)
+                .map(each -> each + " of @Encrypted"),
+            Stream.of("its type").filter(each -> !hasSimpleType()),
+            Stream.of("how its entity is identified and inherited")
+                .filter(each -> !isSingleEntity()),
+            Stream.of("the keyset of its index")
+                .filter(each -> hasIndex() && sharesKeysetDifferently()),
+            classes.values().stream()
+                .sorted(Comparator.comparing(CompiledClass::name))
+                .flatMap(this::otherUses))
+        .flatMap(each -> each);
+  }
+
+  private boolean hasSimpleType() {
+    CompiledClass own = classes.get(field.type().replace('.', '/'));
+    return own != null
+        ? own.parent().equals("java/lang/Enum")
+        : field
+            .type()
+            .matches(
+                "java\\.(lang|math|time)\\.(?!Object)\\w+|java.util.UUID|byte\\[]|int|long|boolean|double");
+  }
+
+  private boolean isSingleEntity() {
+    return ownFields().anyMatch(each -> each.annotations().has("Id"))
+        && classes.values().stream()
+            .noneMatch(each -> each.parent().equals(hierarchy.get(0).name()));
+  }
+
+  private Stream<Field> ownFields() {
+    return hierarchy.stream().flatMap(each -> each.fields().stream());
+  }
+
+  private boolean sharesKeysetDifferently() {
+    String keyset = field.annotations().text("Encrypted", "index.keyset");
+    String normalization = field.annotations().text("Encrypted", "index.normalization");
+    return classes.values().stream()
+        .flatMap(each -> each.fields().stream())
+        .map(Field::annotations)
+        .anyMatch(
+            other ->
+                Objects.equals(keyset, other.text("Encrypted", "value"))
+                    || (Objects.equals(keyset, other.text("Encrypted", "index.keyset"))
+                        && !Objects.equals(
+                            normalization, other.text("Encrypted", "index.normalization"))));
+  }
+
+  /** The mappings of a class that may refer to the column, or to the column of its index. */
+  private Stream<String> otherUses(CompiledClass other) {
+    boolean isOwn = hierarchy.contains(other);
+    boolean sharesTable =
+        isOwn
+            || (other.annotations().has("Entity") && table(other).equals(table(hierarchy.get(0))));
+    List<Field> fields =
+        other.fields().stream().filter(each -> !isOwn || !each.equals(field)).toList();
+    Stream<String> columns =
+        fields.stream()
+            .filter(
+                each ->
+                    sharesTable
+                        && List.of(column(field), column(field) + "_index").contains(column(each)))
+            .map(each -> other.simpleName() + "." + each.name());
+    Stream<String> texts =
+        Stream.concat(Stream.of(other.annotations()), fields.stream().map(Field::annotations))
+            .flatMap(
+                all ->
+                    mapping(all, List.of(other))
+                        .filter(
+                            each ->
+                                each.equals("Table")
+                                    ? isOwn && !hasIndex()
+                                    : !each.equals("Column") && !SIMPLE_ON_CLASS.contains(each))
+                        .filter(
+                            each ->
+                                each.equals("Subselect")
+                                    || mentions(
+                                        all.values()
+                                            .getOrDefault(each, Map.of())
+                                            .values()
+                                            .toString())))
+            .map(each -> "@%s in %s".formatted(each, other.simpleName()));
+    return Stream.concat(columns, texts);
+  }
+
+  private boolean mentions(String text) {
+    return text.toLowerCase(Locale.ROOT).contains(column(field)) || text.contains(field.name());
+  }
+
+  private static String column(Field field) {
+    return Naming.underscored(
+        requireNonNullElse(field.annotations().text("Column", "name"), field.name()));
+  }
+
+  private static String table(CompiledClass entity) {
+    Annotations annotations = entity.annotations();
+    return Naming.underscored(
+        requireNonNullElse(
+            annotations.text("Table", "name"),
+            requireNonNullElse(annotations.text("Entity", "name"), entity.simpleName())));
+  }
+
+  /** The names of the annotations that belong to JPA or Hibernate. */
+  private static Stream<String> mapping(Annotations annotations, List<CompiledClass> declaring) {
+    return annotations.values().keySet().stream()
+        .sorted()
+        .filter(
+            name ->
+                declaring.stream()
+                    .map(CompiledClass::constants)
+                    .anyMatch(
+                        each ->
+                            each.contains("Ljakarta/persistence/" + name + ";")
+                                || each.contains("Lorg/hibernate/annotations/" + name + ";")));
+  }
+}
