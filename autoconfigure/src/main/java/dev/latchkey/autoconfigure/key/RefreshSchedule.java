@@ -19,7 +19,9 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -51,6 +53,9 @@ final class RefreshSchedule implements SmartLifecycle {
   /** How often an instance checks, without a request, whether a crash could lose uses. */
   private static final Duration USAGE_CHECK = Duration.ofSeconds(1);
 
+  /** How often an instance tries to create a keyset whose rows it could not read. */
+  private static final Duration CREATION_RETRY = Duration.ofSeconds(5);
+
   /** How long stopping waits for the last uses to be shared. */
   private static final Duration USAGE_TIMEOUT = Duration.ofSeconds(2);
 
@@ -61,6 +66,7 @@ final class RefreshSchedule implements SmartLifecycle {
   private final Duration usageTimeout;
   private final RandomGenerator random = new SecureRandom();
   private final Map<Following, Runnable> running = new LinkedHashMap<>();
+  private final Set<String> unfollowed = ConcurrentHashMap.newKeySet();
   private boolean started;
 
   RefreshSchedule(RotationService rotation, Followers followers, Duration interval) {
@@ -88,9 +94,29 @@ final class RefreshSchedule implements SmartLifecycle {
     Parallel.withThreads(rotation::createAbsent);
     started = true;
     // all singletons exist, and no request has been served yet
-    Parallel.withThreads(rotation::completeReferences);
-    rotation.byOwner().forEach(this::follow);
+    unfollowed.addAll(rotation.registry().names());
+    if (!followExisting()) {
+      Duration retry = Collections.min(List.of(CREATION_RETRY, interval));
+      repeat("Creation of keysets", retry, () -> createPostponed() ? null : retry, () -> {});
+    }
     rotation.refreshOnUnknownKey(followers.executor(), interval, Clock.systemUTC());
+  }
+
+  private boolean createPostponed() {
+    unfollowed.forEach(rotation.registry().absent()::tryToCreate);
+    return followExisting();
+  }
+
+  /** Starts to follow the keysets that exist by now, and returns whether no other remains. */
+  private synchronized boolean followExisting() {
+    Map<String, List<Rotator>> added = rotation.byOwner();
+    added.values().forEach(keysets -> keysets.removeIf(each -> !unfollowed.remove(each.name())));
+    added.values().removeIf(List::isEmpty);
+    if (started && !added.isEmpty()) {
+      Parallel.withThreads(rotation::completeReferences);
+      added.forEach(this::follow);
+    }
+    return unfollowed.isEmpty();
   }
 
   /** Polls all keysets of an owner together, and then refreshes each on its own. */

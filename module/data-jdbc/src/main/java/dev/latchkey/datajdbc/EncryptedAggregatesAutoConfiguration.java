@@ -6,6 +6,7 @@ import dev.latchkey.fields.check.internal.KnownColumns;
 import dev.latchkey.fields.check.internal.TableProblems;
 import dev.latchkey.fields.internal.WriteChecks;
 import dev.latchkey.fields.value.internal.ColumnCiphers;
+import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.reencryption.ReencryptionRegistry;
 import dev.latchkey.reencryption.ReencryptionSource;
 import dev.latchkey.reencryption.internal.TenantRoutes;
@@ -63,6 +64,11 @@ public final class EncryptedAggregatesAutoConfiguration {
   @Bean
   static ChecksAbsentKeysets latchkeyAggregateRowsCheck() {
     return new ChecksAbsentKeysets();
+  }
+
+  @Bean
+  static PostponedKeysets latchkeyPostponedKeysets(ObjectProvider<RotationService> rotation) {
+    return new PostponedKeysets(rotation);
   }
 
   /** Every encrypted attribute can be re-encrypted, and keeps keys in use. */

@@ -22,6 +22,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +35,7 @@ import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.JdbcTemplateAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.transaction.autoconfigure.TransactionManagerCustomizationAutoConfiguration;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.data.annotation.Id;
@@ -45,6 +48,7 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.util.Assert;
 
 /** Aggregates that Spring Data does not know at startup, and columns that do not suit them. */
 class EncryptedTablesTests {
@@ -145,6 +149,39 @@ class EncryptedTablesTests {
     jdbc.execute("delete from %s.memo".formatted(schema));
     moved.run(context -> assertThat(context).hasNotFailed());
     assertThat(store.load(new KeysetId("shop", "customers"))).isPresent();
+  }
+
+  @Test
+  void createsAKeysetBeforeTheFirstTransactionIfStartupCouldNotReadItsRows() {
+    jdbc.execute("create table memo (id bigint primary key, body varchar(255))");
+    KeysetStore store = new MemoryKeysetStore(Clock.systemUTC());
+    AtomicBoolean isReady = new AtomicBoolean();
+    Supplier<List<String>> tenants =
+        () -> {
+          Assert.state(isReady.get(), "not ready");
+          return List.of("PUBLIC");
+        };
+
+    application
+        .withPropertyValues(
+            "latchkey.owner=shop", "latchkey.store.type=bean", "latchkey.kms.type=memory")
+        .withConfiguration(
+            AutoConfigurations.of(TransactionManagerCustomizationAutoConfiguration.class))
+        .withBean(KeysetStore.class, () -> store)
+        .withBean(RelationalManagedTypes.class, () -> RelationalManagedTypes.from(Memo.class))
+        .withBean(
+            Tenants.class,
+            () -> Tenants.perTransaction(tenants, (name, connection) -> connection.setSchema(name)))
+        .run(
+            context -> {
+              TransactionTemplate transaction =
+                  new TransactionTemplate(context.getBean(PlatformTransactionManager.class));
+              assertThat(store.load(new KeysetId("shop", "customers"))).isEmpty();
+              isReady.set(true);
+
+              transaction.executeWithoutResult(
+                  status -> assertThat(store.load(new KeysetId("shop", "customers"))).isPresent());
+            });
   }
 
   @Test

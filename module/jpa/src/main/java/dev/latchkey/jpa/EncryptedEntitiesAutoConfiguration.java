@@ -17,6 +17,7 @@ import dev.latchkey.jpa.query.internal.RepositoryMethods;
 import dev.latchkey.key.rotation.RotationEvent;
 import dev.latchkey.reencryption.ReencryptionRegistry;
 import dev.latchkey.reencryption.ReencryptionSource;
+import dev.latchkey.reencryption.Tenants;
 import dev.latchkey.reencryption.internal.TenantRoutes;
 import jakarta.persistence.EntityManagerFactory;
 import java.util.List;
@@ -33,6 +34,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
 import org.springframework.data.jpa.repository.support.JpaRepositoryFactoryBean;
+import org.springframework.orm.jpa.AbstractEntityManagerFactoryBean;
 
 /**
  * Auto-configuration of {@code @Encrypted} attributes of JPA entities.
@@ -61,6 +63,9 @@ public final class EncryptedEntitiesAutoConfiguration {
                     .getBeansOfType(EntityManagerFactory.class, false, true)
                     .values()
                     .forEach(EntityManagerFactory::getProperties),
+            beans.getBeanNamesForType(AbstractEntityManagerFactoryBean.class, false, false).length
+                    == 1
+                && beans.getBeanNamesForType(Tenants.class, false, false).length == 0,
             new KnownColumns(
                 late -> registry.ifAvailable(it -> it.register(late)),
                 () -> checks,
@@ -106,8 +111,9 @@ public final class EncryptedEntitiesAutoConfiguration {
   static class Repositories {
 
     @Bean
-    static RepositoryMethods latchkeyRepositoryMethods(ObjectProvider<EncryptedEntitiesAutoConfiguration> entities) {
-return new RepositoryMethods(entity -> entities.getObject().factories.columnsBeside(entity));
-}
+    static RepositoryMethods latchkeyRepositoryMethods(
+        ObjectProvider<EncryptedEntitiesAutoConfiguration> entities) {
+      return new RepositoryMethods(entity -> entities.getObject().factories.columnsBeside(entity));
+    }
   }
 }

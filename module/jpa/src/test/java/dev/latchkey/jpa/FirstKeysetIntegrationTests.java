@@ -5,14 +5,17 @@ import static dev.latchkey.jpa.Application.run;
 import static dev.latchkey.jpa.Application.version;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.annotation.BlindIndex;
 import dev.latchkey.fields.annotation.Encrypted;
 import dev.latchkey.fields.annotation.Plaintext;
+import dev.latchkey.jdbc.JdbcStoreAutoConfiguration;
 import dev.latchkey.jpa.Database.Schema;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.KeysetStore;
+import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.memory.internal.MemoryKeysetStore;
 import dev.latchkey.reencryption.Tenants;
 import jakarta.persistence.Entity;
@@ -25,9 +28,11 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Clock;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.support.GenericApplicationContext;
 
@@ -59,20 +64,106 @@ class FirstKeysetIntegrationTests {
   }
 
   @Test
-  void createsNoKeysetWhileTheTableIsLocked() throws SQLException {
+  void createsKeysetsAtTheirFirstUseWithTheJdbcStoreAndOneConnection() throws SQLException {
     schema.execute("create table account " + COLUMNS);
-    ApplicationContextRunner impatient = first(with("lock_timeout=20"));
+    startWhileLocked(
+        withOneConnection(),
+        application -> {
+          application.save(ann());
+
+          assertThat(schema.text("select mail from account")).startsWith("lk:");
+          assertThat(application.find(Account.class, 1L).mail).isEqualTo("ann@a");
+          assertThat(rotation(application).problems())
+              .noneMatch(each -> each.text().contains("does not exist"));
+        });
+  }
+
+  @Test
+  void createsKeysetsForASaveDuringStartupWithTheJdbcStoreAndOneConnection() {
+    schema.execute("create table account " + COLUMNS);
+    run(
+        withOneConnection().withBean(Seed.class),
+        application -> assertThat(application.find(Account.class, 1L).mail).isEqualTo("ann@a"));
+  }
+
+  static final class Seed {
+    Seed(EntityManagerFactory entities) {
+      entities.runInTransaction(each -> each.persist(ann()));
+    }
+  }
+
+  @Test
+  void createsAndFollowsKeysetsWithoutAUseOnceTheRowsCanBeRead() throws SQLException {
+    schema.execute("create table account " + COLUMNS, "insert into account values (1, 'plain')");
+    startWhileLocked(
+        first(with("lock_timeout=20")).withPropertyValues("latchkey.refresh.interval=1s"),
+        application -> {
+          await().until(() -> rotation(application).keysets().size() == 2);
+
+          assertThat(application.reencrypt("index").reencrypted()).isOne();
+        });
+  }
+
+  @Test
+  void createsNoKeysetAtItsFirstUseIfRowsNeedOtherKeys() throws SQLException {
+    schema.execute(
+        "create table account " + COLUMNS, "insert into account values (2, %s)".formatted(FOREIGN));
+    startWhileLocked(
+        first(with("lock_timeout=20"))
+            .withPropertyValues("latchkey.fields.plaintext.account.mail=refuse"),
+        application -> {
+          assertThat(refusal(() -> application.save(ann())))
+              .hasMessageContaining("with other keys");
+          assertThat(rotation(application).problems())
+              .anyMatch(each -> each.text().contains("with other keys"));
+        });
+    assertThat(store.load(new KeysetId("shop", "customers"))).isEmpty();
+  }
+
+  private void startWhileLocked(ApplicationContextRunner version, Consumer<Application> afterwards)
+      throws SQLException {
     try (Connection other = DriverManager.getConnection(schema.url(), schema.user(), "");
         Statement lock = other.createStatement()) {
       other.setAutoCommit(false);
       lock.execute("lock table account");
-
-      LatchkeyException refusal = refusalWithoutKeys(impatient);
-
-      assertThat(refusal).hasMessageContainingAll("account.mail cannot be read", "55P03");
-      assertThat(refusal.action()).contains("customers.create=despite-rows");
+      version.run(
+          context -> {
+            Application application = new Application(context);
+            assertWaits(application, "account.mail cannot be read (SQL state 55P03)");
+            other.rollback();
+            afterwards.accept(application);
+          });
     }
-    assertCreatesKeys(impatient);
+  }
+
+  private void assertWaits(Application application, String reason) {
+    assertThat(rotation(application).keysets()).isEmpty();
+    assertThat(rotation(application).problems())
+        .anySatisfy(
+            each -> assertThat(each.text()).contains(reason, "customers.create=despite-rows"));
+    assertThat(store.load(new KeysetId("shop", "customers"))).isEmpty();
+    assertThat(store.load(new KeysetId("shop", "index"))).isEmpty();
+  }
+
+  private ApplicationContextRunner withOneConnection() {
+    return first(with("lock_timeout=20"))
+        .withConfiguration(AutoConfigurations.of(JdbcStoreAutoConfiguration.class))
+        .withPropertyValues(
+            "latchkey.store.type=jdbc",
+            "latchkey.store.jdbc.initialize-schema=always",
+            "latchkey.kms.type=file",
+            "latchkey.fields.plaintext.account.mail=refuse",
+            "spring.datasource.hikari.maximum-pool-size=1");
+  }
+
+  private static Account ann() {
+    Account account = new Account();
+    account.mail = "ann@a";
+    return account;
+  }
+
+  private static RotationService rotation(Application application) {
+    return application.context().getBean(RotationService.class);
   }
 
   @Test
@@ -84,7 +175,7 @@ class FirstKeysetIntegrationTests {
                 "spring.datasource.type=org.springframework.jdbc.datasource.SimpleDriverDataSource",
                 "spring.jpa.properties.hibernate.boot.allow_jdbc_metadata_access=false");
 
-    assertThat(refusalWithoutKeys(offline)).hasMessageContaining("account.mail cannot be read");
+    run(offline, application -> assertWaits(application, "account.mail cannot be read"));
     assertCreatesKeys(
         offline.withPropertyValues(
             "latchkey.keysets.customers.create=despite-rows",
@@ -156,8 +247,9 @@ class FirstKeysetIntegrationTests {
         () -> {
           throw new IllegalStateException();
         };
-    assertThat(refusalWithoutKeys(withTenants(unavailable)))
-        .hasMessageContaining("the declared Tenants cannot be read");
+    run(
+        withTenants(unavailable),
+        application -> assertWaits(application, "the declared Tenants cannot be read"));
     assertCreatesKeys(withTenants(List::of));
   }
 

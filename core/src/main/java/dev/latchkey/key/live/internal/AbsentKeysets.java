@@ -1,21 +1,41 @@
 package dev.latchkey.key.live.internal;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.crypto.tink.Parameters;
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.ProblemKind;
+import dev.latchkey.internal.problem.Subject;
+import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The keysets that never existed in the store, and that startup has not created yet. Until then,
- * the application's data can show that their keys are in another store. Empty after startup.
+ * the application's data can show that their keys are in another store. A keyset whose data cannot
+ * be read yet is postponed: it also waits after startup.
  */
 public final class AbsentKeysets {
 
+  private static final ProblemKind NOT_CREATED = ProblemKind.critical("keyset-not-created");
+
   private final Map<String, Waiting> waiting = new ConcurrentHashMap<>();
 
-  private volatile @Nullable LatchkeyException refusal;
+  private final Map<String, Queue<Check>> checks = new ConcurrentHashMap<>();
+  private final Map<String, LatchkeyException> obstacles = new ConcurrentHashMap<>();
+  private final Set<Thread> creating = ConcurrentHashMap.newKeySet();
+
+  /** Reads data, and throws a {@link LatchkeyException} unless it shows that new keys are safe. */
+  public interface Check {
+    void run();
+  }
 
   private record Waiting(Parameters parameters, BooleanSupplier open, Runnable create) {}
 
@@ -37,15 +57,36 @@ public final class AbsentKeysets {
   }
 
   /**
-   * Lets each creation fail. A process that ends before it needs a key, such as the training run of
-   * a build, is not affected.
+   * Lets a keyset wait until a check passes.
+   *
+   * @param reason why the check cannot pass now
    */
-  public void forbid(LatchkeyException reason) {
-    refusal = reason;
+  public void postpone(String name, LatchkeyException reason, Check check) {
+    obstacles.putIfAbsent(name, reason);
+    checks.computeIfAbsent(name, key -> new ConcurrentLinkedQueue<>()).add(check);
   }
 
-  public boolean isForbidden() {
-    return refusal != null;
+  public boolean isPostponed(String name) {
+    return contains(name) && checks.containsKey(name);
+  }
+
+  public boolean isEmpty() {
+    return waiting.isEmpty();
+  }
+
+  /** Why keysets are postponed, as of the last attempt. */
+  public List<Problem> problems() {
+    return new TreeMap<>(obstacles)
+        .entrySet().stream()
+            .filter(each -> contains(each.getKey()))
+            .map(
+                each ->
+                    NOT_CREATED
+                        .problem(
+                            "%s. %s"
+                                .formatted(each.getValue().getMessage(), each.getValue().action()))
+                        .about(Subject.keyset(each.getKey())))
+            .toList();
   }
 
   public boolean contains(String name) {
@@ -61,17 +102,57 @@ public final class AbsentKeysets {
     return contains(name);
   }
 
+  /**
+   * Creates the keysets that can be created, before the caller takes a connection. At their first
+   * use, the caller may hold the only connection, which the checks and the store need too.
+   *
+   * @param isChecked whether startup has examined all data; if not, only postponed keysets are
+   *     tried
+   */
+  public void createBeforeUse(boolean isChecked) {
+    if (waiting.isEmpty() || creating.contains(Thread.currentThread())) {
+      return;
+    }
+    for (String name : waiting.keySet()) {
+      if ((isChecked || isPostponed(name)) && !tryToCreate(name)) {
+        return; // each further attempt would wait for the same database
+      }
+    }
+  }
+
+  /** Whether a keyset exists afterwards. If it does not, {@link #problems} says why. */
+  public boolean tryToCreate(String name) {
+    try {
+      create(name);
+      return true;
+    } catch (LatchkeyException ex) {
+      obstacles.put(name, ex);
+      return false;
+    }
+  }
+
   /** Creates a keyset now, and returns whether it was waiting. */
   public boolean create(String name) {
     Waiting keyset = waiting.get(name);
-    if (keyset != null) {
-      LatchkeyException reason = refusal;
-      if (reason != null && !keyset.open.getAsBoolean()) {
-        throw reason;
+    if (keyset == null) {
+      return false;
+    }
+    boolean isOutermost = creating.add(Thread.currentThread());
+    try {
+      Queue<Check> open = checks.get(name);
+      if (open != null && !keyset.open.getAsBoolean()) {
+        if (!isOutermost) { // a check needs the keyset that it checks for
+          throw requireNonNull(obstacles.get(name));
+        }
+        open.forEach(Check::run);
       }
       keyset.create.run();
       waiting.remove(name);
+      return true;
+    } finally {
+      if (isOutermost) {
+        creating.remove(Thread.currentThread());
+      }
     }
-    return keyset != null;
   }
 }

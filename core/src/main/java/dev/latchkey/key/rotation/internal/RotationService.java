@@ -30,6 +30,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The rotators of all keysets of an application. */
@@ -111,10 +112,19 @@ public final class RotationService implements RotationStatus, ProblemSource {
     inParallel(executor, now, KeysetOwner::publish);
   }
 
-  /** Creates the keysets whose creation has waited. */
+  /** Creates the keysets whose creation has waited, except the postponed ones. */
   public void createAbsent(Executor executor) {
-    List<String> names = rotators.keySet().stream().filter(registry.absent()::contains).toList();
+    List<String> names = existing().map(Rotator::name).filter(registry.absent()::contains).toList();
     inParallel(executor, names, registry.absent()::create);
+  }
+
+  /** The rotators without those of postponed keysets, which have neither keys nor a status. */
+  private Stream<Rotator> existing() {
+    return rotators.values().stream().filter(this::exists);
+  }
+
+  private boolean exists(Rotator rotator) {
+    return !registry.absent().isPostponed(rotator.name());
   }
 
   private static <T> void inParallel(Executor executor, Collection<T> rotators, Consumer<T> task) {
@@ -193,7 +203,7 @@ public final class RotationService implements RotationStatus, ProblemSource {
 
   /** The rotators by the owner of their keysets. */
   public Map<String, List<Rotator>> byOwner() {
-    return rotators.values().stream()
+    return existing()
         .collect(
             Collectors.groupingBy(
                 it -> it.definition().id().owner(), LinkedHashMap::new, Collectors.toList()));
@@ -248,7 +258,11 @@ public final class RotationService implements RotationStatus, ProblemSource {
   public void completeReferences(Executor executor) {
     inParallel(
         executor,
-        owners().stream().map(KeysetOwner::data).filter(KeysetData::complete).toList(),
+        owners().stream()
+            .filter(this::exists)
+            .map(KeysetOwner::data)
+            .filter(KeysetData::complete)
+            .toList(),
         KeysetData::follow);
   }
 
@@ -273,18 +287,21 @@ public final class RotationService implements RotationStatus, ProblemSource {
   @Override
   public Map<String, KeysetStatus> keysets() {
     Map<String, KeysetStatus> status = new LinkedHashMap<>();
-    this.rotators.forEach((name, rotator) -> status.put(name, rotator.status()));
+    existing().forEach(rotator -> status.put(rotator.name(), rotator.status()));
     return status;
   }
 
   @Override
   public Optional<KeysetStatus> keyset(String name) {
-    return find(name).map(Rotator::status);
+    return find(name).filter(this::exists).map(Rotator::status);
   }
 
   @Override
   public List<Problem> problems() {
     return KeysetProblems.withOneClock(
-        rotators.values().stream().flatMap(each -> each.problems().stream()).toList());
+        Stream.concat(
+                registry.absent().problems().stream(),
+                existing().flatMap(each -> each.problems().stream()))
+            .toList());
   }
 }

@@ -76,8 +76,8 @@ public final class EncryptedEntities implements Integrator {
     EventListenerRegistry listeners =
         factory.getServiceRegistry().requireService(EventListenerRegistry.class);
     rows.opening().register(listeners);
-NaturalIds.replaceIn(metadata, listeners);
-new CustomStatements(metadata, mapped).register(listeners);
+    NaturalIds.replaceIn(metadata, listeners);
+    new CustomStatements(metadata, mapped).register(listeners);
     BeforeWriting steps = new BeforeWriting();
     new GeneratedValues().register(listeners);
     if (mapped.readable().stream().anyMatch(column -> column.index() != null)) {
@@ -105,6 +105,10 @@ new CustomStatements(metadata, mapped).register(listeners);
             watched.all(),
             attributes.factories().problems());
     encrypted.checkAbsentKeysets();
+    FirstKeysets.register(
+        factory,
+        mapped.readable().get(0).declared().keysets().get(0).registry().absent(),
+        attributes.factories().hasOneDatabase());
     new WrittenRows(metadata, watched, sessions).register(listeners);
     if (ActionGrouping.interpret(factory.getProperties()).databaseAction() == Action.VALIDATE) {
       encrypted

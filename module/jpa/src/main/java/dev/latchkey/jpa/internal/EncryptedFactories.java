@@ -20,6 +20,7 @@ public final class EncryptedFactories {
 
   private final List<EncryptedFactory> factories = new CopyOnWriteArrayList<>();
   private final Runnable awaitBeans;
+  private final boolean hasOneDatabase;
   private final KnownColumns columns;
   private final KnownRows rows;
 
@@ -27,15 +28,22 @@ public final class EncryptedFactories {
    * Creates an empty list.
    *
    * @param awaitBeans creates the factories that are lazy, and awaits those in the background
+   * @param hasOneDatabase whether the application has one factory, and declares no tenants
    */
-  public EncryptedFactories(Runnable awaitBeans, KnownColumns columns, KnownRows rows) {
+  public EncryptedFactories(
+      Runnable awaitBeans, boolean hasOneDatabase, KnownColumns columns, KnownRows rows) {
     this.awaitBeans = awaitBeans;
+    this.hasOneDatabase = hasOneDatabase;
     this.columns = columns;
     this.rows = rows;
   }
 
   KnownRows rows() {
     return rows;
+  }
+
+  boolean hasOneDatabase() {
+    return hasOneDatabase;
   }
 
   WriteChecks checks() {
@@ -68,11 +76,14 @@ public final class EncryptedFactories {
   }
 
   /** The encrypted columns of the factories that map an entity. */
-public List<MappedColumn> columnsBeside(Class<?> entity) {
-return factories.stream().filter(each -> each.factory().getMappingMetamodel().findEntityDescriptor(entity) != null).flatMap(each -> each.stored().stream()).toList();
-}
+  public List<MappedColumn> columnsBeside(Class<?> entity) {
+    return factories.stream()
+        .filter(each -> each.factory().getMappingMetamodel().findEntityDescriptor(entity) != null)
+        .flatMap(each -> each.stored().stream())
+        .toList();
+  }
 
-/** Empties the caches of entities and plans that depend on the keys of a keyset. */
+  /** Empties the caches of entities and plans that depend on the keys of a keyset. */
   public void evict(String keyset) {
     factories.stream().filter(each -> each.factory().isOpen()).forEach(each -> each.evict(keyset));
   }

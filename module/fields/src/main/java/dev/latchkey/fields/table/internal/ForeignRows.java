@@ -12,6 +12,7 @@ import java.sql.SQLSyntaxErrorException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
@@ -38,38 +39,61 @@ public final class ForeignRows {
   private ForeignRows() {}
 
   /**
-   * Samples the columns whose keysets do not exist yet. If the database fails, no keyset can be
-   * created afterwards.
+   * Samples the columns whose keysets do not exist yet. If the database fails, their creation is
+   * postponed until it answers.
    *
    * @throws LatchkeyException if a row names a key that no existing keyset has
    */
   public static void refuse(List<MappedColumn> columns, DataSource database) {
-    waiting(columns).forEach(column -> refuse(column, Route.to(database)));
+    checkNowOrLater(columns, column -> refuse(column, Route.to(database)));
   }
 
   /** The same for the rows of each declared tenant. */
   public static void refuse(List<MappedColumn> columns, DataSource database, TenantRoutes tenants) {
-    List<KeySample> waiting = waiting(columns);
-    if (waiting.isEmpty()) {
-      return;
-    }
-    List<Route> routes;
-    try {
-      routes = tenants.in(database);
-    } catch (RuntimeException ex) {
-      failed(waiting.get(0), "the declared Tenants", ex);
-      return;
-    }
-    routes.forEach(route -> waiting.forEach(column -> refuse(column, route)));
+    checkNowOrLater(
+        columns,
+        column -> routes(column, database, tenants).forEach(route -> refuse(column, route)));
   }
 
-  private static List<KeySample> waiting(List<MappedColumn> columns) {
-    return columns.stream().flatMap(KeySample::of).filter(ForeignRows::waits).toList();
+  private static List<Route> routes(KeySample column, DataSource database, TenantRoutes tenants) {
+    try {
+      return tenants.in(database);
+    } catch (RuntimeException ex) {
+      failed(column, "the declared Tenants", ex);
+      return List.of();
+    }
+  }
+
+  /** After the first failure, startup does not wait for the same database again. */
+  private static void checkNowOrLater(List<MappedColumn> columns, Consumer<KeySample> check) {
+    Unchecked failure = null;
+    for (KeySample column :
+        columns.stream().flatMap(KeySample::of).filter(ForeignRows::waits).toList()) {
+      if (failure == null) {
+        try {
+          check.accept(column);
+          continue;
+        } catch (Unchecked ex) {
+          failure = ex;
+        }
+      }
+      for (String keyset : absentKeysets(column)) {
+        AbsentKeysets absent = column.registry().absent();
+        LatchkeyException reason = new Unchecked(keyset, failure.obstacle);
+        if (!absent.isPostponed(keyset)) {
+          logger.warn("{}. It is created when they can be read", reason.getMessage());
+        }
+        absent.postpone(keyset, reason, () -> check.accept(column));
+      }
+    }
+  }
+
+  private static List<String> absentKeysets(KeySample column) {
+    return column.keysets().stream().filter(column.registry().absent()::contains).toList();
   }
 
   private static boolean waits(KeySample column) {
-    AbsentKeysets absent = column.registry().absent();
-    return !absent.isForbidden() && column.keysets().stream().anyMatch(absent::contains);
+    return !absentKeysets(column).isEmpty();
   }
 
   private static void refuse(KeySample column, Route route) {
@@ -124,11 +148,10 @@ public final class ForeignRows {
       logger.debug("Startup does not sample {}: {}", what, cause); // the next check warns
       return;
     }
-    AbsentKeysets absent = column.registry().absent();
-    column.keysets().stream()
-        .filter(absent::contains)
-        .findFirst()
-        .ifPresent(keyset -> absent.forbid(unchecked(keyset, what, cause)));
+    List<String> absent = absentKeysets(column);
+    if (!absent.isEmpty()) {
+      throw new Unchecked(absent.get(0), "%s cannot be read (%s)".formatted(what, cause));
+    }
   }
 
   private static Stream<SQLException> errors(Throwable failure) {
@@ -146,15 +169,24 @@ public final class ForeignRows {
             : NO_ROWS_TO_SHOW.stream().anyMatch(state::startsWith));
   }
 
-  private static LatchkeyException unchecked(String keyset, String what, String cause) {
-    return new LatchkeyException(
-        "Keyset %s does not exist in this store, and %s cannot be read (%s)"
-            .formatted(keyset, what, cause),
-        """
-        The keyset was not created, because rows may need keys of another store. Remove the cause, \
-        such as an outage or a lock, and restart. If no row is encrypted yet, you can skip the check:
-            latchkey.keysets.%s.create=despite-rows"""
-            .formatted(keyset));
+  /** The rows of a column are unknown, so its keyset is not created yet. */
+  private static final class Unchecked extends LatchkeyException {
+
+    private static final long serialVersionUID = 1;
+
+    private final String obstacle;
+
+    Unchecked(String keyset, String obstacle) {
+      super(
+          "Keyset %s does not exist in this store, and %s".formatted(keyset, obstacle),
+          """
+          Rows may need keys of another store, so Latchkey creates the keyset only when it can read \
+          them. Remove the cause, such as an outage or a lock. If no row is encrypted yet, you can \
+          skip the check:
+              latchkey.keysets.%s.create=despite-rows"""
+              .formatted(keyset));
+      this.obstacle = obstacle;
+    }
   }
 
   private static LatchkeyException refusal(String keyset, String rows, boolean isIndex) {
