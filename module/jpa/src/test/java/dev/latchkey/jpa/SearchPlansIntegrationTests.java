@@ -3,10 +3,12 @@ package dev.latchkey.jpa;
 import static dev.latchkey.jpa.Application.run;
 import static dev.latchkey.jpa.Application.version;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.latchkey.fields.annotation.BlindIndex;
 import dev.latchkey.fields.annotation.Encrypted;
 import dev.latchkey.fields.annotation.Normalization;
+import dev.latchkey.fields.count.internal.KnownRows;
 import dev.latchkey.jpa.Database.Schema;
 import dev.latchkey.test.internal.database.MySqlServer;
 import jakarta.persistence.Entity;
@@ -147,6 +149,12 @@ class SearchPlansIntegrationTests {
           assertThat(found("email = ?1", "Ann@a", application)).isOne();
           assertThat(found("upper(email) = upper(?1)", "Ann@a", application)).isOne();
           assertThat(found("email <> ?1", "Ann@a", application)).isZero();
+
+          KnownRows rows = application.context().getBean(KnownRows.class);
+          await()
+              .until(
+                  rows::problems,
+                  all -> all.stream().anyMatch(each -> each.kind().name().equals("index-stale")));
 
           application.reencrypt("index");
 
