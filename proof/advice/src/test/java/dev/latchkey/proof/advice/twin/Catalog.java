@@ -53,7 +53,9 @@ record Catalog(Comparison comparison) {
             "column_comment");
     String encrypted =
         blueprint.attributes().stream().map(Attribute::column).collect(joining("', '", "'", "'"));
-    compareEntries(COLUMNS.formatted(comment, encrypted), name -> null);
+    compareEntries(
+        COLUMNS.formatted(comment, encrypted),
+        name -> name.startsWith(Blueprint.VIEW) ? Blueprint.VIEW : null);
     compareEntries(CONSTRAINTS, name -> name);
     compareEntries(engine.either(KEYS_OF_POSTGRESQL, KEYS_OF_MYSQL), name -> name);
     comparison.attemptUnless(

@@ -72,7 +72,8 @@ public record Shop(String version, Blueprint blueprint, Database database, Sessi
       return String.valueOf(work.get());
     } catch (RuntimeException ex) {
       for (Throwable cause = ex; cause != null; cause = cause.getCause()) {
-        if (cause instanceof LatchkeyException) {
+        if (cause instanceof LatchkeyException
+            || String.valueOf(cause.getMessage()).contains("use Plaintext.ACCEPT")) {
           return REFUSED + cause.getMessage();
         }
         if (cause instanceof JDBCException rejection) {
