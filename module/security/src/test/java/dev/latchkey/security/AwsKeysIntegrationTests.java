@@ -134,6 +134,39 @@ class AwsKeysIntegrationTests {
   }
 
   @Test
+  void neverUsesAKeyThatOnlyHasTheDescriptionOfItsKeys() {
+    Issuer failing = started();
+    String description =
+        aws.administer("DescribeKey", Map.of("KeyId", failing.location(failing.spare())))
+            .at("/KeyMetadata/Description")
+            .asString();
+    clock.advance(PERIOD);
+    String foreign =
+        aws.administer(
+                "CreateKey",
+                Map.of(
+                    "KeyUsage",
+                    "SIGN_VERIFY",
+                    "KeySpec",
+                    "ECC_NIST_P256",
+                    "Description",
+                    description,
+                    "Tags",
+                    List.of(Map.of("TagKey", "latchkey:signs", "TagValue", "shop/tokens"))))
+            .at("/KeyMetadata/Arn")
+            .asString();
+    aws.refuse("CreateKey", "LimitExceededException");
+    failing.owner.refresh();
+    aws.repair();
+
+    Issuer issuer = started();
+    issuer.owner.refresh();
+
+    assertThat(issuer.active()).isEqualTo(failing.spare());
+    assertThat(issuer.status().signing().unused()).containsExactly(foreign);
+  }
+
+  @Test
   void leavesOneKeyWhenEachStartupMayNotSign() {
     aws.lag(Duration.ZERO, Duration.ofDays(1));
     for (int i = 0; i < 3; i++) {

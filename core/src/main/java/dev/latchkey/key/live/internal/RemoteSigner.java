@@ -2,6 +2,7 @@ package dev.latchkey.key.live.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
+import dev.latchkey.internal.failure.UnsignableMessageException;
 import dev.latchkey.key.internal.RemoteKey;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -61,6 +62,9 @@ public final class RemoteSigner {
       }
       signatures.increment();
       return signature;
+    } catch (UnsignableMessageException ex) {
+      failures.increment();
+      throw new GeneralSecurityException(ex.getMessage() + ". " + ex.action(), ex);
     } catch (RuntimeException ex) {
       if (Thread.currentThread().isInterrupted()) {
         throw new GeneralSecurityException("Signing was interrupted", new InterruptedException());

@@ -36,6 +36,9 @@ final class SigningKeyCatalog {
   /** By ARN. The public key of a KMS key never changes. */
   private final Map<String, PublicKey> publicKeys = new ConcurrentHashMap<>();
 
+  /** The IDs of the keys that the application is known to have created. */
+  private final Set<String> confirmed = ConcurrentHashMap.newKeySet();
+
   private volatile @Nullable Instant searchedAt;
 
   /**
@@ -59,6 +62,9 @@ final class SigningKeyCatalog {
       place = KmsKeyName.place(alias.aliasArn());
       if (alias.aliasName().startsWith(names.aliases()) && alias.targetKeyId() != null) {
         arns.add(place + "key/" + alias.targetKeyId());
+        if (alias.aliasName().equals(names.alias(alias.targetKeyId()))) {
+          confirmed.add(alias.targetKeyId());
+        }
       }
     }
     searchedAt = requests.clock().instant();
@@ -82,7 +88,15 @@ final class SigningKeyCatalog {
     return list(algorithm, arns);
   }
 
-  /** Whether a reference is an ARN in the application's account and Region. */
+  /** Whether the application's account is known, after a search if necessary. */
+  boolean findsAccount() {
+    if (place.isEmpty()) {
+      aliases().stream().findAny().ifPresent(alias -> place = KmsKeyName.place(alias.aliasArn()));
+    }
+    return !place.isEmpty();
+  }
+
+  /** Whether a reference is, as far as is known, an ARN in the application's account and Region. */
   boolean isHere(String reference) {
     return KmsKeyName.region(reference).equals(requests.region()) && reference.startsWith(place);
   }
@@ -137,7 +151,9 @@ final class SigningKeyCatalog {
           .ifPresent(
               found -> publicKeys.put(arn, algorithm.publicKey(found.publicKey().asByteArray())));
     }
-    return new Listed(arn, publicKeys.get(arn), key.creationDate(), disabled, null);
+    // Latchkey adopts no unused key of unknown age
+    Instant createdAt = confirmed.contains(key.keyId()) ? key.creationDate() : null;
+    return new Listed(arn, publicKeys.get(arn), createdAt, disabled, null);
   }
 
   private static @Nullable String disabled(KeyMetadata key) {

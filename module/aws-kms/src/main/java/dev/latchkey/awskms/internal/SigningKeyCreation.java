@@ -70,7 +70,7 @@ final class SigningKeyCreation {
       recoverKeysWithoutAlias();
     }
     KeyMetadata key = incomplete.computeIfAbsent(spec, this::createKey);
-    createAlias(key);
+    createAlias(key, names.alias(key.keyId()));
     byte[] publicKey =
         requests
             .sendFor(
@@ -126,10 +126,11 @@ final class SigningKeyCreation {
   private void recover(KeyMetadata key) {
     if (names.describes(key) && key.keyState() == KeyState.ENABLED) {
       catalog.add(key);
-      if (unanswered.remove(key.description()) != null) {
+      boolean isOwn = unanswered.remove(key.description()) != null;
+      if (isOwn) {
         incomplete.putIfAbsent(key.keySpecAsString(), key);
       }
-      createAlias(key);
+      createAlias(key, isOwn ? names.alias(key.keyId()) : names.aliasOfFound(key));
     }
     examined.add(key.arn());
   }
@@ -186,14 +187,14 @@ final class SigningKeyCreation {
     return key;
   }
 
-  private void createAlias(KeyMetadata key) {
+  private void createAlias(KeyMetadata key, String alias) {
     requests.sendFor(
         "CreateAlias",
         key.arn(),
         key.creationDate(),
         kms -> {
           try {
-            kms.createAlias(it -> it.aliasName(names.alias(key)).targetKeyId(key.arn()));
+            kms.createAlias(it -> it.aliasName(alias).targetKeyId(key.arn()));
           } catch (
               AlreadyExistsException ex) { // an earlier attempt or another instance has created it
           }

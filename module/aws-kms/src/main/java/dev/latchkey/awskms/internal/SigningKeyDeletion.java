@@ -17,10 +17,14 @@ record SigningKeyDeletion(SigningRequests requests, SigningKeyCatalog catalog) {
 
   Erased require(SigningKey key, boolean onTrust) {
     String arn = key.reference();
+    boolean knowsAccount = catalog.findsAccount();
     if (!catalog.isHere(arn)) {
       return unverified(key, "it is in another account, Region or KMS", onTrust);
     }
     KeyMetadata found = requests.describe(arn).orElse(null);
+    if (found == null && !knowsAccount) {
+      return unverified(key, "it may be in another account", onTrust);
+    }
     if (found == null) {
       return new Erased(
           List.of(

@@ -21,9 +21,16 @@ record SigningKeyNames(KeysetId keyset, String scope) {
     return new SigningKeyNames(keyset, HexFormat.of().toHexDigits(wrapping.resource().hashCode()));
   }
 
-  /** The same on each instance, so that any of them can repeat its creation. */
-  String alias(KeyMetadata key) {
-    return aliases() + key.keyId();
+  /** The alias by which the application confirms that it has created a key. */
+  String alias(String keyId) {
+    return aliases() + keyId;
+  }
+
+  /**
+   * For a key that was recognized only by its description, which any creator of keys can choose.
+   */
+  String aliasOfFound(KeyMetadata key) {
+    return aliases() + "found/" + key.keyId();
   }
 
   String aliases() {

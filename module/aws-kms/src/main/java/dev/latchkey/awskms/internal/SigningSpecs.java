@@ -1,6 +1,6 @@
 package dev.latchkey.awskms.internal;
 
-import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.failure.UnsignableMessageException;
 import dev.latchkey.key.SigningAlgorithm;
 import dev.latchkey.key.SigningKey;
 import software.amazon.awssdk.core.SdkBytes;
@@ -31,7 +31,7 @@ final class SigningSpecs {
     SigningAlgorithm algorithm = key.algorithm();
     boolean isWhole = algorithm == SigningAlgorithm.ED25519;
     if (isWhole && (message.length == 0 || message.length > MAX_MESSAGE_BYTES)) {
-      throw new LatchkeyException(
+      throw new UnsignableMessageException(
           "AWS KMS signs 1 to 4,096 bytes with Ed25519, but the message has %s"
               .formatted(message.length),
           "Use a template for ECDSA or RSA, such as ECDSA_P256: those sign messages of any length.");

@@ -279,6 +279,8 @@ class AwsSigningKeysIntegrationTests extends SigningKeysContract {
     SigningKey own = keys.create(TOKENS, ES256);
     SigningKey key = new SigningKey(own.reference().replace(here, there), ES256, own.publicKey());
 
+    assertThatThrownBy(() -> instance().destroy(TOKENS, key, List.of()))
+        .hasMessageContaining("not verified");
     assertThat(keys.list(TOKENS, ES256, List.of(key))).noneMatch(it -> it.is(key));
     assertThatThrownBy(() -> keys.destroy(TOKENS, key, List.of()))
         .hasMessageContaining("not verified");
