@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
+import dev.latchkey.internal.failure.UnsignableMessageException;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.RotationPolicy;
 import dev.latchkey.key.rotation.internal.KeysetDefinition;
 import dev.latchkey.test.MutableClock;
 import java.io.EOFException;
 import java.io.IOException;
+import java.security.GeneralSecurityException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -194,6 +196,42 @@ class UnreliableKmsTests {
 
     assertThat(issuer.location(issuer.spare())).isEqualTo("v3");
     assertThat(kms.created).isEqualTo(3);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void rotatesAgainAfterTwoNewKeysNeverAppeared(boolean byOperator) {
+    long next = issuer.spare();
+    kms.afterCreate = () -> kms.versions.pollLastEntry();
+    clock.advance(PERIOD);
+    for (int hour = 0; hour < 30; hour++) {
+      issuer.owner.refresh();
+      clock.advance(Duration.ofHours(1));
+    }
+    assertThat(kms.created).isEqualTo(4);
+    kms.afterCreate = () -> {};
+
+    if (byOperator) {
+      issuer.perform(KeyAction.ROTATE, null, true);
+    } else {
+      clock.advance(Duration.ofDays(1));
+      issuer.owner.refresh();
+    }
+
+    assertThat(issuer.active()).isEqualTo(next);
+  }
+
+  @Test
+  void failsOnlyTheCallerWhoseMessageTheKmsCannotSign() {
+    kms.beforeSign =
+        () -> {
+          throw new UnsignableMessageException("Too long", "Shorten it.");
+        };
+
+    assertThatThrownBy(issuer::sign)
+        .isInstanceOf(GeneralSecurityException.class)
+        .hasMessage("Too long. Shorten it.");
+    assertThat(issuer.attention()).isEmpty();
   }
 
   private void loseTheSpare() {

@@ -86,7 +86,7 @@ final class NewKeys {
                   .orElseGet(() -> create(algorithm, known));
           RemoteKey proven = remote.apply(key);
           kms.prove(proven);
-          kept.signed(key);
+          kept.appeared(key);
           return proven;
         };
     return occasion == Occasion.ROTATION ? wait.briefly(attempt) : wait.fully(attempt);
@@ -98,6 +98,11 @@ final class NewKeys {
       kms.keys().abandonIncomplete(kms.keyset());
       compromisedAt = clock.instant();
     }
+  }
+
+  /** Waits only briefly again for a new key that does not appear. */
+  void resetWait() {
+    kept.resetWait();
   }
 
   /** Lets the next compromise distrust the keys that exist by then. */
@@ -137,9 +142,7 @@ final class NewKeys {
       if (isAmong(known, key) || isOvertaken(key, known, listed)) {
         continue;
       }
-      boolean isLost =
-          listed.stream().noneMatch(it -> it.is(key) && it.disabled() == null)
-              && kms.refuses(remote.apply(key));
+      boolean isLost = !isUsable(key, listed) && kms.refuses(remote.apply(key));
       if (!isLost || !kept.giveUp(key)) {
         return Optional.of(key);
       }
@@ -189,13 +192,23 @@ final class NewKeys {
     for (SigningKey key : kept.all()) {
       if (isAmong(known, key)) {
         kept.remove(key);
-      } else if (isOvertaken(key, known, kms.list(key.algorithm(), known))) {
+        continue;
+      }
+      List<Listed> listed = kms.list(key.algorithm(), known);
+      if (isUsable(key, listed)) {
+        kept.appeared(key);
+      }
+      if (isOvertaken(key, known, listed)) {
         kept.remove(key);
         if (kms.keys().consistencyDelay().isZero()) {
           kms.keys().discard(kms.keyset(), key);
         }
       }
     }
+  }
+
+  private static boolean isUsable(SigningKey key, List<Listed> listed) {
+    return listed.stream().anyMatch(it -> it.is(key) && it.disabled() == null);
   }
 
   private static boolean isAmong(Collection<SigningKey> known, SigningKey key) {

@@ -165,6 +165,7 @@ public final class RemoteKeys {
   public void checkForOperator() {
     check();
     checks.allowReplacement();
+    newKeys.resetWait();
   }
 
   /** Removes what the last check found and must not exist. The generation must be the newest. */

@@ -17,19 +17,19 @@ import java.util.Optional;
  */
 final class UnpublishedKeys {
 
-  /** How long a key may take to sign for the first time. */
-  private static final Duration FIRST_SIGNATURE = Duration.ofMinutes(15);
+  private static final Duration FIRST_WAIT = Duration.ofMinutes(15);
+  private static final Duration SECOND_WAIT = Duration.ofDays(2);
 
   private final Clock clock;
   private final List<Entry> entries = new ArrayList<>();
 
-  /** Whether a key was given up that never signed, and no new key has signed since. */
-  private boolean gaveUp;
+  /** How long a new key may take to appear. It grows with each key in a row that never did. */
+  private Duration wait = FIRST_WAIT;
 
   private static final class Entry {
     final SigningKey key;
     final Instant createdAt;
-    boolean hasSigned;
+    boolean hasAppeared;
     boolean isTrusted = true;
 
     Entry(SigningKey key, Instant createdAt) {
@@ -66,29 +66,33 @@ final class UnpublishedKeys {
     entries.forEach(entry -> entry.isTrusted = false);
   }
 
-  void signed(SigningKey key) {
+  /** Records that the KMS has listed a key as usable, or has signed with it. */
+  void appeared(SigningKey key) {
     find(key)
-        .filter(entry -> !entry.hasSigned)
+        .filter(entry -> !entry.hasAppeared)
         .ifPresent(
             entry -> {
-              entry.hasSigned = true;
-              gaveUp = false;
+              entry.hasAppeared = true;
+              resetWait();
             });
   }
 
+  void resetWait() {
+    wait = FIRST_WAIT;
+  }
+
   /**
-   * Gives up a key that the KMS refuses, unless the key may only be late. If its successor never
-   * signs either, a third key would not help.
+   * Gives up a key that the KMS refuses, unless the key may only be late.
    *
    * @return whether another key may be created instead
    */
   boolean giveUp(SigningKey key) {
     Entry entry = find(key).orElseThrow();
-    if (!entry.hasSigned) {
-      if (gaveUp || Durations.isWithin(FIRST_SIGNATURE, entry.createdAt, clock.instant())) {
+    if (!entry.hasAppeared) {
+      if (Durations.isWithin(wait, entry.createdAt, clock.instant())) {
         return false;
       }
-      gaveUp = true;
+      wait = wait.equals(FIRST_WAIT) ? SECOND_WAIT : wait.multipliedBy(2);
     }
     return entries.remove(entry);
   }
