@@ -57,12 +57,18 @@ record TableDeclaration(
                 annotations.value("Column", "length"))
             .orElse(DEFAULT_LENGTH);
     Integer scale =
-        first(annotations.value("Digits", "fraction"), annotations.value("Column", "scale"))
+        first(
+                annotations.value("Digits", "fraction"),
+                annotations.value("Column", "scale"),
+                annotations.value("Column", "secondPrecision"),
+                annotations.value("FractionalSeconds", "value"))
             .orElse(null);
     long bytes = field.type().equals("byte[]") ? length : length * BYTES_PER_CHARACTER;
     return new TableDeclaration(
         isShort && length == DEFAULT_LENGTH ? 0 : bytes,
-        field.type().equals("java.math.BigDecimal") ? new ColumnNeeds.Decimal(scale) : null,
+        field.type().matches("java\\..*(BigDecimal|Time|Timestamp|Instant)")
+            ? new ColumnNeeds.Decimal(scale)
+            : null,
         requireNonNullElse(annotations.text("Encrypted", "index.keyset"), ""),
         uniqueKeys(entity.annotations(), fields),
         history,

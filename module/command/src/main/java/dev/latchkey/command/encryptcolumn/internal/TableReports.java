@@ -152,6 +152,9 @@ final class TableReports {
     findings.addAll(ofIndexes(columns, verdict, connection));
     findings.stream().filter(Finding::isObstacle).forEach(each -> steps.holdBack(each.step()));
     for (Attribute each : attributes) {
+      if (each.declaration().mapping().refusal() != null) {
+        steps.holdBack(Step.PREPARE); // the application could not start
+      }
       reports.put(
           each,
           ColumnReport.of(

@@ -206,7 +206,8 @@ class ColumnReportIntegrationTests {
     jdbc.execute("insert into club_visit values (1, '2026-05-04 10:00:00.123')");
 
     assertThat(save("V1__prepare.sql").out())
-        .contains("Pause it, or use a second column", "time_zone = '+03:00'");
+        .contains(
+            "Pause it, or use a second column", "secondPrecision = 3", "time_zone = '+03:00'");
     migrate();
 
     assertThat(jdbc.queryForObject("select began from club_visit", String.class))

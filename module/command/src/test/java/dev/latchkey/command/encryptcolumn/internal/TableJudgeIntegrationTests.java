@@ -3,6 +3,7 @@ package dev.latchkey.command.encryptcolumn.internal;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.latchkey.fields.annotation.Normalization;
 import dev.latchkey.fields.judge.internal.ColumnNeeds;
@@ -21,8 +22,10 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -140,12 +143,43 @@ class TableJudgeIntegrationTests {
             .mapToObj("('%s')"::formatted)
             .collect(joining(", ", "insert into t (email) values ", "")));
 
-    assertThatThrownBy(() -> run(judge())).hasMessageFindingMatch("reencrypt|more than 1 row");
+    run(judge().only(it -> it.step() == Step.PREPARE));
+    execute(
+        "update t set email_index = %s where email <> '0'"
+            .formatted(isPostgres ? "email::bytea" : "email"));
+    List<String> statements = judge().script().statements();
+    // psql continues after an error, and the client of MySQL stops
+    Stream<Throwable> failures =
+        statements.stream()
+            .map(each -> catchThrowable(() -> execute(each)))
+            .filter(Objects::nonNull);
+    assertThat((isPostgres ? failures : failures.limit(1)).toList().get(0))
+        .hasMessageFindingMatch("reencrypt|more than 1 row");
     assertThatThrownBy(() -> execute("insert into t (email) values ('0')"))
         .hasMessageContaining("uplicate");
 
-    execute("delete from t where email = '0'");
+    execute("delete from t where email = '1'");
     follow(judge());
+  }
+
+  @Test
+  void copiesACompositeIndexOnce() throws SQLException {
+    postgres(TABLE, "create index on t (shop, email, phone)");
+    assertThat(judge().script().statements())
+        .filteredOn(it -> it.endsWith("(shop, email_index, phone_index)"))
+        .hasSize(1);
+    follow(judge());
+  }
+
+  @Test
+  void holdsBackAKeyThatIgnoresCaseUntilTheIndexDoes() throws SQLException {
+    postgres(TABLE, "create unique index k on t (lower(email))");
+    assertThat(judge().findings()).noneMatch(Finding::isObstacle);
+    columns = List.of(indexed("email", Normalization.UNICODE));
+    assertThat(judge().only(Finding::isObstacle).texts())
+        .singleElement()
+        .asString()
+        .contains("Before step 3", "CASE_FOLD");
   }
 
   @Test
@@ -291,6 +325,10 @@ class TableJudgeIntegrationTests {
   }
 
   private static ColumnNeeds indexed(String name) {
+    return indexed(name, Normalization.CASE_FOLD);
+  }
+
+  private static ColumnNeeds indexed(String name, Normalization normalization) {
     return new ColumnNeeds(
         "T." + name,
         "t",
@@ -301,7 +339,7 @@ class TableJudgeIntegrationTests {
         new MappedColumn.Mapping(true, 1020, false),
         List.of("id"),
         List.of(),
-        new ColumnNeeds.Index(name + "_index", "index", Normalization.CASE_FOLD, true, List.of()),
+        new ColumnNeeds.Index(name + "_index", "index", normalization, true, List.of()),
         null);
   }
 

@@ -55,16 +55,18 @@ record CollationRules(Examination table) {
     if (key.isEmpty() && !isEqual(column.needs(), "a", "A")) {
       return false;
     }
-    table.add(
-        column,
-        key.isPresent() ? Weight.PROBLEM : Weight.CAVEAT,
+    String text =
         ("The %s of column %s ignores case, but the index of %s does not: a search for A@x"
                 + " no longer finds a@x, and a unique constraint admits both. %s")
             .formatted(
                 key.map(each -> "key " + each.name()).orElse("collation"),
                 column.needs(),
                 column.needs().attribute(),
-                toFoldCase(column, index)));
+                toFoldCase(column, index));
+    table.add(
+        key.filter(TableIndex::isUnique).isPresent()
+            ? Finding.obstacle(column.needs(), Weight.PROBLEM, Step.CONSTRAIN, text)
+            : Finding.of(column.needs(), key.isPresent() ? Weight.PROBLEM : Weight.CAVEAT, text));
     return true;
   }
 

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param isEncrypting false while plaintext is written, or before the attribute is deployed
  * @param id the columns that identify a row
  * @param boundTo the columns to which ciphertexts are bound
- * @param decimal null unless the attribute is known to be a decimal number
+ * @param decimal null unless the attribute is known to be a decimal number or a time
  */
 public record ColumnNeeds(
     String attribute,
@@ -55,7 +55,7 @@ public record ColumnNeeds(
   }
 
   /**
-   * How a mapping rounds a number.
+   * How a mapping rounds a number, or the seconds of a time.
    *
    * @param scale null if it does not
    */

@@ -6,7 +6,6 @@ import static java.util.stream.Collectors.joining;
 import dev.latchkey.fields.judge.internal.Examination.Column;
 import dev.latchkey.fields.judge.internal.Finding.Weight;
 import dev.latchkey.fields.table.internal.ColumnDefinition;
-import dev.latchkey.fields.value.internal.StoredForm;
 import dev.latchkey.reencryption.internal.catalog.SqlName;
 import dev.latchkey.reencryption.internal.catalog.TableIndex;
 import dev.latchkey.reencryption.internal.catalog.TableIndex.Kind;
@@ -21,7 +20,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Decides which columns, database indexes and unique keys the blind indexes of a table need.
+ * Decides which unique keys the blind indexes of a table need.
  *
  * <p>A blind index must be unique wherever its value is, in the schema or in the mapping. A key of
  * the schema moves to the blind indexes with its name and options. Its former parts remain as an
@@ -31,6 +30,10 @@ final class KeyRules {
 
   /** A shorter prefix has too little of the random part of a ciphertext to keep rows apart. */
   private static final int SHORTEST_PREFIX = 32;
+
+  private static final String DEADLOCK =
+      "Each save changes the ciphertext, so requests that insert a child row and save this row"
+          + " deadlock";
 
   private final Examination table;
   private final Ddl ddl;
@@ -56,7 +59,7 @@ final class KeyRules {
   }
 
   void judge() throws SQLException {
-    table.ask("its index", this::judgeIndexColumn);
+    table.ask("its index", new SearchRules(table, names)::judge);
     if (table.knowsIndexes()) {
       table.ask(table.columns().get(0), "its unique keys", any -> judgeSchema());
       table.ask("its unique keys", this::judgeMapping);
@@ -65,40 +68,6 @@ final class KeyRules {
 
   List<TableIndex> created() {
     return created;
-  }
-
-  private void judgeIndexColumn(Column column) throws SQLException {
-    if (!column.isIndexed()) {
-      return;
-    }
-    ColumnNeeds needs = column.needs();
-    SqlName index = column.indexName();
-    SqlName owner = column.value().entry().storedTable();
-    TableIndex lookup = TableIndex.of("", owner, Kind.INDEX, List.of(index.text()));
-    if (column.index() == null) {
-      List<Change> changes = new ArrayList<>(ddl.create(names.named(lookup)));
-      changes.add(ddl.addBytes(owner, index, StoredForm.INDEX_SIZE));
-      table.add(
-          Finding.of(
-                  needs,
-                  Weight.FATAL,
-                  "Column %s.%s is missing: it stores the blind index of %s"
-                      .formatted(needs.table(), index, needs.attribute()))
-              .correctedIn(Step.PREPARE, changes));
-    } else if (hasDatabaseIndex(column.name()) && !hasDatabaseIndex(index.name())) {
-      table.add(
-          Finding.of(
-                  needs,
-                  Weight.PROBLEM,
-                  "Column %s.%s has no database index, so a search for %s reads the whole table"
-                      .formatted(needs.table(), index, needs.attribute()))
-              .correctedIn(Step.PREPARE, ddl.create(names.named(lookup))));
-    }
-  }
-
-  private boolean hasDatabaseIndex(String column) {
-    return table.indexes().stream()
-        .anyMatch(each -> each.state() != State.INVALID && each.covers(column));
   }
 
   private void judgeSchema() throws SQLException {
@@ -153,9 +122,10 @@ final class KeyRules {
             column.needs(),
             isReplaced ? Weight.PROBLEM : Weight.BLOCKS,
             Step.CONSTRAIN,
-            ("the unique key %s computes with %s, which no longer works once it is"
-                    + " encrypted. Replace it with a key over the whole column, or over a column that"
-                    + " the application computes")
+            ("the unique key %s computes with %s, which no longer works once it is encrypted."
+                    + " Replace it with a key over the whole column, or over a column that the"
+                    + " application computes. If it leaves out values such as '', first store null"
+                    + " for them, in the rows and in the application")
                 .formatted(key.name(), column.needs())));
   }
 
@@ -177,6 +147,7 @@ final class KeyRules {
       successor = names.named(moved);
       changes.addAll(ddl.create(successor));
       text += ". The original stays, but a violation then has the name " + successor.name();
+      text += ddl.blocksChildRows(key) ? ". " + DEADLOCK + " until you drop the original" : "";
     } else {
       changes.addAll(ddl.replace(key, moved, names.temporary(moved)));
       changes.addAll(retire(key, values));
@@ -216,7 +187,7 @@ final class KeyRules {
                 key.name(),
                 isTooShort
                     ? "Its prefix can be equal for the ciphertexts of different values"
-                    : "Each save changes the ciphertext, so requests that insert a child row and save this row deadlock");
+                    : DEADLOCK);
     if (mustStay(key, values)) {
       table.add(column, Weight.CAVEAT, text + ". Drop the key once nothing depends on it");
       return;

@@ -1,5 +1,7 @@
 package dev.latchkey.fields.judge.internal;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.latchkey.fields.judge.internal.Examination.Column;
 import dev.latchkey.fields.judge.internal.Finding.Weight;
 import dev.latchkey.fields.table.internal.ColumnDefinition;
@@ -26,6 +28,11 @@ final class TypeRules {
 
   private static final Pattern DECIMAL =
       Pattern.compile("(?:numeric|decimal)\\(\\d+,(-?\\d+)\\).*");
+
+  private static final Pattern TIME =
+      Pattern.compile("(?:timestamp|datetime|time)(?:\\((\\d)\\))?( with.*)?");
+
+  private static final int MICROSECONDS = 6;
 
   private final Examination table;
   private final Map<String, NewType> types = new LinkedHashMap<>();
@@ -237,6 +244,7 @@ final class TypeRules {
               .formatted(room, needs.plaintextIn(type.size())));
     }
     judgeScale(column);
+    judgeSeconds(column);
     Location stored = column.value().entry().stored();
     for (String each :
         stored == null ? List.<String>of() : table.ddl().obstaclesToAltering(stored)) {
@@ -272,6 +280,25 @@ final class TypeRules {
                       : "the scale %s, to which new values will be rounded"
                           .formatted(mapped.scale()),
                   decimal.group(1)));
+    }
+  }
+
+  private void judgeSeconds(Column column) {
+    Matcher time = TIME.matcher(column.value().type());
+    ColumnNeeds.Decimal mapped = column.needs().decimal();
+    if (mapped == null || !time.matches()) {
+      return;
+    }
+    // PostgreSQL, whose types mention the zone, keeps microseconds by default, and MySQL seconds
+    int implied = time.group(2) == null ? 0 : MICROSECONDS;
+    int digits = time.group(1) == null ? implied : Integer.parseInt(time.group(1));
+    if (digits != requireNonNullElse(mapped.scale(), MICROSECONDS)) {
+      table.add(
+          column,
+          Weight.CAVEAT,
+          ("Column %s keeps %s digits of a second, which the mapping of %s does not say. To keep"
+                  + " rounding as the column does, declare @Column(secondPrecision = %s)")
+              .formatted(column.needs(), digits, column.needs().attribute(), digits));
     }
   }
 }

@@ -83,7 +83,8 @@ final class PostgresDialect extends Dialect {
           where d.classid = 'pg_trigger'::regclass and d.refclassid = d.classid
             and d.objid = t.oid and parent.tgrelid in (select id from tree))
       union all
-      select r.rulename, null, format('drop rule %I on %s', r.rulename, r.ev_class::regclass)
+      select r.rulename, null,
+        format('drop rule if exists %I on %s', r.rulename, r.ev_class::regclass)
       from pg_rewrite r join tree on r.ev_class = id
       where r.ev_type in ('2', '3') and r.ev_enabled in ('O', 'A')
       """;

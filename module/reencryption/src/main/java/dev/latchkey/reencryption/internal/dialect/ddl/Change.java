@@ -14,7 +14,7 @@ public record Change(Phase phase, @Nullable SqlName table, String text, List<Str
 
   /** The order of changes. The locks of one phase are released before the next phase begins. */
   public enum Phase {
-    /** Fails before anything has changed if the rows are not ready. */
+    /** Fails before anything is dropped if the rows are not ready. */
     VERIFY,
     /** Drops what would reject ciphertexts, or would prevent a later change. */
     CLEAR,

@@ -157,18 +157,20 @@ public class Ddl {
    * skipped. Empty if this database has no such statement.
    */
   public List<Change> requireIndexes(SqlName table, SqlName value, SqlName index) {
-    String rows =
-        "select 1 from %s where %s is not null and %s is null".formatted(table, value, index);
+    String condition =
+        ("exists (select 1 from %1$s where %2$s is not null and %3$s is null)"
+                + " and (select 1 from %1$s limit 1 offset %4$s) = 1")
+            .formatted(table, value, index, SEEDED_ROWS);
     String effect =
-        ("These statements fail while more than %s rows lack their blind index. Then request"
-                + " reencrypt first.")
+        ("In a table of more than %s rows, these statements fail while a row lacks its blind"
+                + " index. Then request reencrypt first.")
             .formatted(SEEDED_ROWS);
-    return Stream.ofNullable(failIfMoreThan(SEEDED_ROWS, rows))
+    return Stream.ofNullable(failIf(condition))
         .map(sql -> Change.statement(Phase.VERIFY, sql).withEffects(List.of(effect)))
         .toList();
   }
 
-  @Nullable String failIfMoreThan(int count, String rows) {
+  @Nullable String failIf(String condition) {
     return null;
   }
 

@@ -184,8 +184,9 @@ public final class MySqlDdl extends Ddl {
 
   /** A subquery fails with its second row. */
   @Override
-  String failIfMoreThan(int count, String rows) {
-    return "set @request_reencrypt_first = (%s limit 2 offset %s)".formatted(rows, count - 1);
+  String failIf(String condition) {
+    return "set @request_reencrypt_first = (select 1 union all select 2 from dual where %s)"
+        .formatted(condition);
   }
 
   @Override

@@ -91,11 +91,10 @@ public final class PostgresDdl extends Ddl {
   }
 
   @Override
-  String failIfMoreThan(int count, String rows) {
+  String failIf(String condition) {
     return "do "
         + SqlText.quoted(
-            "begin assert not exists (%s offset %s), 'Request reencrypt first'; end"
-                .formatted(rows, count),
+            "begin if %s then raise 'Request reencrypt first'; end if; end".formatted(condition),
             '\'');
   }
 
@@ -204,10 +203,13 @@ public final class PostgresDdl extends Ddl {
   private static Script inPhases(List<Change> changes, boolean isConcurrent) {
     Script script = Script.EMPTY;
     for (Phase phase : Phase.values()) {
-      List<Change> some = changes.stream().filter(each -> each.phase() == phase).toList();
-      if (phase == Phase.VERIFY) {
-        script = script.then(Script.of(some, List.of(), statements(some)));
-      } else if (!some.isEmpty()) {
+      // psql continues after an error, so each transaction that drops something verifies first
+      boolean drops = phase == Phase.CLEAR || phase == Phase.SWAP;
+      List<Change> some =
+          changes.stream()
+              .filter(each -> each.phase() == Phase.VERIFY ? drops : each.phase() == phase)
+              .toList();
+      if (some.stream().anyMatch(each -> each.phase() == phase)) {
         script =
             script.then(
                 isConcurrent && phase == Phase.BUILD
@@ -242,7 +244,8 @@ public final class PostgresDdl extends Ddl {
         List.of(
             "With Flyway, set spring.flyway.postgresql.transactional-lock=false, or a"
                 + " concurrent build waits indefinitely.",
-            "If a concurrent build fails, drop its invalid index."),
+            "These statements cannot run twice. After a failure, drop any invalid index, and"
+                + " replace the file."),
         statements(changes).stream()
             .map(sql -> sql.replaceFirst(IF_ABSENT, "index concurrently "))
             .toList(),
