@@ -60,17 +60,14 @@ class LoadOnServerIntegrationTests {
 
   @Test
   @Tag("openbao")
-  void receivesAtMostAHundredRequestsAnHourAndSixForTheLeader() {
+  void receivesAtMostAHundredRequestsAnHourWhileNothingChanges() {
     try (RecordingProxy proxy = RecordingProxy.before(server)) {
       Map<String, Long> requests = requestsInAnHour(proxy);
 
       assertThat(requests)
           .containsEntry("GET /v1/KV/detailed-metadata/latchkey/shop?list=true", 60L)
-          .containsEntry("POST /v1/cubbyhole/latchkey", 6L)
+          .containsEntry("GET /v1/sys/leader", 6L)
           .doesNotContainKey("GET /v1/KV/data/latchkey/shop/KEYSET.usage");
-      assertThat(requests.remove("GET /v1/sys/leader"))
-          .as("one for each proof, because this server reports no replication index")
-          .isEqualTo(6);
       assertThat(sum(requests)).isLessThanOrEqualTo(100);
     }
   }
@@ -83,7 +80,8 @@ class LoadOnServerIntegrationTests {
 
       assertThat(requests)
           .containsEntry("GET /v1/KV/data/latchkey/shop/.changes", 60L)
-          .containsEntry("POST /v1/cubbyhole/latchkey", 6L)
+          .containsAnyOf(
+              Map.entry("POST /v1/cubbyhole/latchkey", 6L), Map.entry("GET /v1/sys/leader", 6L))
           .containsEntry("GET /v1/KV/data/latchkey/shop/KEYSET", 2L * KEYSETS)
           .containsEntry("GET /v1/KV/data/latchkey/shop/KEYSET.usage", (long) KEYSETS)
           .containsEntry("GET /v1/KV/data/latchkey/shop/KEYSET.public", 6L);

@@ -70,7 +70,9 @@ public final class ReadProofs {
    * @throws StoreUnavailableException if the server has never responded
    */
   public synchronized ReadProof current() {
-    return due != null && nanoTime.getAsLong() - due < 0 && !isUnreached() ? known() : prove();
+    return due != null && nanoTime.getAsLong() - due < 0 && !isUnreached()
+        ? known()
+        : renew(newest.always());
   }
 
   /** Writes the first proof in the background, so that the first keyset need not wait for it. */
@@ -95,11 +97,18 @@ public final class ReadProofs {
    * @throws StoreUnavailableException if the server has never responded
    */
   public synchronized ReadProof prove() {
+    return renew(false);
+  }
+
+  /**
+   * @param askFirst whether to omit the write if only the active node serves requests
+   */
+  private ReadProof renew(boolean askFirst) {
     if (isUnreached()) {
       newest = ReadProof.none(null);
     }
     unreached = null;
-    newest = proof();
+    newest = proof(askFirst);
     due = nanoTime.getAsLong() + (newest.proves() ? interval : retry);
     return known();
   }
@@ -126,9 +135,12 @@ public final class ReadProofs {
     return newest.index();
   }
 
-  private ReadProof proof() {
+  private ReadProof proof(boolean askFirst) {
     silence = null;
     try {
+      if (askFirst && isServedByActiveNodeOnly()) {
+        return ReadProof.ALWAYS;
+      }
       VaultAnswer written = connection.post(CUBBYHOLE, Map.of("purpose", "proves reads"));
       if (written.index() != null && isPerformanceSecondary()) {
         unproven(
