@@ -48,6 +48,10 @@ class ValueAndIndexIntegrationTests {
     LocalDate born = LocalDate.EPOCH;
   }
 
+  @Entity(name = "repeated")
+  @SQLDelete(sql = "update repeated set email = 'gone' where id = ?")
+  static class Repeated extends Person {}
+
   @Entity(name = "hidden")
   @SQLDelete(sql = "update hidden set login = 'erased' where id = ?")
   @SQLRestriction("(login like 'lk:%' or login <> 'erased')")
@@ -71,7 +75,14 @@ class ValueAndIndexIntegrationTests {
   @EnumSource(names = {"POSTGRESQL", "MARIADB"})
   void encryptsAndIndexesWhatAStatementAssigns(Database database) {
     run(
-        version(database.create(), keys, Cleared.class, Replaced.class, Hidden.class, Kept.class)
+        version(
+                database.create(),
+                keys,
+                Cleared.class,
+                Replaced.class,
+                Hidden.class,
+                Kept.class,
+                Repeated.class)
             .withPropertyValues(
                 "spring.jpa.hibernate.ddl-auto=create-only",
                 "spring.jpa.properties.hibernate.jdbc.batch_size=20"),
@@ -100,7 +111,18 @@ class ValueAndIndexIntegrationTests {
           Cleared again = new Cleared();
           again.id = 2L;
           application.save(again);
+          assertDeletesDespiteADuplicateConstant(application);
         });
+  }
+
+  private static void assertDeletesDespiteADuplicateConstant(Application application) {
+    for (long id = 1; id <= 3; id++) {
+      Repeated row = new Repeated();
+      row.id = id;
+      application.save(row);
+      application.inTransaction(session -> session.remove(session.find(Repeated.class, row.id)));
+      assertThat(search("repeated", "ann@a", application)).isEmpty();
+    }
   }
 
   /** The trigger is a writer without Latchkey, just after the run has computed the index. */

@@ -10,12 +10,16 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.sql.Types;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.hibernate.dialect.PostgreSQLDialect;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * An encrypted column to which the application's own SQL assigns a value.
@@ -24,16 +28,18 @@ import org.jspecify.annotations.Nullable;
  */
 record AssignedColumn(MappedColumn column, boolean encrypts) {
 
+  private static final Logger logger = LoggerFactory.getLogger(AssignedColumn.class);
+
   /** Encrypts and indexes the value of a row, in the transaction that has just written it. */
   void complete(ReadBack.Key key, SharedSessionContractImplementor session) throws SQLException {
     Connection connection = Sessions.connection(session);
-    String where = " where " + String.join(" = ? and ", key.columns()) + " = ?";
+
     String query =
         "select %s from %s%s%s"
             .formatted(
                 column.columns().collect(joining(", ")),
                 column.table(),
-                where,
+                where(key),
                 Sessions.locksToRead(session) ? " for update" : "");
     Map<String, @Nullable Object> changes;
     try (PreparedStatement select = connection.prepareStatement(query)) {
@@ -42,12 +48,65 @@ record AssignedColumn(MappedColumn column, boolean encrypts) {
         changes = row.next() ? changes(row) : Collections.emptyMap();
       }
     }
-    if (changes.isEmpty()) {
+    if (changes.isEmpty() || updateUnlessRejected(changes, key, session)) {
       return;
     }
+    logger.warn(
+        "{} keeps the plaintext that SQL has assigned, because a constraint of {} rejects its"
+            + " ciphertext or index. In @SQLDelete, assign null or a short value that differs for each row",
+        column.declared().attribute(),
+        column.table());
+    MappedColumn.Index index = column.index();
+    if (index != null) { // the erased value must not find the row
+      boolean unused =
+          updateUnlessRejected(Collections.singletonMap(index.name(), null), key, session);
+    }
+  }
+
+  /**
+   * The application's statement has succeeded, and a duplicate or long constant does not undo it.
+   */
+  private boolean updateUnlessRejected(
+      Map<String, @Nullable Object> changes,
+      ReadBack.Key key,
+      SharedSessionContractImplementor session)
+      throws SQLException {
+    Connection connection = Sessions.connection(session);
+    // only PostgreSQL aborts the transaction of a statement that fails
+    Savepoint before =
+        session.getDialect() instanceof PostgreSQLDialect
+                && !connection.getAutoCommit()
+                && !session.getTransactionCoordinator().getTransactionCoordinatorBuilder().isJta()
+            ? connection.setSavepoint()
+            : null;
+    try {
+      update(changes, key, connection);
+    } catch (SQLException ex) {
+      String state = String.valueOf(ex.getSQLState());
+      if (!state.startsWith("23") && !state.startsWith("22")) {
+        throw ex;
+      }
+      if (before != null) {
+        connection.rollback(before);
+      }
+      return false;
+    }
+    if (before != null) {
+      connection.releaseSavepoint(before);
+    }
+    return true;
+  }
+
+  private static String where(ReadBack.Key key) {
+    return " where " + String.join(" = ? and ", key.columns()) + " = ?";
+  }
+
+  private void update(
+      Map<String, @Nullable Object> changes, ReadBack.Key key, Connection connection)
+      throws SQLException {
     String statement =
         "update %s set %s = ?%s"
-            .formatted(column.table(), String.join(" = ?, ", changes.keySet()), where);
+            .formatted(column.table(), String.join(" = ?, ", changes.keySet()), where(key));
     try (PreparedStatement update = connection.prepareStatement(statement)) {
       int position = 1;
       for (Object value : changes.values()) {
