@@ -53,6 +53,20 @@ class SearchPlansIntegrationTests {
     String email = "Ann@a";
   }
 
+  @Entity(name = "account")
+  static class Moving {
+    @Id Long id;
+
+    @Encrypted(
+        value = "customers",
+        index =
+            @BlindIndex(
+                keyset = "index",
+                normalization = Normalization.CASE_FOLD,
+                formerly = Normalization.UNICODE))
+    String email;
+  }
+
   @Test
   void readsAndLocksFewRowsOnMariaDb() {
     assertFewRows(Database.MARIADB.create());
@@ -143,6 +157,11 @@ class SearchPlansIntegrationTests {
             .execute(
                 "create table account (id bigint primary key, visits int, email text, email_index bytea, token bytea, token_index bytea)");
     run(version(schema, keys, Unfolded.class), application -> application.save(new Unfolded()));
+    run(
+        version(schema, keys, Moving.class),
+        application ->
+            assertThat(found("email in ?1", Collections.nCopies(5_000, "Ann@a"), application))
+                .isOne());
     run(
         version(schema, keys, Account.class),
         application -> {

@@ -7,6 +7,7 @@ import dev.latchkey.fields.BlindIndexes;
 import dev.latchkey.fields.internal.EncryptedType;
 import dev.latchkey.fields.internal.EncryptedTypes;
 import dev.latchkey.fields.rule.internal.AttributeRules;
+import dev.latchkey.fields.rule.internal.Searchable;
 import dev.latchkey.fields.table.internal.MappedColumn;
 import dev.latchkey.fields.value.internal.ColumnCiphers;
 import dev.latchkey.jpa.column.internal.BulkWrites;
@@ -118,6 +119,14 @@ public final class EncryptedAttributes implements EncryptedTypes {
 
   public Writes writes() {
     return requireNonNull(writes);
+  }
+
+  /** Whether all normalizations that attributes declare for an index keyset ignore case. */
+  public boolean foldsCase(String keyset) {
+    return columns.values().stream()
+        .map(each -> Searchable.of(each.returnedClass(), each.annotation()))
+        .filter(each -> each.keyset().equals(keyset))
+        .allMatch(Searchable::foldsCase);
   }
 
   public BulkWrites bulk() {

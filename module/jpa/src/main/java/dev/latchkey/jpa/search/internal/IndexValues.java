@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.hibernate.dialect.Dialect;
+import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.hibernate.query.spi.QueryParameterBindings;
 import org.jspecify.annotations.Nullable;
@@ -45,17 +46,18 @@ final class IndexValues implements Placeholders.Values {
       EncryptedAttribute attribute,
       LetterCase ofAttribute,
       List<Argument> arguments,
-      Dialect dialect) {
+      SessionFactoryImplementor factory) {
     this.attribute = attribute;
     this.index = requireNonNull(attribute.index());
     this.ofAttribute = ofAttribute;
     this.arguments = arguments;
     this.plannedKeys = index.of("").stream().map(KeyIds::ofPrefix).collect(toSet());
+    Dialect dialect = factory.getJdbcServices().getDialect();
     int limit =
         dialect.getParameterCountLimit() > 0 ? dialect.getParameterCountLimit() : USUAL_LIMIT;
     this.omitsUnfolded =
-        Searchable.of(attribute.returnedClass(), attribute.annotation()).foldsCase()
-            && (long) arguments.size() * index.count() > limit / 2;
+        (long) arguments.size() * index.count() > limit / 2
+            && requireNonNull(EncryptedAttributes.of(factory)).foldsCase(index.keyset());
     this.perValue = searched() + (arguments.size() <= SHORT_LIST ? SURPLUS : 0);
   }
 

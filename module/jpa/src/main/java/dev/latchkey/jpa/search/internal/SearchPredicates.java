@@ -74,7 +74,10 @@ record SearchPredicates(Parameters parameters) {
         search.values().stream().flatMap(each -> parameters.arguments(each).stream()).toList();
     IndexValues indexes =
         new IndexValues(
-            attribute, search.letterCase(), arguments, converter.getCreationContext().getDialect());
+            attribute,
+            search.letterCase(),
+            arguments,
+            converter.getLoadQueryInfluencers().getSessionFactory());
     Placeholders placeholders =
         new Placeholders(indexes.count(), EncryptedOperand.indexType(converter), indexes);
     JdbcMappingContainer result =
