@@ -85,7 +85,7 @@ public record MethodUses(String source, Set<String> associations, Set<String> id
   }
 
   /**
-   * What SQL does with a column. A statement that names the index too knows of ciphertexts.
+   * What SQL does with a column. SQL that also searches or computes the index knows of ciphertexts.
    *
    * @param index the column of the blind index, if there is one
    * @param isReturned whether the caller gets a column of the result as it is, and not in an entity
@@ -103,7 +103,7 @@ public record MethodUses(String source, Set<String> associations, Set<String> id
     boolean namesIndex = index != null && sql.names(index);
     MethodUses uses = new MethodUses(table, Set.of(), Set.of(), column);
     if (!sql.isQuery() || sql.at(0).is("with")) {
-      return namesIndex ? Set.of() : uses.inStatement(sql, index != null);
+      return uses.inStatement(sql, index);
     }
     QueryUse found =
         QueryUse.of(sql, new Scope(column, each -> each.isNamed(table), each -> false, false));
@@ -126,20 +126,35 @@ public record MethodUses(String source, Set<String> associations, Set<String> id
         .anyMatch(each -> method.replace("_", "").equalsIgnoreCase(each + column.replace("_", "")));
   }
 
-  private Set<Use> inStatement(Sql sql, boolean hasIndex) {
+  private Set<Use> inStatement(Sql sql, @Nullable String index) {
+    List<Sql> indexes = index == null ? List.of() : Assignments.to(index, sql);
+    if (indexes.stream().anyMatch(value -> !value.only().is("null"))) {
+      return Set.of();
+    }
     Set<String> qualifiers = qualifiers(sql);
     Set<Use> uses = EnumSet.noneOf(Use.class);
     List<Sql> assigned = Assignments.to(name, sql);
     int target = sql.indexOf("update", "into") + 1;
-    target += sql.at(target).is("only", "ignore") ? 1 : 0;
-    if (sql.at(target).isNamed(source)) {
+    while (sql.at(target).is("only", "ignore", "low_priority")) {
+      target++;
+    }
+    Sql set =
+        sql.before(sql.indexOf("where"))
+            .from(Math.min(sql.indexOf("set") + 1, sql.indexOf("where")));
+    boolean updatesJoinedTable =
+        !Assignments.in(set, each -> !each.qualifier().isEmpty() && isAttribute(each, qualifiers))
+            .isEmpty();
+    if (sql.at(target).isNamed(source) || updatesJoinedTable) {
       boolean insertsRows =
           sql.at(target + 1).is("values", "select")
               || (assigned.isEmpty() && sql.inside(target + 1).names(name));
       if (insertsRows || assigned.stream().anyMatch(value -> !value.only().is("null"))) {
         return Set.of(Use.SQL_WRITE);
       }
-      if (hasIndex && !assigned.isEmpty() && sql.indexOf("update") < sql.size()) {
+      if (index != null
+          && indexes.isEmpty()
+          && !assigned.isEmpty()
+          && sql.indexOf("update") < sql.size()) {
         uses.add(Use.SQL_CLEAR);
       }
     }
@@ -154,7 +169,7 @@ public record MethodUses(String source, Set<String> associations, Set<String> id
                                     && !isNullTest(part.from(i + 1)))
                         .count())
             .sum();
-    if (mentions > assigned.size()) {
+    if (mentions > assigned.size() && (index == null || !sql.names(index))) {
       uses.add(Use.SQL);
     }
     return uses;

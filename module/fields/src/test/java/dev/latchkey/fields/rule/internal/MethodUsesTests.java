@@ -32,6 +32,10 @@ class MethodUsesTests {
           SQL_WRITE ¦ insert into account(id, email) select id, name from guest
           SQL_WRITE ¦ insert ignore into account values (?, ?)
           SQL_WRITE ¦ merge into account using guest g on 1 = 1 when matched then update set email = ?
+          SQL_WRITE ¦ update account set email = ?, email_index = null where email_index = ?
+          SQL_WRITE ¦ update visit v join account a on a.id = v.id set a.email = ? where v.id = ?
+          SQL_WRITE ¦ update low_priority ignore account set email = ?
+          ¦ update account set email = ?, email_index = ? where id = ?
           SQL_CLEAR ¦ update account set email = null where id = ?
           ¦ update account set email = null, email_index = null where id = ?
           ¦ update account set name = :email where email is not null
