@@ -2,6 +2,7 @@ package dev.latchkey.datajdbc;
 
 import dev.latchkey.key.live.internal.AbsentKeysets;
 import dev.latchkey.key.rotation.internal.RotationService;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -30,7 +31,7 @@ final class PostponedKeysets implements TransactionExecutionListener, SmartIniti
   public void beforeBegin(TransactionExecution transaction) {
     AbsentKeysets keysets = absent;
     if (keysets != null) {
-      keysets.createBeforeUse(false);
+      keysets.createBeforeUse(Set.of());
     }
   }
 }

@@ -65,6 +65,7 @@ public final class EncryptedEntitiesAutoConfiguration {
                     .forEach(EntityManagerFactory::getProperties),
             beans.getBeanNamesForType(AbstractEntityManagerFactoryBean.class, false, false).length
                     == 1
+                && beans.getBeanNamesForType(ChecksAbsentKeysets.class, false, false).length == 1
                 && beans.getBeanNamesForType(Tenants.class, false, false).length == 0,
             new KnownColumns(
                 late -> registry.ifAvailable(it -> it.register(late)),

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,10 @@ public final class AbsentKeysets {
 
   private static final ProblemKind NOT_CREATED = ProblemKind.critical("keyset-not-created");
 
+  /** After so many failures, callers no longer wait for a database that they may not need. */
+  private static final int ATTEMPTS_OF_CALLERS = 3;
+
+  private final AtomicInteger failedCallers = new AtomicInteger();
   private final Map<String, Waiting> waiting = new ConcurrentHashMap<>();
 
   private final Map<String, Queue<Check>> checks = new ConcurrentHashMap<>();
@@ -106,15 +111,17 @@ public final class AbsentKeysets {
    * Creates the keysets that can be created, before the caller takes a connection. At their first
    * use, the caller may hold the only connection, which the checks and the store need too.
    *
-   * @param isChecked whether startup has examined all data; if not, only postponed keysets are
-   *     tried
+   * @param checked the keysets whose data startup has examined; postponed ones are tried too
    */
-  public void createBeforeUse(boolean isChecked) {
-    if (waiting.isEmpty() || creating.contains(Thread.currentThread())) {
+  public void createBeforeUse(Set<String> checked) {
+    if (waiting.isEmpty()
+        || failedCallers.get() >= ATTEMPTS_OF_CALLERS
+        || creating.contains(Thread.currentThread())) {
       return;
     }
     for (String name : waiting.keySet()) {
-      if ((isChecked || isPostponed(name)) && !tryToCreate(name)) {
+      if ((checked.contains(name) || isPostponed(name)) && !tryToCreate(name)) {
+        failedCallers.incrementAndGet();
         return; // each further attempt would wait for the same database
       }
     }

@@ -105,10 +105,7 @@ public final class EncryptedEntities implements Integrator {
             watched.all(),
             attributes.factories().problems());
     encrypted.checkAbsentKeysets();
-    FirstKeysets.register(
-        factory,
-        mapped.readable().get(0).declared().keysets().get(0).registry().absent(),
-        attributes.factories().hasOneDatabase());
+    FirstKeysets.register(factory, mapped.readable(), attributes.factories().hasOneDatabase());
     new WrittenRows(metadata, watched, sessions).register(listeners);
     if (ActionGrouping.interpret(factory.getProperties()).databaseAction() == Action.VALIDATE) {
       encrypted

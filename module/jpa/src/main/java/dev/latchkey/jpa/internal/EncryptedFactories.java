@@ -28,7 +28,8 @@ public final class EncryptedFactories {
    * Creates an empty list.
    *
    * @param awaitBeans creates the factories that are lazy, and awaits those in the background
-   * @param hasOneDatabase whether the application has one factory, and declares no tenants
+   * @param hasOneDatabase whether the application has one factory, no tenants, and no other module
+   *     with encrypted rows
    */
   public EncryptedFactories(
       Runnable awaitBeans, boolean hasOneDatabase, KnownColumns columns, KnownRows rows) {

@@ -2,7 +2,12 @@ package dev.latchkey.jpa.internal;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.latchkey.fields.table.internal.MappedColumn;
 import dev.latchkey.key.live.internal.AbsentKeysets;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.hibernate.SessionEventListener;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
@@ -23,13 +28,13 @@ final class FirstKeysets implements TransactionCoordinatorBuilder, SessionEventL
 
   private final TransactionCoordinatorBuilder transactions;
   private final AbsentKeysets absent;
-  private final boolean isChecked;
+  private final Set<String> checked;
 
   private FirstKeysets(
-      TransactionCoordinatorBuilder transactions, AbsentKeysets absent, boolean isChecked) {
+      TransactionCoordinatorBuilder transactions, AbsentKeysets absent, Set<String> checked) {
     this.transactions = transactions;
     this.absent = absent;
-    this.isChecked = isChecked;
+    this.checked = checked;
   }
 
   /**
@@ -37,7 +42,9 @@ final class FirstKeysets implements TransactionCoordinatorBuilder, SessionEventL
    *
    * @param isChecked whether startup has no further rows to examine
    */
-  static void register(SessionFactoryImplementor factory, AbsentKeysets absent, boolean isChecked) {
+  static void register(
+      SessionFactoryImplementor factory, List<MappedColumn> columns, boolean isChecked) {
+    AbsentKeysets absent = columns.get(0).declared().keysets().get(0).registry().absent();
     if (!absent.isEmpty()) {
       ServiceBinding<TransactionCoordinatorBuilder> binding =
           requireNonNull(
@@ -49,13 +56,23 @@ final class FirstKeysets implements TransactionCoordinatorBuilder, SessionEventL
               .getSessionFactoryOptions()
               .getServiceRegistry()
               .requireService(TransactionCoordinatorBuilder.class);
-      binding.setService(new FirstKeysets(transactions, absent, isChecked));
+      binding.setService(
+          new FirstKeysets(transactions, absent, isChecked ? keysetsOf(columns) : Set.of()));
     }
+  }
+
+  private static Set<String> keysetsOf(List<MappedColumn> columns) {
+    Set<String> names = new HashSet<>();
+    for (MappedColumn column : columns) {
+      column.declared().keysets().forEach(each -> names.add(each.keyset()));
+      Stream.ofNullable(column.index()).forEach(each -> names.add(each.index().keyset()));
+    }
+    return names;
   }
 
   @Override
   public void jdbcConnectionAcquisitionStart() {
-    absent.createBeforeUse(isChecked);
+    absent.createBeforeUse(checked);
   }
 
   @Override
