@@ -18,6 +18,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.data.jdbc.autoconfigure.DataJdbcRepositoriesAutoConfiguration;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.data.relational.core.mapping.RelationalMappingContext;
 
 /**
@@ -28,6 +29,7 @@ import org.springframework.data.relational.core.mapping.RelationalMappingContext
 @AutoConfiguration(
     after = {FieldCipherAutoConfiguration.class, DataJdbcRepositoriesAutoConfiguration.class})
 @ConditionalOnBean(RelationalMappingContext.class)
+@Import(TableProblems.class)
 public final class EncryptedAggregatesAutoConfiguration {
 
   @Bean

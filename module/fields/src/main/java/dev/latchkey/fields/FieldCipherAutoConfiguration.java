@@ -2,7 +2,6 @@ package dev.latchkey.fields;
 
 import dev.latchkey.autoconfigure.internal.RefreshProperties;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
-import dev.latchkey.fields.check.internal.TableProblems;
 import dev.latchkey.fields.count.internal.KnownRows;
 import dev.latchkey.fields.internal.WriteChecks;
 import dev.latchkey.fields.value.internal.ColumnCiphers;
@@ -68,11 +67,6 @@ public final class FieldCipherAutoConfiguration {
   @Bean
   WriteChecks latchkeyWriteChecks(FieldProperties properties) {
     return WriteChecks.of(properties.readBack());
-  }
-
-  @Bean
-  TableProblems latchkeyTableProblems() {
-    return new TableProblems();
   }
 
   @Bean

@@ -32,6 +32,7 @@ import org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfigur
 import org.springframework.boot.hibernate.autoconfigure.HibernatePropertiesCustomizer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.event.EventListener;
 import org.springframework.data.jpa.repository.support.JpaRepositoryFactoryBean;
 import org.springframework.orm.jpa.AbstractEntityManagerFactoryBean;
@@ -46,6 +47,7 @@ import org.springframework.orm.jpa.AbstractEntityManagerFactoryBean;
     before = HibernateJpaAutoConfiguration.class)
 @ConditionalOnClass(HibernatePropertiesCustomizer.class)
 @ConditionalOnBean(FieldCiphers.class)
+@Import(TableProblems.class)
 public final class EncryptedEntitiesAutoConfiguration {
 
   private final EncryptedFactories factories;

@@ -7,7 +7,6 @@ import dev.latchkey.command.encryptcolumn.internal.EncryptedAttributes.Attribute
 import dev.latchkey.fields.judge.internal.ColumnNeeds;
 import dev.latchkey.fields.judge.internal.Finding;
 import dev.latchkey.fields.judge.internal.Finding.Weight;
-import dev.latchkey.fields.judge.internal.Questions;
 import dev.latchkey.fields.judge.internal.Step;
 import dev.latchkey.fields.judge.internal.TableJudge;
 import dev.latchkey.fields.judge.internal.Verdict;
@@ -18,6 +17,7 @@ import dev.latchkey.reencryption.internal.catalog.ColumnShape;
 import dev.latchkey.reencryption.internal.catalog.SqlName;
 import dev.latchkey.reencryption.internal.catalog.TableIndex;
 import dev.latchkey.reencryption.internal.dialect.Dialects;
+import dev.latchkey.reencryption.internal.dialect.Questions;
 import dev.latchkey.reencryption.internal.dialect.ddl.Ddl;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -2,8 +2,8 @@ package dev.latchkey.fields.check.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.internal.WriteChecks;
-import dev.latchkey.fields.judge.internal.Questions;
 import dev.latchkey.fields.table.internal.MappedColumn;
+import dev.latchkey.reencryption.internal.dialect.Questions;
 import dev.latchkey.reencryption.internal.dialect.ddl.Script;
 import java.sql.Connection;
 import java.sql.SQLException;

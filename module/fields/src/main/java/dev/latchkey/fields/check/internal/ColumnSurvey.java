@@ -1,7 +1,6 @@
 package dev.latchkey.fields.check.internal;
 
 import dev.latchkey.fields.judge.internal.ColumnNeeds;
-import dev.latchkey.fields.judge.internal.Questions;
 import dev.latchkey.fields.table.internal.ColumnDefinition;
 import dev.latchkey.reencryption.internal.catalog.CatalogEntry;
 import dev.latchkey.reencryption.internal.catalog.ColumnShape;
@@ -10,6 +9,7 @@ import dev.latchkey.reencryption.internal.catalog.SqlName;
 import dev.latchkey.reencryption.internal.catalog.Trigger;
 import dev.latchkey.reencryption.internal.catalog.Trigger.Effect;
 import dev.latchkey.reencryption.internal.dialect.Dialects;
+import dev.latchkey.reencryption.internal.dialect.Questions;
 import dev.latchkey.reencryption.internal.dialect.ddl.Ddl;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -6,6 +6,7 @@ import dev.latchkey.fields.table.internal.ColumnDefinition;
 import dev.latchkey.fields.value.internal.StoredForm;
 import dev.latchkey.reencryption.internal.catalog.ColumnUse;
 import dev.latchkey.reencryption.internal.catalog.Dialect.Check;
+import dev.latchkey.reencryption.internal.dialect.Questions;
 import dev.latchkey.reencryption.internal.syntax.Sql;
 import dev.latchkey.reencryption.internal.syntax.Token;
 import java.sql.ResultSet;

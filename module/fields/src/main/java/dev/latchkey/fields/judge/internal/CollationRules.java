@@ -5,6 +5,7 @@ import dev.latchkey.fields.judge.internal.Finding.Weight;
 import dev.latchkey.reencryption.internal.catalog.SqlName;
 import dev.latchkey.reencryption.internal.catalog.TableIndex;
 import dev.latchkey.reencryption.internal.dialect.Dialects;
+import dev.latchkey.reencryption.internal.dialect.Questions;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;

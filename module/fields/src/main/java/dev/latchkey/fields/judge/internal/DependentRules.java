@@ -154,7 +154,11 @@ record DependentRules(Examination table, TypeRules types) {
       table.add(
           column.value().stores(needs.form())
               ? finding.droppedIn(Step.CONSTRAIN, types.dropDefault(column))
-              : finding);
+              : Finding.of(
+                  needs,
+                  Weight.PROBLEM,
+                  finding.text()
+                      + ". Do that in the running version, since the default goes with the type, in step 1"));
     }
   }
 

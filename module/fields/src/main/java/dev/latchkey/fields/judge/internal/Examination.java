@@ -8,6 +8,7 @@ import dev.latchkey.fields.value.internal.StoredForm;
 import dev.latchkey.reencryption.internal.catalog.SqlName;
 import dev.latchkey.reencryption.internal.catalog.TableIndex;
 import dev.latchkey.reencryption.internal.dialect.Dialects;
+import dev.latchkey.reencryption.internal.dialect.Questions;
 import dev.latchkey.reencryption.internal.dialect.ddl.Ddl;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import dev.latchkey.reencryption.internal.catalog.TableIndex;
 import dev.latchkey.reencryption.internal.dialect.ddl.Ddl;
+import dev.latchkey.reencryption.internal.dialect.ddl.KeyMeaning;
 import java.sql.SQLException;
 import java.util.Locale;
 import java.util.Objects;

@@ -12,6 +12,7 @@ import dev.latchkey.reencryption.internal.catalog.TableIndex.Kind;
 import dev.latchkey.reencryption.internal.catalog.TableIndex.State;
 import dev.latchkey.reencryption.internal.dialect.ddl.Change;
 import dev.latchkey.reencryption.internal.dialect.ddl.Ddl;
+import dev.latchkey.reencryption.internal.dialect.ddl.KeyMeaning;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -145,7 +146,7 @@ final class KeyRules {
     List<Change> changes = new ArrayList<>();
     if (isEarly || mustStay(key, values)) {
       successor = names.named(moved);
-      changes.addAll(ddl.create(successor));
+      changes.addAll(create(successor));
       text += ". The original stays, but a violation then has the name " + successor.name();
       text += ddl.blocksChildRows(key) ? ". " + DEADLOCK + " until you drop the original" : "";
     } else {
@@ -251,7 +252,7 @@ final class KeyRules {
                     column.needs().table(),
                     column.indexName(),
                     named.name()),
-            ddl.create(named));
+            create(named));
       }
     }
   }
@@ -277,6 +278,16 @@ final class KeyRules {
     return KeyMeaning.of(declared).parts().containsAll(KeyMeaning.of(key).parts())
         || declared.parts().stream()
             .allMatch(part -> key.covers(SqlName.of(part.expression()).name()));
+  }
+
+  private List<Change> create(TableIndex key) throws SQLException {
+    List<SqlName> indexes =
+        table.columns().stream()
+            .filter(Column::isIndexed)
+            .map(Column::indexName)
+            .filter(each -> key.covers(each.name()))
+            .toList();
+    return ddl.create(ddl.allowingNulls(key, indexes));
   }
 
   private void require(TableIndex key, List<Column> values, String text, List<Change> changes) {

@@ -9,6 +9,7 @@ import dev.latchkey.reencryption.internal.catalog.TableIndex;
 import dev.latchkey.reencryption.internal.catalog.TableIndex.Kind;
 import dev.latchkey.reencryption.internal.catalog.TableIndex.State;
 import dev.latchkey.reencryption.internal.dialect.ddl.Change;
+import dev.latchkey.reencryption.internal.dialect.ddl.KeyMeaning;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;

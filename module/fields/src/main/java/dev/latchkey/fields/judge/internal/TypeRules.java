@@ -13,6 +13,7 @@ import dev.latchkey.reencryption.internal.catalog.SqlName;
 import dev.latchkey.reencryption.internal.catalog.TableIndex;
 import dev.latchkey.reencryption.internal.dialect.ddl.Change;
 import dev.latchkey.reencryption.internal.dialect.ddl.Ddl;
+import dev.latchkey.reencryption.internal.dialect.ddl.KeyMeaning;
 import dev.latchkey.reencryption.internal.dialect.ddl.NewType;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -172,7 +173,7 @@ final class TypeRules {
               needs,
               Weight.PROBLEM,
               ("Column %s is a %s, with room for %s bytes of the plaintext of %s. Other"
-                      + " values are refused")
+                      + " values are refused. If its values are always shorter, you can declare their length instead")
                   .formatted(
                       needs, shape.type(), needs.plaintextIn(shape.room()), needs.attribute())));
     }

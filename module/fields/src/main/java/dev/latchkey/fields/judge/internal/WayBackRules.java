@@ -7,6 +7,7 @@ import dev.latchkey.reencryption.internal.catalog.TableIndex;
 import dev.latchkey.reencryption.internal.catalog.TableIndex.Part;
 import dev.latchkey.reencryption.internal.dialect.ddl.Change;
 import dev.latchkey.reencryption.internal.dialect.ddl.Ddl;
+import dev.latchkey.reencryption.internal.dialect.ddl.KeyMeaning;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -146,4 +146,8 @@ public record TableIndex(
   public TableIndex withParts(List<Part> others) {
     return new TableIndex(name, table, kind, others, filter, options, state);
   }
+
+  public TableIndex where(String condition) {
+    return new TableIndex(name, table, kind, parts, condition, options, state);
+  }
 }

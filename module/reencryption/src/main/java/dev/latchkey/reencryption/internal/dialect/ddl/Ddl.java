@@ -135,7 +135,7 @@ public class Ddl {
   }
 
   public List<Change> create(TableIndex index) throws SQLException {
-    String filter = filter(index);
+    String filter = index.filter();
     return List.of(
         Change.statement(
             Phase.BUILD,
@@ -148,8 +148,9 @@ public class Ddl {
                     filter == null ? "" : " where " + filter)));
   }
 
-  @Nullable String filter(TableIndex index) {
-    return index.filter();
+  /** A unique key that allows many rows in which one of these columns is null. */
+  public TableIndex allowingNulls(TableIndex key, List<SqlName> columns) {
+    return key;
   }
 
   /**

@@ -3,7 +3,9 @@ package dev.latchkey.reencryption.internal.dialect.ddl;
 import dev.latchkey.reencryption.internal.catalog.ColumnShape;
 import dev.latchkey.reencryption.internal.catalog.SqlName;
 import dev.latchkey.reencryption.internal.catalog.SqlText;
+import dev.latchkey.reencryption.internal.catalog.TableIndex;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -79,5 +81,16 @@ public final class OracleDdl extends Ddl {
   public Change addBytes(SqlName table, SqlName column, int size) {
     return Change.statement(
         Change.Phase.ALTER, "alter table %s add %s raw(%s)".formatted(table, column, size));
+  }
+
+  /** A second index on the same columns is refused, but a constraint can use the first one. */
+  @Override
+  public List<Change> create(TableIndex index) throws SQLException {
+    String constraint =
+        "alter table %s add constraint %s unique (%s)"
+            .formatted(index.table(), quoted(index.name()), parts(index));
+    return index.isReferable()
+        ? List.of(Change.statement(Change.Phase.BUILD, constraint))
+        : super.create(index);
   }
 }

@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The statements of SQL Server, as its documentation describes them. No test runs them. */
 public final class SqlServerDdl extends Ddl {
@@ -72,14 +71,13 @@ public final class SqlServerDdl extends Ddl {
         .formatted(table, constraint == null ? "<its default>" : constraint);
   }
 
-  /** A unique index allows only one null. */
+  /** Nulls are equal in a unique index. */
   @Override
-  @Nullable String filter(TableIndex index) {
-    return index.isUnique()
-        ? Stream.concat(
-                Stream.ofNullable(index.filter()),
-                index.parts().stream().map(part -> part.expression() + " is not null"))
-            .collect(joining(" and "))
-        : index.filter();
+  public TableIndex allowingNulls(TableIndex key, List<SqlName> columns) {
+    return key.where(
+        Stream.concat(
+                Stream.ofNullable(key.filter()),
+                columns.stream().map(each -> each + " is not null"))
+            .collect(joining(" and ")));
   }
 }

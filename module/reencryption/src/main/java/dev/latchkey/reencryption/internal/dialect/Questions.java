@@ -1,8 +1,7 @@
-package dev.latchkey.fields.judge.internal;
+package dev.latchkey.reencryption.internal.dialect;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.latchkey.reencryption.internal.dialect.Dialects;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Savepoint;
@@ -60,7 +59,7 @@ public final class Questions {
   }
 
   /** Whether a question has failed with an SQL state of this class. */
-  boolean hasFailedWith(String stateClass) {
+  public boolean hasFailedWith(String stateClass) {
     return failures.values().stream().anyMatch(state -> state.startsWith(stateClass));
   }
 }
