@@ -32,6 +32,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.util.FileSystemUtils;
 
 /**
  * Takes a unique column through its modes on PostgreSQL and MySQL, and prints what the server
@@ -61,8 +62,12 @@ public final class DatabaseWork {
             PostgresServer.shared().url() + "?user=postgres",
             MySqlServer.shared().url() + "?user=root")) {
       for (String rows : args.length > 0 ? List.of(args) : List.of("2000", "20000")) {
-        Path keys = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "keys-");
-        new DatabaseWork(url, Integer.parseInt(rows), keys).measure();
+        Path keys = Files.createTempDirectory("keys-");
+        try {
+          new DatabaseWork(url, Integer.parseInt(rows), keys).measure();
+        } finally {
+          FileSystemUtils.deleteRecursively(keys);
+        }
       }
     }
   }
@@ -108,6 +113,7 @@ public final class DatabaseWork {
         .run(
             "--spring.application.name=shop",
             "--latchkey.store.type=file",
+            "--latchkey.fields.count-interval=0",
             "--latchkey.store.file.directory=" + keys.resolve("store"),
             "--latchkey.store.file.key=" + keys.resolve("key"),
             "--latchkey.keysets.customers.template=AES256_GCM",
