@@ -95,6 +95,14 @@ public final class Club {
     String address;
   }
 
+  @Entity(name = "ClubCard")
+  public static class Card {
+    @Id Long id;
+
+    @Encrypted("customers")
+    byte[] photo;
+  }
+
   @Entity(name = "ClubVisit")
   public static class Visit {
     @Id Long id;

@@ -10,6 +10,7 @@ import dev.latchkey.command.internal.Project;
 import dev.latchkey.env.internal.ConfiguredReferences;
 import dev.latchkey.env.internal.PropertyLookups;
 import dev.latchkey.fields.annotation.Plaintext;
+import dev.latchkey.fields.judge.internal.Finding;
 import dev.latchkey.fields.value.internal.ColumnCiphers;
 import dev.latchkey.fields.value.internal.PlaintextPolicy;
 import dev.latchkey.fields.value.internal.StoredForm;
@@ -116,6 +117,7 @@ public final class EncryptColumnCommand implements Callable<Integer> {
           new Leftovers(
               attributes,
               backend == null ? null : new StoredKeysets(environment, backend),
+              steps,
               console);
       isDone =
           process(
@@ -189,9 +191,10 @@ public final class EncryptColumnCommand implements Callable<Integer> {
       }
     }
     if (decrypt) {
-      reports
-          .wayBack()
-          .forEach(each -> console.line("%s: %s.", each.column(), Steps.inOneLine(each.text())));
+      for (Finding each : reports.wayBack()) {
+        console.line("%s: %s.", each.column(), Steps.inOneLine(each.text()));
+        isDone &= !each.weight().isAtLeast(Finding.Weight.PROBLEM);
+      }
     }
     return isDone;
   }
@@ -320,8 +323,7 @@ public final class EncryptColumnCommand implements Callable<Integer> {
     Counts counts = count(stored, run);
     print(report);
     hasWork |= counts.plain() > 0;
-    Indexes indexes =
-        run == null || report.blocks() ? Indexes.UNKNOWN : leftovers.reportIndexes(run);
+    Indexes indexes = leftovers.reportIndexes(stored, run);
     if (indexes == Indexes.STALE) {
       return false;
     }
@@ -329,7 +331,7 @@ public final class EncryptColumnCommand implements Callable<Integer> {
       return !report.hasProblems() && counts.foreign() == 0;
     }
     if (report.blocks() || counts.plain() == 0) {
-      return indexes == Indexes.CURRENT && counts.foreign() == 0;
+      return !report.blocks() && indexes == Indexes.CURRENT && counts.foreign() == 0;
     }
     if (mode == Plaintext.WRITE) {
       console.line(

@@ -6,12 +6,18 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.encryptcolumn.internal.EncryptedAttributes.Attribute;
 import dev.latchkey.command.encryptcolumn.internal.RowCounter.Counts;
 import dev.latchkey.command.internal.Console;
-import dev.latchkey.fields.BlindIndex;
 import dev.latchkey.fields.BlindIndexes;
+import dev.latchkey.fields.judge.internal.Step;
+import dev.latchkey.fields.table.internal.ColumnDefinition;
+import dev.latchkey.fields.table.internal.MappedColumn;
+import dev.latchkey.fields.value.internal.StoredForm;
 import dev.latchkey.key.PrimitiveFamily;
+import dev.latchkey.key.live.internal.KeysetRegistry;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  * @param attributes all encrypted attributes
  * @param keysets null without a store
  */
-record Leftovers(List<Attribute> attributes, @Nullable StoredKeysets keysets, Console console) {
+record Leftovers(
+    List<Attribute> attributes, @Nullable StoredKeysets keysets, Steps steps, Console console) {
 
   /** Whether the blind indexes of a column are those of its values. */
   enum Indexes {
@@ -37,18 +44,28 @@ record Leftovers(List<Attribute> attributes, @Nullable StoredKeysets keysets, Co
         .formatted(keyset, decrypts ? "\"decrypt\", \"force\": true" : "\"reencrypt\"");
   }
 
-  Indexes reportIndexes(ColumnRun run) throws SQLException {
-    Attribute attribute = run.stored().attribute();
+  /**
+   * Compares the indexes, and holds back the step that makes stale ones unique.
+   *
+   * @param run null without the keyset of the column
+   */
+  Indexes reportIndexes(RowCounter stored, @Nullable ColumnRun run) throws SQLException {
+    Attribute attribute = stored.attribute();
     Declaration.Index declared = attribute.declaration().index();
     if (declared == null) {
       return Indexes.CURRENT;
     }
+    if (!hasIndexColumn(stored, declared)) {
+      return Indexes.UNKNOWN;
+    }
+    if (run == null) {
+      console.line("  Without keysets, its blind indexes are not compared with the values.");
+      return Indexes.UNKNOWN;
+    }
     String keyset = attribute.declaration().table().indexKeyset();
-    BlindIndex index;
+    KeysetRegistry keys;
     try {
-      index =
-          new BlindIndexes(requireNonNull(keysets).load(keyset, PrimitiveFamily.PRF))
-              .of(keyset, declared.normalization(), declared.formerly());
+      keys = requireNonNull(keysets).load(keyset, PrimitiveFamily.PRF);
     } catch (LatchkeyException ex) {
       console.line(
           "  Its blind indexes were not compared with the values: %s",
@@ -56,23 +73,40 @@ record Leftovers(List<Attribute> attributes, @Nullable StoredKeysets keysets, Co
       console.line("  Let the application compare them: %s", request(keyset, false));
       return Indexes.UNKNOWN;
     }
+    boolean isOfText = attribute.type() == String.class;
+    List<MappedColumn.Index> indexes =
+        Stream.concat(Stream.of(declared.normalization()), declared.formerly().stream())
+            .map(
+                each ->
+                    new MappedColumn.Index(
+                        declared.column(),
+                        new BlindIndexes(keys).of(keyset, each),
+                        each,
+                        isOfText,
+                        List.of()))
+            .toList();
     StaleIndexes stale =
-        StaleIndexes.find(
-            run.column(),
-            declared.column(),
-            index,
-            sharers(attribute, declared),
-            run.stored().database());
+        StaleIndexes.find(run.column(), indexes, sharers(attribute, declared), stored.database());
     if (stale.count() == 0) {
       return Indexes.CURRENT;
     }
     console.line(
-        "  The blind index differs from the value in %s of the rows, so --apply leaves the column alone: id %s%s.",
+        "  The blind index differs from the value in %s of the rows, which holds back step 3 and --apply: id %s%s.",
         stale.count(),
         String.join(", ", stale.ids()),
         stale.count() > stale.ids().size() ? ", and more" : "");
     console.line("  Let the application correct the indexes: %s", request(keyset, false));
+    steps.holdBack(Step.CONSTRAIN);
     return Indexes.STALE;
+  }
+
+  private static boolean hasIndexColumn(RowCounter stored, Declaration.Index index)
+      throws SQLException {
+    try (Connection connection = stored.database().getConnection()) {
+      return ColumnDefinition.find(connection, stored.attribute().qualifiedTable(), index.column())
+          .filter(column -> column.stores(StoredForm.BYTES))
+          .isPresent();
+    }
   }
 
   private List<String> sharers(Attribute attribute, Declaration.Index index) {

@@ -7,6 +7,7 @@ import static java.util.stream.Collectors.joining;
 import dev.latchkey.fields.annotation.Normalization;
 import dev.latchkey.fields.judge.internal.ColumnNeeds;
 import dev.latchkey.fields.value.internal.StoredForm;
+import dev.latchkey.key.internal.KeyIds;
 import dev.latchkey.reencryption.internal.catalog.ColumnUse;
 import dev.latchkey.reencryption.internal.catalog.Queries;
 import dev.latchkey.reencryption.internal.catalog.SqlName;
@@ -59,9 +60,11 @@ record RowScan(Connection connection) {
             .formatted(column.id().get(0), column.name(), column.table()),
         row -> {
           long bytes = (isText ? row.getString(2).getBytes(UTF_8) : row.getBytes(2)).length;
-          // bytes that only look like a ciphertext need room too
+
           if (!fits.test(column.sizeOf(bytes))
-              && !(isText && row.getString(2).startsWith(StoredForm.MARKER))) {
+              && !(isText
+                  ? row.getString(2).startsWith(StoredForm.MARKER)
+                  : StoredForm.BYTES.keyId(row.getBytes(2)) != KeyIds.NONE)) {
             lengths.accept(bytes);
             if (ids.size() < NAMED) {
               ids.add(String.valueOf(row.getString(1)));

@@ -2,7 +2,6 @@ package dev.latchkey.command.encryptcolumn.internal;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.latchkey.fields.BlindIndex;
 import dev.latchkey.fields.table.internal.MappedColumn;
 import dev.latchkey.internal.Printable;
 import java.sql.Connection;
@@ -10,7 +9,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import javax.sql.DataSource;
 
@@ -25,12 +23,12 @@ record StaleIndexes(long count, List<String> ids) {
   /**
    * Reads every row that has an index.
    *
+   * @param indexes the index with each of its declared normalizations
    * @param sharers other columns from which the same index is computed
    */
   static StaleIndexes find(
       MappedColumn column,
-      String indexColumn,
-      BlindIndex index,
+      List<MappedColumn.Index> indexes,
       List<String> sharers,
       DataSource database)
       throws SQLException {
@@ -38,7 +36,7 @@ record StaleIndexes(long count, List<String> ids) {
         "select %s, %s, %s from %s where %2$s is not null and (%s is not null or %2$s is not null%s) order by 1"
             .formatted(
                 column.id().get(0),
-                indexColumn,
+                indexes.get(0).name(),
                 column.columns().collect(joining(", ")),
                 column.table(),
                 column.name(),
@@ -51,7 +49,7 @@ record StaleIndexes(long count, List<String> ids) {
       statement.setFetchSize(1000);
       try (ResultSet row = statement.executeQuery(query)) {
         while (row.next()) {
-          if (isStale(column, index, row) && ++count <= RowScan.NAMED) {
+          if (isStale(column, indexes, row) && ++count <= RowScan.NAMED) {
             ids.add(Printable.name(String.valueOf(row.getString(1))));
           }
         }
@@ -61,8 +59,8 @@ record StaleIndexes(long count, List<String> ids) {
     return new StaleIndexes(count, ids);
   }
 
-  private static boolean isStale(MappedColumn column, BlindIndex index, ResultSet row)
-      throws SQLException {
+  private static boolean isStale(
+      MappedColumn column, List<MappedColumn.Index> indexes, ResultSet row) throws SQLException {
     byte[] stored = column.stored(row);
     if (stored == null) {
       return true;
@@ -73,7 +71,11 @@ record StaleIndexes(long count, List<String> ids) {
     } catch (IllegalStateException | IllegalArgumentException ex) {
       return false; // the value is at fault, not its index
     }
-    byte[] indexed = row.getBytes(2);
-    return index.of(value).stream().noneMatch(each -> Arrays.equals(each, indexed));
+    for (MappedColumn.Index each : indexes) {
+      if (each.finds(value, row)) {
+        return false;
+      }
+    }
+    return true;
   }
 }

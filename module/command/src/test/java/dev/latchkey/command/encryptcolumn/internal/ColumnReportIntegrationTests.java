@@ -21,6 +21,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -352,6 +353,35 @@ class ColumnReportIntegrationTests {
 
     assertThat(decrypted.out()).contains("Decrypted 1", "has ciphertext in 1 of", "\"decrypt\"");
     assertThat(decrypted.code()).isOne();
+  }
+
+  @Test
+  void savesNoThirdStepWhileAnIndexIsNotFolded() throws IOException {
+    createIndexedMembers();
+    jdbc.execute("alter table club_member drop constraint club_member_email_index_key");
+    for (byte[] each : index.of("Cy@a")) {
+      if (index.of("cy@a").stream().noneMatch(folded -> Arrays.equals(folded, each))) {
+        jdbc.update("update club_member set email_index = ? where id = 3", each);
+      }
+    }
+
+    assertThat(save("V2__unique.sql").out()).contains("id 3.", "No statement can run now");
+
+    index(3, "Cy@a");
+    assertThat(save("V2__unique.sql").out()).contains("Saved to");
+  }
+
+  @Test
+  void asksForNoMoreRoomOnceBytesAreEncrypted() throws IOException {
+    use(MariaDbServer.shared().url(), "");
+    compile(Club.Card.class);
+    jdbc.execute("create table club_card (id bigint primary key, photo varbinary(308))");
+    jdbc.execute("insert into club_card values (1, repeat('x', 255))");
+    assertThat(Run.in(project, "encrypt-column", "--apply").out()).contains("Encrypted 1");
+
+    Run again = Run.in(project, "encrypt-column");
+
+    assertThat(again.code()).as(again.out()).isZero();
   }
 
   private void createIndexedMembers() throws IOException {

@@ -62,11 +62,15 @@ public record MappedColumn(
       boolean isOfText,
       List<List<String>> uniqueKeys) {
 
-    /** Whether a search for a value finds the current row, which includes this column. */
+    /**
+     * Whether a search for any spelling of a value finds the current row, which includes this
+     * column.
+     */
     public boolean finds(Object value, ResultSet row) throws SQLException {
       byte[] stored = row.getBytes(SqlName.of(name).name());
       return Arrays.equals(stored, index.toStore(value))
-          || index.of(value).stream().anyMatch(each -> Arrays.equals(stored, each));
+          || index.of(value instanceof String text ? normalization.apply(text) : value).stream()
+              .anyMatch(each -> Arrays.equals(stored, each));
     }
   }
 
