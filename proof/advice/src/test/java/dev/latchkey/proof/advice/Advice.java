@@ -1,6 +1,7 @@
 package dev.latchkey.proof.advice;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.proof.advice.schema.Attribute;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -30,9 +31,15 @@ record Advice(String text) {
     return STATEMENT.matcher(text).results().map(each -> each.group(1)).toList();
   }
 
-  /** The elements to set in {@code @BlindIndex}. */
-  List<String> indexOptions() {
-    return OPTION.matcher(text).results().map(MatchResult::group).distinct().toList();
+  /** The elements to set in the {@code @BlindIndex} of an attribute. */
+  List<String> indexOptions(Attribute attribute) {
+    return text.lines()
+        .filter(line -> line.contains("the index of Customer." + attribute.name()))
+        .limit(1)
+        .flatMap(line -> OPTION.matcher(line).results())
+        .map(MatchResult::group)
+        .distinct()
+        .toList();
   }
 
   /**

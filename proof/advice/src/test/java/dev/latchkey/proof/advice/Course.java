@@ -12,7 +12,6 @@ import dev.latchkey.fields.annotation.Plaintext;
 import dev.latchkey.proof.advice.schema.Trait;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -48,7 +47,6 @@ enum Course {
   WITH_CONCURRENT_BUILDS {
     @Override
     void follow(Operator operator, Rollout rollout) throws IOException {
-      operator.annotate();
       operator.readReport();
       operator.migrate("--concurrently");
       runIn(WRITE, operator, rollout);
@@ -60,7 +58,6 @@ enum Course {
   WITH_A_LONG_TRANSACTION {
     @Override
     void follow(Operator operator, Rollout rollout) throws IOException {
-      operator.annotate();
       operator.readReport();
       operator.migrateDuringALongTransaction();
       runIn(WRITE, operator, rollout);
@@ -76,8 +73,7 @@ enum Course {
       prepare(operator);
       runIn(WRITE, operator, rollout);
       Optional<Path> file = operator.save();
-      Project project = rollout.project();
-      project.database().execute(project.blueprint().sql("update {table} set {index} = null"));
+      rollout.project().execute("update {table} set {index} = null");
       if (file.isPresent() && catchException(() -> operator.run(file.get())) != null) {
         rollout.compare("After the file has failed");
         operator.request(REENCRYPT);
@@ -88,10 +84,24 @@ enum Course {
     }
   },
 
+  /** A version without Latchkey still writes after the run, and leaves stale indexes. */
+  WITH_A_LATE_PLAIN_WRITE {
+    @Override
+    void follow(Operator operator, Rollout rollout) throws IOException {
+      prepare(operator);
+      runIn(WRITE, operator, rollout);
+      rollout.project().execute("update {table} set {email} = 'former@example.org' where id = 1");
+      operator.request(REENCRYPT);
+      rollout.project().execute("update {table} set {email} = 'Anne1@example.org' where id = 1");
+      operator.migrate();
+      rollout.compare("After too early a migration");
+      encryptAndObey(operator, rollout);
+    }
+  },
+
   WITHOUT_MIGRATIONS {
     @Override
     void follow(Operator operator, Rollout rollout) throws IOException {
-      operator.annotate();
       operator.readReport();
       operator.deployAndObey(WRITE);
       rollout.compare("After obeying WRITE");
@@ -163,15 +173,14 @@ enum Course {
 
     @Override
     void follow(Operator operator, Rollout rollout) throws IOException {
-      operator.annotate(List.of());
-      operator.readReport();
+      operator.skimReport();
       operator.migrate();
       runIn(WRITE, operator, rollout);
       operator.migrate();
       runIn(ACCEPT, operator, rollout);
       rollout.start(REFUSE);
       Advice advice = rollout.newest().advice();
-      operator.annotate(advice.indexOptions());
+      assertThat(operator.changeIndexes(advice)).as("advice in: %s", advice.text()).isTrue();
       rollout.start(REFUSE);
       rollout.stopOlder();
       operator.requestRuns(advice);
@@ -186,7 +195,6 @@ enum Course {
   }
 
   private static void prepare(Operator operator) throws IOException {
-    operator.annotate();
     operator.readReport();
     operator.migrate();
   }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import dev.latchkey.fields.annotation.Plaintext;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.proof.advice.Project.Report;
+import dev.latchkey.proof.advice.schema.Attribute;
 import dev.latchkey.proof.advice.schema.Blueprint;
 import dev.latchkey.proof.advice.schema.DataFiles;
 import dev.latchkey.proof.advice.schema.Entities;
@@ -17,7 +18,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -33,6 +36,8 @@ final class Operator {
   private final MigrationTool tool;
   private final Transcript transcript;
   private final List<String> afterPreparing = new ArrayList<>();
+  private final Map<Attribute, List<String>> indexOptions = new HashMap<>();
+  private boolean isExamined;
   private int migrations;
 
   Operator(Rollout rollout, MigrationTool tool, Transcript transcript) {
@@ -43,21 +48,43 @@ final class Operator {
     this.transcript = transcript;
   }
 
-  /** Annotates the attributes, with an index that compares as the column does. */
-  void annotate() throws IOException {
-    annotate(blueprint.ignoresCase() ? List.of("normalization = CASE_FOLD") : List.of());
-  }
-
-  void annotate(List<String> indexOptions) throws IOException {
-    new Entities(blueprint).compileEncrypted(indexOptions, project.classes());
-  }
-
-  /** Reads the first report, and removes the obstacles that it names. */
+  /** Annotates the attributes, and does what the first report says. */
   void readReport() throws IOException {
+    changeIndexes(skimReport());
+  }
+
+  /** The same, but overlooks everything except obstacles. */
+  Advice skimReport() throws IOException {
+    new Entities(blueprint).compileEncrypted(indexOptions, project.classes());
     project.configure(Plaintext.REFUSE);
     Report report = encryptColumn();
-    rollout.announce(report.prose());
-    removeObstacles(new Advice(report.text()));
+    isExamined = !report.text().contains("column was not examined");
+    rollout.announce(report.text());
+    Advice advice = new Advice(report.text());
+    removeObstacles(advice);
+    return advice;
+  }
+
+  /** Sets the elements of {@code @BlindIndex} that are advised. False if there are none. */
+  boolean changeIndexes(Advice advice) throws IOException {
+    List<Attribute> changed =
+        blueprint.attributes().stream()
+            .filter(each -> !advice.indexOptions(each).isEmpty())
+            .toList();
+    if (changed.isEmpty()) {
+      return false;
+    }
+    changed.forEach(each -> indexOptions.put(each, advice.indexOptions(each)));
+    new Entities(blueprint).compileEncrypted(indexOptions, project.classes());
+    return true;
+  }
+
+  /** Startup replaces a report that has not examined the table. */
+  private void execute(Advice advice) {
+    if (!isExamined) {
+      rollout.announce(advice.text());
+    }
+    advice.statements().forEach(project.database()::execute);
   }
 
   private void removeObstacles(Advice advice) {
@@ -152,19 +179,24 @@ final class Operator {
         transcript.note("Startup fails in " + mode, advice.text());
         assertThat(advice.statements()).as("the statements of: %s", advice.text()).isNotEmpty();
         removeObstacles(advice);
-        advice.statements().forEach(project.database()::execute);
+        execute(advice);
         continue;
       }
       rollout.stopOlder();
       advice = rollout.newest().advice();
+      if (changeIndexes(advice)) {
+        continue;
+      }
+      if (!advice.statements().isEmpty()) {
+        assertThat(rollout.newest().attention())
+            .as("attention for: %s", advice.text())
+            .anyMatch(each -> !each.commands().isEmpty());
+      }
       requestRuns(advice);
+      execute(advice);
       if (advice.statements().isEmpty()) {
         return;
       }
-      assertThat(rollout.newest().attention())
-          .as("attention for: %s", advice.text())
-          .anyMatch(each -> !each.commands().isEmpty());
-      advice.statements().forEach(project.database()::execute);
     }
     throw new AssertionError(
         "Startup still has advice after it was followed %s times".formatted(ROUNDS));

@@ -1,6 +1,5 @@
 package dev.latchkey.proof.advice;
 
-import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.command.LatchkeyCommand;
@@ -29,11 +28,11 @@ record Project(Blueprint blueprint, Database database, Path directory) {
           .filter(line -> line.endsWith(";"))
           .toList();
     }
+  }
 
-    /** Without the statements, in which a name does not tell the reader anything. */
-    String prose() {
-      return text.lines().filter(line -> !line.endsWith(";")).collect(joining("\n"));
-    }
+  /** Runs a statement with the placeholders of {@link Blueprint#sql}. */
+  void execute(String template) {
+    database.execute(blueprint.sql(template));
   }
 
   Path plainClasses() {

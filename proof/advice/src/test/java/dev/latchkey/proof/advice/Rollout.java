@@ -60,9 +60,9 @@ final class Rollout implements AutoCloseable {
     return running.get(running.size() - 1);
   }
 
-  /** Sets what the operator was told before anything was altered. */
+  /** Adds to what the operator was told before altering the table. */
   void announce(String report) {
-    announced = report;
+    announced += report + "\n";
   }
 
   void startWithoutLatchkey() throws IOException {
@@ -112,7 +112,7 @@ final class Rollout implements AutoCloseable {
     transcript.faults(
         step,
         differences.stream()
-            .filter(each -> !each.isAnnouncedIn(announced))
+            .filter(each -> !each.isAnnouncedIn(announced, project.blueprint()))
             .map(Difference::toString)
             .toList());
   }

@@ -5,6 +5,7 @@ import dev.latchkey.proof.advice.schema.Engine;
 import dev.latchkey.proof.advice.schema.KeyForm;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -35,7 +36,10 @@ record Scenario(Engine engine, long seed, MigrationTool tool, Course course, int
   static Stream<Scenario> of(Engine engine, int seed) {
     int turn = seed + seed / KeyForm.of(engine).size();
     MigrationTool[] tools = MigrationTool.values();
-    List<Course> detours = List.copyOf(EnumSet.complementOf(EnumSet.of(Course.GUIDE_AND_BACK)));
+    List<Course> detours = new ArrayList<>(EnumSet.complementOf(EnumSet.of(Course.GUIDE_AND_BACK)));
+    if (Blueprint.generate(engine, seed).key() == KeyForm.LOWER_CASE) {
+      detours.remove(Course.WITH_LATE_CASE_FOLDING); // an obstacle, which cannot be overlooked
+    }
     Course detour = detours.get(turn % detours.size());
     return Stream.of(
         new Scenario(

@@ -99,10 +99,6 @@ public record Blueprint(
     return traits.contains(trait);
   }
 
-  public boolean ignoresCase() {
-    return has(Trait.LENIENT_COLLATION) || key == KeyForm.LOWER_CASE;
-  }
-
   public Attribute email() {
     return attributes.get(0);
   }

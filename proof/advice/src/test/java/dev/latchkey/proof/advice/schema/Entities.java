@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import javax.tools.ToolProvider;
 
@@ -39,12 +40,11 @@ public record Entities(Blueprint blueprint) {
   /**
    * Compiles the version with {@code @Encrypted}.
    *
-   * @param emailOptions further elements of the blind index of the email address, as Java has them
+   * @param options further elements of the blind index of an attribute, as Java has them
    */
-  public void compileEncrypted(List<String> emailOptions, Path directory) throws IOException {
-    compile(
-        source(each -> encrypted(each, each.equals(blueprint.email()) ? emailOptions : List.of())),
-        directory);
+  public void compileEncrypted(Map<Attribute, List<String>> options, Path directory)
+      throws IOException {
+    compile(source(each -> encrypted(each, options.getOrDefault(each, List.of()))), directory);
   }
 
   private static String encrypted(Attribute attribute, List<String> options) {

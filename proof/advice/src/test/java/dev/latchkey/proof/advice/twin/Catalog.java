@@ -10,9 +10,7 @@ import dev.latchkey.proof.advice.schema.Engine;
 import dev.latchkey.proof.advice.schema.Trait;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Function;
 import org.hibernate.Session;
-import org.jspecify.annotations.Nullable;
 
 /** What the catalog of the twin contains must remain, except for the types of encrypted columns. */
 record Catalog(Comparison comparison) {
@@ -53,16 +51,14 @@ record Catalog(Comparison comparison) {
             "column_comment");
     String encrypted =
         blueprint.attributes().stream().map(Attribute::column).collect(joining("', '", "'", "'"));
-    compareEntries(
-        COLUMNS.formatted(comment, encrypted),
-        name -> name.startsWith(Blueprint.VIEW) ? Blueprint.VIEW : null);
-    compareEntries(CONSTRAINTS, name -> name);
-    compareEntries(engine.either(KEYS_OF_POSTGRESQL, KEYS_OF_MYSQL), name -> name);
+    compareEntries(COLUMNS.formatted(comment, encrypted));
+    compareEntries(CONSTRAINTS);
+    compareEntries(engine.either(KEYS_OF_POSTGRESQL, KEYS_OF_MYSQL));
     comparison.attemptUnless(
-        needsDefaults ? null : "default", "the default of a note", Catalog::defaultNote);
+        needsDefaults ? null : Caveat.DEFAULT, "the default of a note", Catalog::defaultNote);
     if (blueprint.has(Trait.VIEW)) {
       comparison.attemptUnless(
-          Blueprint.VIEW,
+          Caveat.VIEW,
           "reading the view",
           (shop, session) ->
               session
@@ -86,7 +82,7 @@ record Catalog(Comparison comparison) {
         .getResultList();
   }
 
-  private void compareEntries(String query, Function<String, @Nullable String> caveat) {
+  private void compareEntries(String query) {
     Map<String, String> actual = entries(comparison.newest().database(), query);
     Map<String, String> plain = entries(comparison.twin().database(), query);
     assertThat(plain).as(query).isNotEmpty();
@@ -96,7 +92,7 @@ record Catalog(Comparison comparison) {
                 name + " in the catalog",
                 definition,
                 actual.getOrDefault(name, "missing"),
-                caveat.apply(name)));
+                Caveat.forMissing(name, comparison.blueprint())));
   }
 
   private static Map<String, String> entries(Database database, String query) {

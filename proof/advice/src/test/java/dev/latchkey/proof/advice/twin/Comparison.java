@@ -17,7 +17,7 @@ record Comparison(Shop twin, List<Shop> running, List<Difference> differences) {
   }
 
   /** The same, unless the report has a caveat. */
-  void attemptUnless(@Nullable String caveat, String subject, Request request) {
+  void attemptUnless(@Nullable Caveat caveat, String subject, Request request) {
     String plain = twin.attempt(request);
     running.forEach(
         each -> expect(subject + " in " + each.version(), plain, each.attempt(request), caveat));
@@ -30,7 +30,7 @@ record Comparison(Shop twin, List<Shop> running, List<Difference> differences) {
   }
 
   /** No version may need more rows than the twin, except for a margin. */
-  void limitUnless(String caveat, String subject, int margin, ToLongFunction<Shop> rows) {
+  void limitUnless(Caveat caveat, String subject, int margin, ToLongFunction<Shop> rows) {
     long plain = rows.applyAsLong(twin);
     for (Shop each : running) {
       long actual = rows.applyAsLong(each);
@@ -42,7 +42,7 @@ record Comparison(Shop twin, List<Shop> running, List<Difference> differences) {
     }
   }
 
-  void expect(String subject, String plain, String actual, @Nullable String caveat) {
+  void expect(String subject, String plain, String actual, @Nullable Caveat caveat) {
     if (!plain.equals(actual)) {
       differences.add(new Difference(subject, plain, actual, caveat));
     }

@@ -1,20 +1,19 @@
 package dev.latchkey.proof.advice.twin;
 
+import dev.latchkey.proof.advice.schema.Blueprint;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Something that the plain twin does differently.
  *
- * @param caveat the words with which a report can announce it; null if nothing excuses it
+ * @param caveat what a report must have announced; null if nothing excuses it
  */
-public record Difference(String subject, String plain, String actual, @Nullable String caveat) {
+public record Difference(String subject, String plain, String actual, @Nullable Caveat caveat) {
 
   private static final int SHOWN = 200;
 
-  /** A report that has not examined the table promises nothing that a caveat would restrict. */
-  public boolean isAnnouncedIn(String report) {
-    return caveat != null
-        && (report.contains(caveat) || report.contains("only the application knows its table"));
+  public boolean isAnnouncedIn(String report, Blueprint blueprint) {
+    return caveat != null && caveat.isIn(report, blueprint);
   }
 
   /** Whether Latchkey has refused the request with an explanation. */
@@ -29,7 +28,7 @@ public record Difference(String subject, String plain, String actual, @Nullable 
             subject,
             shortened(actual),
             shortened(plain),
-            caveat == null ? "" : " (the report does not mention '%s')".formatted(caveat));
+            caveat == null ? "" : " (the report lacks the caveat %s)".formatted(caveat));
   }
 
   private static String shortened(String text) {

@@ -21,11 +21,17 @@ record Footprint(Comparison comparison) {
   }
 
   void of(String who, Customer customer) {
-    String caveat = "The index %s would be too wide".formatted(comparison.blueprint().keyName());
+
     comparison.limitUnless(
-        caveat, "reading to find " + who, LOOKUPS, shop -> read(shop, customer.email()));
+        Caveat.WIDE_EXPRESSION,
+        "reading to find " + who,
+        LOOKUPS,
+        shop -> read(shop, customer.email()));
     comparison.limitUnless(
-        caveat, "locking to update " + who, 0, shop -> locked(shop, customer.email()));
+        Caveat.WIDE_EXPRESSION,
+        "locking to update " + who,
+        0,
+        shop -> locked(shop, customer.email()));
   }
 
   private static long read(Shop shop, String email) {

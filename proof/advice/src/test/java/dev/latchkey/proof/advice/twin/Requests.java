@@ -1,7 +1,5 @@
 package dev.latchkey.proof.advice.twin;
 
-import dev.latchkey.proof.advice.schema.Blueprint;
-import dev.latchkey.proof.advice.schema.KeyForm;
 import dev.latchkey.proof.advice.schema.Trait;
 import java.util.List;
 import java.util.Locale;
@@ -17,21 +15,18 @@ record Requests(Comparison comparison) {
 
   /** Searches for a customer, and registers others who resemble it. */
   void around(String who, Customer customer) {
-    Blueprint blueprint = comparison.blueprint();
+
     String email = customer.email();
     Customer stranger = Customer.numbered(UNUSED_ID);
     Customer namesake = stranger.with("email", email);
     Customer copy = customer.with("id", UNUSED_ID);
-    String prefix = blueprint.key() == KeyForm.PREFIX ? blueprint.keyName() : null;
 
     spelled(null, who, copy);
     spelled(null, who + " in upper case", copy.with("email", email.toUpperCase(Locale.ROOT)));
-    spelled("accents", who + " with an accent", copy.with("email", email.replaceFirst("e", "é")));
     spelled(
-        prefix == null ? "trailing spaces" : prefix,
-        who + " with a space",
-        copy.with("email", email + " "));
-    register(prefix, who + " with a suffix", copy.with("email", email + ".uk"));
+        Caveat.ACCENTS, who + " with an accent", copy.with("email", email.replaceFirst("e", "é")));
+    spelled(Caveat.TRAILING_SPACES, who + " with a space", copy.with("email", email + " "));
+    register(Caveat.PREFIX, who + " with a suffix", copy.with("email", email + ".uk"));
     register(null, "the address of " + who, namesake);
     register(
         null,
@@ -80,9 +75,9 @@ record Requests(Comparison comparison) {
   /** Values at the limits of the columns. */
   void limits() {
     Customer first = Customer.numbered(UNUSED_ID);
-    register(Blueprint.CHECK, "an address without @", first.with("email", "anne"));
+    register(Caveat.CHECK, "an address without @", first.with("email", "anne"));
     register(
-        "longer",
+        Caveat.LONGER_VALUES,
         "too long an address",
         first.with("email", "@".repeat(comparison.blueprint().email().length() + 1)));
     Customer second = Customer.numbered(UNUSED_ID + 1).with("email", first.email());
@@ -96,13 +91,13 @@ record Requests(Comparison comparison) {
     }
   }
 
-  private void spelled(@Nullable String caveat, String who, Customer customer) {
+  private void spelled(@Nullable Caveat caveat, String who, Customer customer) {
     comparison.attemptUnless(
         caveat, "finding " + who, (shop, session) -> shop.findByEmail(session, customer.email()));
     register(caveat, who, customer);
   }
 
-  private void register(@Nullable String caveat, String who, Customer customer) {
+  private void register(@Nullable Caveat caveat, String who, Customer customer) {
     comparison.attemptUnless(
         caveat, "registering " + who, (shop, session) -> shop.register(session, customer));
   }
