@@ -6,7 +6,7 @@ import dev.latchkey.autoconfigure.internal.ConfiguredPolicies;
 import dev.latchkey.autoconfigure.internal.UnknownProperties;
 import dev.latchkey.autoconfigure.internal.check.ModuleChecks;
 import dev.latchkey.autoconfigure.internal.check.RequiredLibrary;
-import dev.latchkey.command.encryptcolumn.internal.RefusedMappings;
+import dev.latchkey.command.encryptcolumn.mapping.internal.RefusedMappings;
 import dev.latchkey.command.internal.Advice;
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.Project;

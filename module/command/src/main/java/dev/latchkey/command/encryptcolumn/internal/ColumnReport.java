@@ -1,6 +1,7 @@
 package dev.latchkey.command.encryptcolumn.internal;
 
-import dev.latchkey.command.encryptcolumn.internal.EncryptedAttributes.Attribute;
+import dev.latchkey.command.encryptcolumn.mapping.internal.EncryptedAttributes.Attribute;
+import dev.latchkey.command.encryptcolumn.mapping.internal.MappingReview;
 import dev.latchkey.fields.judge.internal.Finding;
 import dev.latchkey.fields.judge.internal.Finding.Weight;
 import java.util.ArrayList;
@@ -13,10 +14,10 @@ import java.util.stream.Stream;
  * @param weight that of its heaviest finding
  * @param isCountable false if the column has only the numbers of its values
  */
-record ColumnReport(List<String> lines, Weight weight, boolean isCountable) {
+public record ColumnReport(List<String> lines, Weight weight, boolean isCountable) {
 
   /** The findings for a column, followed by those for the attribute and its repositories. */
-  static ColumnReport of(Attribute attribute, List<Finding> findings, boolean isCountable) {
+  public static ColumnReport of(Attribute attribute, List<Finding> findings, boolean isCountable) {
     List<String> methods = attribute.declaration().refusedMethods();
     MappingReview.Verdict mapping = attribute.declaration().mapping();
     return new ColumnReport(

@@ -3,7 +3,9 @@ package dev.latchkey.command.encryptcolumn.internal;
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
 
-import dev.latchkey.command.encryptcolumn.internal.EncryptedAttributes.Attribute;
+import dev.latchkey.command.encryptcolumn.mapping.internal.Declaration;
+import dev.latchkey.command.encryptcolumn.mapping.internal.EncryptedAttributes.Attribute;
+import dev.latchkey.command.encryptcolumn.mapping.internal.TableDeclaration;
 import dev.latchkey.fields.judge.internal.ColumnNeeds;
 import dev.latchkey.fields.judge.internal.Finding;
 import dev.latchkey.fields.judge.internal.Finding.Weight;

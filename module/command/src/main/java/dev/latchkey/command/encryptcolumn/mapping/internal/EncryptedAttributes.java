@@ -1,9 +1,9 @@
-package dev.latchkey.command.encryptcolumn.internal;
+package dev.latchkey.command.encryptcolumn.mapping.internal;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.latchkey.command.encryptcolumn.internal.CompiledClass.Annotations;
-import dev.latchkey.command.encryptcolumn.internal.CompiledClass.Field;
+import dev.latchkey.command.encryptcolumn.mapping.internal.CompiledClass.Annotations;
+import dev.latchkey.command.encryptcolumn.mapping.internal.CompiledClass.Field;
 import dev.latchkey.fields.annotation.Normalization;
 import dev.latchkey.fields.annotation.Plaintext;
 import dev.latchkey.fields.rule.internal.Searchable;
@@ -34,7 +34,7 @@ import org.springframework.util.ClassUtils;
  * Finds attributes annotated with {@code @Encrypted} in compiled classes. Loads none of them, so
  * that the libraries of the application are not necessary.
  */
-record EncryptedAttributes(Map<String, CompiledClass> classes, Naming naming) {
+public record EncryptedAttributes(Map<String, CompiledClass> classes, Naming naming) {
 
   /** What drivers return as the application sees it. */
   private static final Set<Class<?>> ROW_TYPES =
@@ -82,7 +82,7 @@ record EncryptedAttributes(Map<String, CompiledClass> classes, Naming naming) {
    * @param context the names to which ciphertexts are bound; empty for those of the column
    * @param isLarge whether Hibernate stored its plaintext as a large object
    */
-  record Attribute(
+  public record Attribute(
       @Nullable String schema,
       String table,
       String id,
@@ -102,7 +102,7 @@ record EncryptedAttributes(Map<String, CompiledClass> classes, Naming naming) {
     }
 
     /** The table as SQL names it. */
-    String qualifiedTable() {
+    public String qualifiedTable() {
       return schema == null ? table : schema + "." + table;
     }
 
@@ -113,12 +113,13 @@ record EncryptedAttributes(Map<String, CompiledClass> classes, Naming naming) {
   }
 
   /** A column that identifies the row. The text of its value is part of the ciphertext. */
-  record Row(String attribute, String column, Class<?> type) {}
+  public record Row(String attribute, String column, Class<?> type) {}
 
   /**
    * @param directories those of the compiled classes and resources that exist
    */
-  static List<Attribute> in(List<Path> directories, Environment environment) throws IOException {
+  public static List<Attribute> in(List<Path> directories, Environment environment)
+      throws IOException {
     List<Path> files = new ArrayList<>();
     for (Path directory : directories) {
       try (Stream<Path> found = Files.walk(directory)) {
@@ -136,7 +137,7 @@ record EncryptedAttributes(Map<String, CompiledClass> classes, Naming naming) {
   }
 
   /** The directories into which Maven, or else Gradle, has compiled a project. */
-  static List<Path> buildOutput(Path project) {
+  public static List<Path> buildOutput(Path project) {
     Path maven = project.resolve("target/classes");
     return Files.exists(maven)
         ? List.of(maven)

@@ -1,7 +1,7 @@
-package dev.latchkey.command.encryptcolumn.internal;
+package dev.latchkey.command.encryptcolumn.mapping.internal;
 
-import dev.latchkey.command.encryptcolumn.internal.CompiledClass.Annotations;
-import dev.latchkey.command.encryptcolumn.internal.CompiledClass.Method;
+import dev.latchkey.command.encryptcolumn.mapping.internal.CompiledClass.Annotations;
+import dev.latchkey.command.encryptcolumn.mapping.internal.CompiledClass.Method;
 import dev.latchkey.fields.rule.internal.MethodUses;
 import dev.latchkey.fields.rule.internal.Searchable;
 import dev.latchkey.fields.rule.internal.Searchable.Use;

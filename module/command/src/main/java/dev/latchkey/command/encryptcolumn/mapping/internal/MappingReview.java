@@ -1,10 +1,10 @@
-package dev.latchkey.command.encryptcolumn.internal;
+package dev.latchkey.command.encryptcolumn.mapping.internal;
 
 import static java.util.Objects.requireNonNullElse;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.command.encryptcolumn.internal.CompiledClass.Annotations;
-import dev.latchkey.command.encryptcolumn.internal.CompiledClass.Field;
+import dev.latchkey.command.encryptcolumn.mapping.internal.CompiledClass.Annotations;
+import dev.latchkey.command.encryptcolumn.mapping.internal.CompiledClass.Field;
 import dev.latchkey.fields.rule.internal.AttributeRules;
 import java.util.Comparator;
 import java.util.List;
@@ -22,7 +22,7 @@ import org.springframework.util.StringUtils;
  *
  * @param hierarchy the class of the attribute's entity, followed by its mapped superclasses
  */
-record MappingReview(
+public record MappingReview(
     Map<String, CompiledClass> classes, List<CompiledClass> hierarchy, Field field) {
 
   /** The annotations of JPA and Hibernate on an attribute that startup accepts with any values. */
@@ -55,11 +55,11 @@ record MappingReview(
    * @param unexamined the part of the mapping that only startup checks, such as {@code @Formula}
    * @param warnings what startup accepts with a warning
    */
-  record Verdict(
+  public record Verdict(
       @Nullable LatchkeyException refusal, @Nullable String unexamined, List<String> warnings) {
 
     /** Sentences for the report, without their last period. */
-    Stream<String> lines() {
+    public Stream<String> lines() {
       if (refusal != null) {
         return Stream.of(
             "Startup will fail: " + refusal.getMessage(),

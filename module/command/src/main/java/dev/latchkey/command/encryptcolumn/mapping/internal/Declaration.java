@@ -1,4 +1,4 @@
-package dev.latchkey.command.encryptcolumn.internal;
+package dev.latchkey.command.encryptcolumn.mapping.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.annotation.Normalization;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param refusedMethods a sentence for each repository method that will stop working
  * @param mapping what startup will say about its mapping
  */
-record Declaration(
+public record Declaration(
     String name,
     boolean isLocated,
     TableDeclaration table,
@@ -42,7 +42,7 @@ record Declaration(
   }
 
   /** The blind index of an attribute. */
-  record Index(String column, Normalization normalization, List<Normalization> formerly) {
+  public record Index(String column, Normalization normalization, List<Normalization> formerly) {
 
     boolean foldsCase() {
       return normalization.apply("A").equals(normalization.apply("a"));

@@ -1,9 +1,9 @@
-package dev.latchkey.command.encryptcolumn.internal;
+package dev.latchkey.command.encryptcolumn.mapping.internal;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.latchkey.command.encryptcolumn.internal.CompiledClass.Annotations;
-import dev.latchkey.command.encryptcolumn.internal.CompiledClass.Field;
+import dev.latchkey.command.encryptcolumn.mapping.internal.CompiledClass.Annotations;
+import dev.latchkey.command.encryptcolumn.mapping.internal.CompiledClass.Field;
 import dev.latchkey.fields.judge.internal.ColumnNeeds;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param history the table in which Envers keeps its earlier values; null if it is not audited
  * @param isIndexAudited whether that table has the blind index too, as an attribute maps it
  */
-record TableDeclaration(
+public record TableDeclaration(
     long plaintextBytes,
     ColumnNeeds.@Nullable Decimal decimal,
     String indexKeyset,
