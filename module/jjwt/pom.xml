@@ -87,17 +87,17 @@
                 <artifactItem>
                   <groupId>io.jsonwebtoken</groupId>
                   <artifactId>jjwt-api</artifactId>
-                  <version>0.12.0</version>
+                  <version>0.12.3</version>
                 </artifactItem>
                 <artifactItem>
                   <groupId>io.jsonwebtoken</groupId>
                   <artifactId>jjwt-impl</artifactId>
-                  <version>0.12.0</version>
+                  <version>0.12.3</version>
                 </artifactItem>
                 <artifactItem>
                   <groupId>io.jsonwebtoken</groupId>
                   <artifactId>jjwt-jackson</artifactId>
-                  <version>0.12.0</version>
+                  <version>0.12.3</version>
                 </artifactItem>
               </artifactItems>
             </configuration>

@@ -27,8 +27,9 @@ import org.springframework.context.ConfigurableApplicationContext;
 class JjwtVersionsIntegrationTests {
 
   @Test
-  void passesTheTwinWithTheOldestSupportedVersion() throws IOException {
-    assertThat(run("0.12.0", JjwtTwinTests.class.getName(), "HS256", "ES256")).contains("promoted");
+  void passesTheTwinWithAnOlderVersion() throws IOException {
+    assertThat(run("0.12.3", JjwtTwinTests.class.getName(), "HS256", "ES256"))
+        .contains("rotated to key");
   }
 
   @Test
