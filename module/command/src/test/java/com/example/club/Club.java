@@ -8,6 +8,7 @@ import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.ManyToOne;
+import jakarta.persistence.NamedQuery;
 import jakarta.persistence.Table;
 import jakarta.persistence.UniqueConstraint;
 import java.math.BigDecimal;
@@ -104,6 +105,7 @@ public final class Club {
   }
 
   @Entity(name = "ClubVisit")
+  @NamedQuery(name = "Visit.latest", query = "select v from ClubVisit v order by v.began")
   public static class Visit {
     @Id Long id;
     @ManyToOne Member member;
@@ -157,5 +159,7 @@ public final class Club {
 
     @Query("select v from ClubVisit v join v.member m where v.began is null order by m.email")
     List<Visit> planned();
+
+    List<Visit> latest();
   }
 }

@@ -162,6 +162,16 @@ final class SearchForms {
     where("lower(email~) = trim(lower(?1))", " CAPITAL@x ");
     where("token~ in (trim(leading '0' from ?1), trim(trailing '0' from ?2))", "00a", "0b0");
     where("email~ = concat(?1, '@', ?2) or email~ = ?3 || '@x'", "a", "x", "b");
+    all.put(
+        "a trimmed named parameter",
+        (session, twin) ->
+            ids(
+                session
+                    .createQuery(
+                        "from Member where token~ = lower(trim(:e))".replace("~", twin),
+                        Member.class)
+                    .setParameter("e", " A ")
+                    .list()));
     where("token~ = replace(?1, '-', '')", "-a-");
     where("serial~ = cast(?1 as Long)", 1L);
     where("born~ = cast(?1 as LocalDate)", LocalDate.of(2000, 1, 1));

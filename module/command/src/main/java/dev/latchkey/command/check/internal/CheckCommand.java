@@ -100,8 +100,14 @@ public final class CheckCommand implements Callable<Integer> {
 
   private void checkMappings(ConfigurableEnvironment environment) {
     try {
-      RefusedMappings.in(project.directory(), environment)
+      RefusedMappings mappings = RefusedMappings.in(project.directory(), environment);
+      mappings
+          .refusals()
           .forEach(each -> report("entities", String.valueOf(each.getMessage()), each.action()));
+      if (!mappings.unexamined().isEmpty()) {
+        console.line(
+            "Only startup checks the mapping of %s", String.join(", ", mappings.unexamined()));
+      }
     } catch (IOException | LatchkeyException ex) {
       console.line("The entities were not examined: %s", String.valueOf(ex.getMessage()));
     }

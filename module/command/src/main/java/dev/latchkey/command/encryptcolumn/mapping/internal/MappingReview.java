@@ -14,6 +14,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.asm.Type;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 
 /**
@@ -89,12 +91,13 @@ public record MappingReview(
     List<String> annotations = mapping(field.annotations(), hierarchy).toList();
     LatchkeyException refusal =
         AttributeRules.refusal(name, annotations, hasIndex())
-            .orElseGet(
-                () ->
-                    !hasIndex()
-                            && Objects.equals(field.annotations().value("Column", "unique"), true)
-                        ? AttributeRules.unique(name)
-                        : null);
+            .orElseGet(() -> !hasIndex() && isUnique() ? AttributeRules.unique(name) : null);
+    if (refusal != null && !(isCertain && isInEffect())) {
+      return new Verdict(
+          null,
+          "whether its annotations are in effect",
+          List.of("Startup may fail: " + refusal.getMessage()));
+    }
     return new Verdict(
         refusal,
         isCertain
@@ -122,6 +125,41 @@ public record MappingReview(
                 "%s will stop working where it loads %s by its natural ID"
                     .formatted(each.simpleName(), hierarchy.get(0).simpleName()))
         .sorted();
+  }
+
+  private boolean isUnique() {
+    return TableDeclaration.uniqueKeys(hierarchy.get(0).annotations(), ownFields().toList())
+        .stream()
+        .anyMatch(key -> key.contains(column(field)));
+  }
+
+  /**
+   * Whether nothing overrides the annotations, and no {@code @EntityScan} leaves the entity out.
+   */
+  private boolean isInEffect() {
+    List<String> scanned =
+        classes.values().stream()
+            .flatMap(
+                each ->
+                    each
+                        .annotations()
+                        .values()
+                        .getOrDefault("EntityScan", Map.of())
+                        .values()
+                        .stream())
+            .<Object>flatMap(each -> each instanceof List<?> list ? list.stream() : Stream.empty())
+            .map(
+                each ->
+                    each instanceof Type type
+                        ? ClassUtils.getPackageName(type.getClassName())
+                        : each.toString())
+            .toList();
+    return (scanned.isEmpty()
+            || scanned.stream().anyMatch(hierarchy.get(0).name().replace('/', '.')::startsWith))
+        && hierarchy.stream()
+            .noneMatch(
+                each ->
+                    each.annotations().hasAny(List.of("AttributeOverride", "AttributeOverrides")));
   }
 
   private boolean hasIndex() {

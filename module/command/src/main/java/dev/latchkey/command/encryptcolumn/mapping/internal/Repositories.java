@@ -86,17 +86,28 @@ record Repositories(Map<String, CompiledClass> classes) {
 
   private Set<Use> uses(Method method, CompiledClass root, Target target) {
     Annotations annotations = method.annotations();
-    String query = annotations.text("Query", "value");
+
     boolean isJpql =
         root.annotations().has("Entity")
             && !Objects.equals(annotations.value("Query", "nativeQuery"), true);
-    if (query != null && isJpql) {
-      return new MethodUses(
-              entityName(target.entity), associations(target.entity), ids(), target.field)
-          .inJpql(query.replace("#{#entityName}", entityName(root)));
-    }
     Set<Use> uses = EnumSet.noneOf(Use.class);
-    List<String> statements = sql(method, root);
+    List<String> jpql =
+        isJpql ? queries(method, root, "Query", "NamedQuery", "NamedQueries") : List.of();
+    if (!jpql.isEmpty()) {
+      MethodUses reader =
+          new MethodUses(
+              entityName(target.entity), associations(target.entity), ids(), target.field);
+      jpql.forEach(
+          each -> uses.addAll(reader.inJpql(each.replace("#{#entityName}", entityName(root)))));
+      return uses;
+    }
+    List<String> statements =
+        queries(
+            method,
+            root,
+            annotations.has("Query") ? "Query" : "NativeQuery",
+            "NamedNativeQuery",
+            "NamedNativeQueries");
     for (String sql : statements) {
       uses.addAll(
           MethodUses.inSql(
@@ -112,9 +123,9 @@ record Repositories(Map<String, CompiledClass> classes) {
     return uses;
   }
 
-  /** The native queries of a method: those of its annotation, or a named query of its entity. */
-  private static List<String> sql(Method method, CompiledClass root) {
-    String annotation = method.annotations().has("Query") ? "Query" : "NativeQuery";
+  /** The queries of a method: those of its annotation, or a named query of its entity. */
+  private static List<String> queries(
+      Method method, CompiledClass root, String annotation, String namedQuery, String container) {
     String name =
         Objects.requireNonNullElse(
             method.annotations().text(annotation, "name"), root.simpleName() + "." + method.name());
@@ -123,9 +134,9 @@ record Repositories(Map<String, CompiledClass> classes) {
         .flatMap(each -> Stream.ofNullable(method.annotations().text(annotation, each)))
         .forEach(found::add);
     List<?> named =
-        root.annotations().value("NamedNativeQueries", "value") instanceof List<?> several
+        root.annotations().value(container, "value") instanceof List<?> several
             ? several
-            : List.of(root.annotations().values().getOrDefault("NamedNativeQuery", Map.of()));
+            : List.of(root.annotations().values().getOrDefault(namedQuery, Map.of()));
     for (Object each : named) {
       if (each instanceof Map<?, ?> query && name.equals(query.get("name"))) {
         found.add(String.valueOf(query.get("query")));

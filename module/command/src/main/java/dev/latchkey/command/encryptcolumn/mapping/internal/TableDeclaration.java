@@ -87,7 +87,7 @@ public record TableDeclaration(
         .findFirst();
   }
 
-  private static List<List<String>> uniqueKeys(Annotations entity, List<Field> fields) {
+  static List<List<String>> uniqueKeys(Annotations entity, List<Field> fields) {
     List<List<String>> keys = new ArrayList<>();
     fields.stream()
         .filter(each -> Objects.equals(each.annotations().value("Column", "unique"), true))

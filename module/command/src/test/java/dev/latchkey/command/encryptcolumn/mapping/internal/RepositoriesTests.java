@@ -28,6 +28,7 @@ class RepositoriesTests {
             "Visits.findByMember_EmailContaining compares email with a pattern or a range",
             "Members.emails selects the column of email in SQL, which returns ciphertexts",
             "Members.change writes the column of email in SQL, which stores plaintext",
+            "Visits.latest sorts or groups by began",
             "Visits.planned sorts or groups by email",
             "Visits.findByBegan searches by began, which has no blind index that this query can use");
   }
