@@ -78,7 +78,6 @@ final class KeysetDefinitions {
                   || keyset.importPassword() != null
                   || keyset.importAlias() != null
                   || keyset.importKid() != null
-                  || keyset.importSampleToken() != null
                   || !keyset.imported().isEmpty()
                   || keyset.importAssociatedData() != null) {
                 ImportFrom.of(

@@ -53,10 +53,13 @@ final class KeysetAlgorithm implements SecureDigestAlgorithm<KeyReference.Active
 
   @Override
   public byte[] digest(SecureRequest<InputStream, KeyReference.Active> request) {
+    byte[] input = input(request);
     try {
-      return request.getKey().signer().key().sign(input(request));
+      return request.getKey().signer().key().sign(input);
     } catch (GeneralSecurityException ex) {
       throw new SignatureException("The keyset could not sign", ex);
+    } catch (RuntimeException ex) { // such as a failure of the security provider
+      throw new SignatureException("The keyset could not sign", new GeneralSecurityException(ex));
     }
   }
 

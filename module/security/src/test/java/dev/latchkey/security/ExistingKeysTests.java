@@ -144,6 +144,9 @@ class ExistingKeysTests {
                 }
               }
 
+              assertThat(keyset.status().usage())
+                  .hasEntrySatisfying(
+                      imported, uses -> assertThat(uses.processedCount()).isEqualTo(tokens.size()));
               assertThat(keyset.perform(KeyAction.DISABLE, imported, true, "test"))
                   .get()
                   .asString()

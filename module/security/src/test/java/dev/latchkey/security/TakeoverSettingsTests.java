@@ -15,6 +15,7 @@ import static org.junit.jupiter.api.Named.named;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.jwk.Curve;
+import com.nimbusds.jose.jwk.ECKey;
 import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.KeyOperation;
@@ -141,6 +142,28 @@ class TakeoverSettingsTests {
                 text,
                 SAMPLE + sign(secret(text.getBytes(UTF_8)), JWSAlgorithm.HS256, null)))
         .isEmpty();
+  }
+
+  @Test
+  void warnsThatAnUnnamedKeyGetsANameAndSaysHowToPrepareVerifiers() throws Exception {
+    ECKey key = new ECKeyGenerator(Curve.P_256).generate();
+    String thumbprint = key.computeThumbprint().toString();
+    String der = Base64.getEncoder().encodeToString(key.toPrivateKey().getEncoded());
+    JWK prepared = new ECKey.Builder(key).keyID(thumbprint).build();
+
+    assertThat(problems("ES256", key.toString())).contains("has no 'kid' today", thumbprint);
+    assertThat(problems("ES256", der, SAMPLE + sign(key, JWSAlgorithm.ES256, null)))
+        .contains(thumbprint);
+    assertThat(problems("ES256", key.toString(), "import-kid=" + thumbprint)).isEmpty();
+    restarted("ES256", der)
+        .run(context -> assertThat(subject(issue(context), List.of(prepared))).isEqualTo("new"));
+  }
+
+  @Test
+  void startsWithASampleTokenThatIsLeftOver(CapturedOutput output) {
+    application("HS256", "", SAMPLE + "canary").run(context -> assertThat(context).hasNotFailed());
+
+    assertThat(output).doesNotContain("canary");
   }
 
   @Test

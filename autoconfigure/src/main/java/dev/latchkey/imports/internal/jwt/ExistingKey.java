@@ -10,12 +10,14 @@ import org.jspecify.annotations.Nullable;
  * @param material a secret or a private key
  * @param kid the header of its tokens, if that is known
  * @param algorithm such as {@code RS256}, if the source names it
+ * @param unnamed whether the source shows that the key has no {@code kid}, as only a JWK can
  */
 @AccessesKeyMaterial
-record ExistingKey(Key material, @Nullable String kid, @Nullable String algorithm) {
+record ExistingKey(
+    Key material, @Nullable String kid, @Nullable String algorithm, boolean unnamed) {
 
   static ExistingKey of(Key material) {
-    return new ExistingKey(material, null, null);
+    return new ExistingKey(material, null, null, false);
   }
 
   @Override

@@ -129,6 +129,10 @@ final class ImportedJwtKey {
         && token.isSignedBy(forTokens(token.algorithm()));
   }
 
+  boolean isUnnamedJwk() {
+    return key.unnamed();
+  }
+
   TokenKey forTokens(String algorithm) {
     return TokenKey.of(id(), convert(algorithm)).orElseThrow();
   }

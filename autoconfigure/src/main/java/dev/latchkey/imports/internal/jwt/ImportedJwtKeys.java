@@ -53,7 +53,7 @@ public final class ImportedJwtKeys implements ExistingKeys {
     String kid = source.options().kid();
     List<ExistingKey> named = new ArrayList<>(keys);
     if (kid != null) {
-      named.set(0, new ExistingKey(keys.get(0).material(), kid, keys.get(0).algorithm()));
+      named.set(0, new ExistingKey(keys.get(0).material(), kid, keys.get(0).algorithm(), false));
     }
     return named;
   }
@@ -67,7 +67,7 @@ public final class ImportedJwtKeys implements ExistingKeys {
   public KeysetEditor start(KeysetId keyset, KeysetTemplate template, Duration propagation) {
     requireImportable(template);
     TinkKeys.register(template.family());
-    requireSampleAccepted(template);
+    checkAgainstTodaysTokens(template);
     KeysetHandle.Builder handle = KeysetHandle.newBuilder();
     List<KeyMetadata> described = new ArrayList<>();
     for (ImportedJwtKey key : keys) {
@@ -96,12 +96,17 @@ public final class ImportedJwtKeys implements ExistingKeys {
    */
   public Optional<String> differenceFrom(KeysetSnapshot held, KeysetTemplate template) {
     requireImportable(template);
-    requireSampleAccepted(template);
+    checkAgainstTodaysTokens(template);
     return new TakeoverChecks(source, keys, template).differenceFrom(held);
   }
 
-  private void requireSampleAccepted(KeysetTemplate template) {
-    SampleToken.of(source).ifPresent(new TakeoverChecks(source, keys, template)::requireAccepted);
+  private void checkAgainstTodaysTokens(KeysetTemplate template) {
+    TakeoverChecks checks = new TakeoverChecks(source, keys, template);
+    Optional<SampleToken> sample = SampleToken.of(source);
+    sample.ifPresent(checks::requireAccepted);
+    if (sample.map(token -> token.kid() == null).orElseGet(keys.get(0)::isUnnamedJwk)) {
+      checks.warnOfNewName();
+    }
   }
 
   private void requireImportable(KeysetTemplate template) {

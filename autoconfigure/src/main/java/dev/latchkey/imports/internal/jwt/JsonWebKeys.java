@@ -59,7 +59,8 @@ final class JsonWebKeys {
                 new ExistingKey(
                     material(key, name),
                     key.path("kid").stringValue(null),
-                    key.path("alg").stringValue(null)));
+                    key.path("alg").stringValue(null),
+                    !key.has("kid")));
           }
         });
     return ordered;

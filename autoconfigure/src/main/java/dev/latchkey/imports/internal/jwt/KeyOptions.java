@@ -28,15 +28,16 @@ public record KeyOptions(
     sampleToken = StringUtils.hasText(sampleToken) ? sampleToken : null;
   }
 
-  /** The name of the first property that is set, such as {@code import-kid}. */
+  /**
+   * The name of the first property that is set and describes the key, such as {@code import-kid}.
+   */
   public Optional<String> firstSet() {
     return Stream.of(
             encoding != null ? "import-encoding" : "",
             password != null ? "import-password" : "",
             alias != null ? "import-alias" : "",
             kid != null ? "import-kid" : "",
-            shortSecret ? "import-short-secret" : "",
-            sampleToken != null ? "import-sample-token" : "")
+            shortSecret ? "import-short-secret" : "")
         .filter(name -> !name.isEmpty())
         .findFirst();
   }

@@ -33,8 +33,13 @@ public record KeySource(
   /** Reports a guess, in the form of {@link #refuse}, unless a sample token will prove it. */
   void doubt(String problem, String action) {
     if (options.sampleToken() == null) {
-      doubts.accept("%s %s. %s".formatted(name, problem, action.replace("%1$s", property)));
+      warn(problem, action);
     }
+  }
+
+  /** Reports a risk that no sample token rules out. */
+  void warn(String problem, String action) {
+    doubts.accept("%s %s. %s".formatted(name, problem, action.replace("%1$s", property)));
   }
 
   /** Warns of an option that is set, although the format of the source has no use for it. */

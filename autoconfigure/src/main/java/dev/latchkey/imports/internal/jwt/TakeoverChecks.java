@@ -53,6 +53,21 @@ final class TakeoverChecks {
     }
   }
 
+  /** Warns if a key whose tokens have no {@code kid} today will sign with its thumbprint. */
+  void warnOfNewName() {
+    if (template.name().endsWith("_RAW") || !active.suits(template)) {
+      return;
+    }
+    Optional.of(configured())
+        .filter(key -> key.kid() == null)
+        .flatMap(TokenKey::thumbprint)
+        .ifPresent(
+            thumbprint ->
+                source.warn(
+                    "has no 'kid' today, but new tokens have the 'kid' " + thumbprint,
+                    "A verifier with a fixed JWK set, such as the previous version's own JWKSource, rejects them until its key has that 'kid'. Once every such verifier has it, set %1$s.import-kid to it."));
+  }
+
   /** How a keyset that holds the key differs from what an import would create now. */
   Optional<String> differenceFrom(KeysetSnapshot held) {
     return TokenKey.enabledIn(held.handle()).stream()

@@ -101,17 +101,23 @@ final class ImportedKeys {
               + " those keys, and import them into a new keyset, path or table. If no such data"
               + " is needed, remove the property.");
     }
-    return outcome
-        .get()
-        .ignoredSetting()
-        .map("; WARNING: "::concat)
-        .orElseGet(() -> "; it has the keys of import-from" + remarks(outcome.get().doubts()));
+    Optional<String> ignored = outcome.get().ignoredSetting();
+    if (ignored.isPresent() && hasSampleToken()) {
+      throw new LatchkeyException(
+          "it was imported with other settings than those that import-sample-token confirms",
+          ignored.get() + ".");
+    }
+    return ignored.map("; WARNING: "::concat).orElse("; it has the keys of import-from")
+        + remarks(outcome.get().doubts());
   }
 
   private String remarks(List<String> doubts) {
-    return text("import-sample-token").filter(StringUtils::hasText).isPresent()
-        ? "; the key verifies import-sample-token"
-        : doubts.stream().map("; WARNING: "::concat).collect(Collectors.joining());
+    return (hasSampleToken() ? "; the key verifies import-sample-token" : "")
+        + doubts.stream().map("; WARNING: "::concat).collect(Collectors.joining());
+  }
+
+  private boolean hasSampleToken() {
+    return text("import-sample-token").filter(StringUtils::hasText).isPresent();
   }
 
   private boolean isInEmbeddedStore() {
