@@ -114,7 +114,7 @@
                     <glob>dev.latchkey.fields.internal.ValueComparison</glob>
                     <glob>dev.latchkey.fields.value.internal.Context</glob>
                     <glob>dev.latchkey.fields.value.internal.PlaintextReader</glob>
-                    <glob>dev.latchkey.fields.value.internal.PlaintextTimes</glob>
+                    <glob>dev.latchkey.fields.convention.internal.PlaintextTimes</glob>
                     <glob>dev.latchkey.fields.internal.RowIds</glob>
                     <glob>dev.latchkey.fields.value.internal.StoredForm</glob>
                     <glob>dev.latchkey.fields.value.internal.StoredValues</glob>

@@ -1,6 +1,7 @@
 package dev.latchkey.datajdbc;
 
 import dev.latchkey.autoconfigure.key.internal.ChecksAbsentKeysets;
+import dev.latchkey.datajdbc.internal.PostponedKeysets;
 import dev.latchkey.fields.FieldCipherAutoConfiguration;
 import dev.latchkey.fields.check.internal.KnownColumns;
 import dev.latchkey.fields.check.internal.TableProblems;

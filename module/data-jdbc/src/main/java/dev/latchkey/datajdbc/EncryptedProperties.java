@@ -4,10 +4,10 @@ import static java.util.Objects.requireNonNull;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.annotation.Encrypted;
+import dev.latchkey.fields.convention.internal.Conventions;
 import dev.latchkey.fields.table.internal.DeclaredColumn;
 import dev.latchkey.fields.table.internal.DeclaredColumn.Attribute;
 import dev.latchkey.fields.value.internal.ColumnCiphers;
-import dev.latchkey.fields.value.internal.Conventions;
 import dev.latchkey.fields.value.internal.StoredForm;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

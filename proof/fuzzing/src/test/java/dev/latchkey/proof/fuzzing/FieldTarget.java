@@ -4,9 +4,9 @@ import static java.time.ZoneOffset.UTC;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.fields.annotation.Plaintext;
+import dev.latchkey.fields.convention.internal.Conventions;
 import dev.latchkey.fields.value.internal.ColumnCiphers;
 import dev.latchkey.fields.value.internal.Context;
-import dev.latchkey.fields.value.internal.Conventions;
 import dev.latchkey.fields.value.internal.StoredForm;
 import dev.latchkey.fields.value.internal.StoredValues;
 import dev.latchkey.fields.value.internal.ValueCipher;

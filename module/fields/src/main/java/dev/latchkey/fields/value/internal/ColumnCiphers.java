@@ -1,6 +1,7 @@
 package dev.latchkey.fields.value.internal;
 
 import dev.latchkey.fields.annotation.Plaintext;
+import dev.latchkey.fields.convention.internal.Conventions;
 import dev.latchkey.fields.internal.ColumnUses;
 import dev.latchkey.fields.internal.FieldCodec;
 import dev.latchkey.fields.internal.InexactValues;

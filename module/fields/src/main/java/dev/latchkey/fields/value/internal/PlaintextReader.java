@@ -2,6 +2,9 @@ package dev.latchkey.fields.value.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.latchkey.fields.convention.internal.Conventions;
+import dev.latchkey.fields.convention.internal.PlaintextBooleans;
+import dev.latchkey.fields.convention.internal.PlaintextTimes;
 import dev.latchkey.fields.internal.FieldCodec;
 import dev.latchkey.fields.internal.UnfaithfulValueException;
 import java.lang.reflect.Field;

@@ -2,6 +2,7 @@ package dev.latchkey.fields.value.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.latchkey.fields.convention.internal.PlaintextBooleans;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.Collections;

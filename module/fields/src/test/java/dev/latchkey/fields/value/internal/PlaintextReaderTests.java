@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import dev.latchkey.fields.convention.internal.Conventions;
 import dev.latchkey.fields.internal.FieldCodec;
 import dev.latchkey.fields.internal.UnfaithfulValueException;
 import java.math.BigDecimal;

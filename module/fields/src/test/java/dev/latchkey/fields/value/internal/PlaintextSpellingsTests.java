@@ -3,6 +3,7 @@ package dev.latchkey.fields.value.internal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.latchkey.fields.convention.internal.Conventions;
 import dev.latchkey.fields.internal.FieldCodec;
 import java.math.BigInteger;
 import java.time.DayOfWeek;

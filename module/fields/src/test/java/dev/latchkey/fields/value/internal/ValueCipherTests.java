@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import dev.latchkey.fields.annotation.Plaintext;
+import dev.latchkey.fields.convention.internal.Conventions;
 import dev.latchkey.key.live.Reencryptor;
 import dev.latchkey.test.internal.RotatingKeyset;
 import java.security.GeneralSecurityException;

@@ -9,6 +9,8 @@ import dev.latchkey.fields.rule.internal.Searchable;
 import dev.latchkey.fields.value.internal.StoredForm;
 import dev.latchkey.jpa.internal.EncryptedAttribute;
 import dev.latchkey.jpa.internal.EncryptedAttributes;
+import dev.latchkey.jpa.search.term.internal.Argument;
+import dev.latchkey.jpa.search.term.internal.LetterCase;
 import dev.latchkey.key.internal.KeyIds;
 import java.util.ArrayList;
 import java.util.List;

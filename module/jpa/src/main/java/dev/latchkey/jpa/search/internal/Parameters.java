@@ -2,6 +2,10 @@ package dev.latchkey.jpa.search.internal;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.latchkey.jpa.search.term.internal.Argument;
+import dev.latchkey.jpa.search.term.internal.LetterCase;
+import dev.latchkey.jpa.search.term.internal.Term;
+import dev.latchkey.jpa.search.term.internal.ValueFunction;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.IdentityHashMap;

@@ -1,4 +1,4 @@
-package dev.latchkey.fields.value.internal;
+package dev.latchkey.fields.convention.internal;
 
 import dev.latchkey.fields.internal.UnfaithfulValueException;
 import java.time.ZoneId;
@@ -101,7 +101,7 @@ public record Conventions(
         null);
   }
 
-  Written requireWritten() {
+  public Written requireWritten() {
     if (written == null) {
       throw new UnfaithfulValueException(
           "its plaintext depends on the mapping and the settings of the application",

@@ -1,4 +1,4 @@
-package dev.latchkey.jpa.search.internal;
+package dev.latchkey.jpa.search.term.internal;
 
 import static java.util.Objects.requireNonNull;
 
@@ -23,14 +23,14 @@ import org.springframework.util.StringUtils;
  *
  * @param result computes the result from the values of the operands
  */
-record ValueFunction(List<? extends SqmTypedNode<?>> operands, Result result) {
+public record ValueFunction(List<? extends SqmTypedNode<?>> operands, Result result) {
 
-  interface Result {
+  public interface Result {
     @Nullable Object of(List<@Nullable Object> values);
   }
 
   /** Null if the node is not a supported function. */
-  static @Nullable ValueFunction of(SqmTypedNode<?> node) {
+  public static @Nullable ValueFunction of(SqmTypedNode<?> node) {
     if (node instanceof SqmCoalesce<?> coalesce) {
       return coalesce(coalesce.getArguments());
     }

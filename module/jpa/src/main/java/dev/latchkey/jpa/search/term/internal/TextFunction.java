@@ -1,4 +1,4 @@
-package dev.latchkey.jpa.search.internal;
+package dev.latchkey.jpa.search.term.internal;
 
 import java.util.List;
 import org.hibernate.query.sqm.function.FunctionRenderer;
@@ -8,11 +8,12 @@ import org.hibernate.sql.ast.tree.expression.Expression;
 import org.hibernate.type.BasicType;
 
 /** Calls a function of HQL that returns text, in the SQL of any dialect. */
-final class TextFunction {
+public final class TextFunction {
 
   private TextFunction() {}
 
-  static Expression call(String name, SqmToSqlAstConverter converter, Expression... arguments) {
+  public static Expression call(
+      String name, SqmToSqlAstConverter converter, Expression... arguments) {
     var context = converter.getCreationContext();
     BasicType<String> type = context.getTypeConfiguration().getBasicTypeForJavaType(String.class);
     var function = (FunctionRenderer) context.getSqmFunctionRegistry().getFunctionDescriptor(name);

@@ -1,4 +1,4 @@
-package dev.latchkey.fields.value.internal;
+package dev.latchkey.fields.convention.internal;
 
 import static java.time.temporal.TemporalQueries.localDate;
 import static java.time.temporal.TemporalQueries.localTime;
@@ -32,7 +32,7 @@ import java.util.TimeZone;
 import org.jspecify.annotations.Nullable;
 
 /** Reads dates and times in the text of SQL, as JDBC would have read them from their column. */
-record PlaintextTimes(Conventions conventions) {
+public record PlaintextTimes(Conventions conventions) {
 
   private static final DateTimeFormatter SQL =
       new DateTimeFormatterBuilder()
@@ -59,7 +59,7 @@ record PlaintextTimes(Conventions conventions) {
    * Parses a date or time; returns null for another type, or for a text that is not in SQL's
    * format.
    */
-  @Nullable Object read(Class<?> type, String text) {
+  public @Nullable Object read(Class<?> type, String text) {
     boolean isLegacy = Date.class.isAssignableFrom(type) || Calendar.class.isAssignableFrom(type);
     if (!isLegacy && !LOCAL.contains(type) && !ZONED.contains(type)) {
       return null;

@@ -1,4 +1,4 @@
-package dev.latchkey.datajdbc;
+package dev.latchkey.datajdbc.internal;
 
 import dev.latchkey.key.live.internal.AbsentKeysets;
 import dev.latchkey.key.rotation.internal.RotationService;
@@ -13,12 +13,13 @@ import org.springframework.transaction.TransactionExecutionListener;
  * Creates the keysets whose rows startup could not read, before a transaction takes its connection.
  * At the first use of a key, the transaction may hold the only connection of the pool.
  */
-final class PostponedKeysets implements TransactionExecutionListener, SmartInitializingSingleton {
+public final class PostponedKeysets
+    implements TransactionExecutionListener, SmartInitializingSingleton {
 
   private final ObjectProvider<RotationService> rotation;
   private volatile @Nullable AbsentKeysets absent;
 
-  PostponedKeysets(ObjectProvider<RotationService> rotation) {
+  public PostponedKeysets(ObjectProvider<RotationService> rotation) {
     this.rotation = rotation;
   }
 

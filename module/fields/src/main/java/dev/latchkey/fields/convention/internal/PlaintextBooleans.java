@@ -1,11 +1,11 @@
-package dev.latchkey.fields.value.internal;
+package dev.latchkey.fields.convention.internal;
 
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
 /** The texts that mean true and false in a plain column, in any letter case. */
-final class PlaintextBooleans {
+public final class PlaintextBooleans {
 
   private static final List<String> TRUE = inEveryCase("true", "t", "y", "1");
   private static final List<String> FALSE = inEveryCase("false", "f", "n", "0");
@@ -16,12 +16,12 @@ final class PlaintextBooleans {
    * Returns the texts that a search compares. The byte of a former {@code bit} column is not among
    * them: PostgreSQL rejects a zero byte, and Unicode collations ignore both bytes.
    */
-  static List<String> spellings(boolean value) {
+  public static List<String> spellings(boolean value) {
     return value ? TRUE : FALSE;
   }
 
   /** Reads a spelling, or the byte of a former {@code bit} column. */
-  static boolean read(String text) {
+  public static boolean read(String text) {
     if (TRUE.contains(text) || text.equals("\1")) {
       return true;
     }

@@ -1,4 +1,4 @@
-package dev.latchkey.jpa.search.internal;
+package dev.latchkey.jpa.search.term.internal;
 
 import java.util.stream.Stream;
 import org.hibernate.query.sqm.tree.SqmTypedNode;
@@ -9,9 +9,9 @@ import org.hibernate.query.sqm.tree.expression.SqmLiteral;
 import org.hibernate.query.sqm.tree.expression.SqmParameter;
 
 /** One side of a comparison, without the function that changes its case. */
-record Term(SqmTypedNode<?> node, LetterCase letterCase) {
+public record Term(SqmTypedNode<?> node, LetterCase letterCase) {
 
-  static Term of(SqmTypedNode<?> expression) {
+  public static Term of(SqmTypedNode<?> expression) {
     if (unwrap(expression) instanceof SqmFunction<?> function
         && function.getArguments().size() == 1
         && LetterCase.ofFunction(function.getFunctionName()) != LetterCase.UNCHANGED) {
@@ -31,7 +31,7 @@ record Term(SqmTypedNode<?> node, LetterCase letterCase) {
   }
 
   /** Whether the application supplies it, so that its index can be computed. */
-  boolean isValue() {
+  public boolean isValue() {
     return inputs()
         .allMatch(
             each ->
@@ -41,7 +41,7 @@ record Term(SqmTypedNode<?> node, LetterCase letterCase) {
   }
 
   /** The node itself, or the nodes from which {@linkplain ValueFunction functions} compute it. */
-  Stream<SqmTypedNode<?>> inputs() {
+  public Stream<SqmTypedNode<?>> inputs() {
     return inputs(node);
   }
 

@@ -1,4 +1,4 @@
-package dev.latchkey.jpa.search.internal;
+package dev.latchkey.jpa.search.term.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.jpa.internal.EncryptedAttribute;
@@ -13,18 +13,18 @@ import org.springframework.util.NumberUtils;
  * Where an execution finds one value that a statement compares or assigns. A cached plan holds it,
  * so it does not hold the value of a parameter.
  */
-record Argument(Source source, LetterCase letterCase) {
+public record Argument(Source source, LetterCase letterCase) {
 
   /** Reads a parameter or a literal, or computes a value from them. */
-  interface Source {
+  public interface Source {
     @Nullable Object in(QueryParameterBindings bindings);
   }
 
   /** A number that the type of the attribute cannot hold, such as 1.5 for an integer. */
-  static final Object OUT_OF_RANGE = new Object();
+  public static final Object OUT_OF_RANGE = new Object();
 
   /** The value in the type of an attribute, null, or {@link #OUT_OF_RANGE}. */
-  @Nullable Object valueFor(EncryptedAttribute attribute, QueryParameterBindings bindings) {
+  public @Nullable Object valueFor(EncryptedAttribute attribute, QueryParameterBindings bindings) {
     Object value = source.in(bindings);
     Class<?> type = attribute.returnedClass();
     if (value == null || type.isInstance(value)) {
