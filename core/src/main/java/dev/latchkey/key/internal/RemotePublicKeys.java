@@ -37,7 +37,7 @@ import java.util.Optional;
 /** Converts the public key that a KMS returns to the one that Tink has for a template. */
 @AccessesKeyMaterial
 @AccessesPartialKey
-final class RemotePublicKeys {
+public final class RemotePublicKeys {
 
   private RemotePublicKeys() {}
 
@@ -108,7 +108,7 @@ final class RemotePublicKeys {
   }
 
   /** The key itself, or the one that verifies the last part of a token. */
-  static SignaturePublicKey forSignatures(Key key) {
+  public static SignaturePublicKey forSignatures(Key key) {
     if (key instanceof JwtEcdsaPublicKey jwt) {
       return jwt.getEcdsaPublicKey();
     }
@@ -120,7 +120,7 @@ final class RemotePublicKeys {
         : (SignaturePublicKey) key;
   }
 
-  static PublicKeyVerify verifier(SignaturePublicKey key) throws GeneralSecurityException {
+  public static PublicKeyVerify verifier(SignaturePublicKey key) throws GeneralSecurityException {
     if (key instanceof EcdsaPublicKey ecdsa) {
       return EcdsaVerifyJce.create(ecdsa);
     }

@@ -1,6 +1,6 @@
 package dev.latchkey.jjwt;
 
-import dev.latchkey.key.live.internal.TokenSigner;
+import dev.latchkey.key.internal.token.TokenSigner;
 import io.jsonwebtoken.Header;
 import io.jsonwebtoken.JwsHeader;
 import java.security.Key;

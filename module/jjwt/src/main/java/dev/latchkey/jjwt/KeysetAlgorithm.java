@@ -1,8 +1,8 @@
 package dev.latchkey.jjwt;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.key.internal.token.TokenSigner;
 import dev.latchkey.key.live.internal.TokenSignatures;
-import dev.latchkey.key.live.internal.TokenSigner;
 import io.jsonwebtoken.JwtBuilder;
 import io.jsonwebtoken.security.SecureDigestAlgorithm;
 import io.jsonwebtoken.security.SecureRequest;

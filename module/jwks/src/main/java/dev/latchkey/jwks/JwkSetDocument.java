@@ -2,8 +2,8 @@ package dev.latchkey.jwks;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.latchkey.key.internal.JwkSets;
 import dev.latchkey.key.internal.KeysetSnapshot;
+import dev.latchkey.key.internal.token.JwkSets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;

@@ -7,7 +7,7 @@ import dev.latchkey.annotation.internal.ConfiguredKeysets;
 import dev.latchkey.internal.NearestName;
 import dev.latchkey.key.KeysetAccess;
 import dev.latchkey.key.PrimitiveFamily;
-import dev.latchkey.key.internal.JwkSets;
+import dev.latchkey.key.internal.token.JwkSets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

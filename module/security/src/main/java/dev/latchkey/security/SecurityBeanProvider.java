@@ -5,7 +5,7 @@ import dev.latchkey.annotation.internal.ConfiguredKeysets;
 import dev.latchkey.annotation.internal.KeysetBeanProvider;
 import dev.latchkey.annotation.internal.KeysetBeanType;
 import dev.latchkey.key.KeysetAccess;
-import dev.latchkey.key.internal.JwkSets;
+import dev.latchkey.key.internal.token.JwkSets;
 import java.util.ArrayList;
 import java.util.List;
 import org.springframework.security.oauth2.jwt.JwtDecoder;

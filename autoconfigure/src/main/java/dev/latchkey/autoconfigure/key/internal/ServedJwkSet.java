@@ -4,7 +4,7 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.Durations;
 import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.PrimitiveFamily;
-import dev.latchkey.key.internal.JwkSets;
+import dev.latchkey.key.internal.token.JwkSets;
 import java.time.Duration;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;

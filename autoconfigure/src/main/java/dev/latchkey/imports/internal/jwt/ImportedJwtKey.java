@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.crypto.tink.Key;
 import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.internal.AccessesKeyMaterial;
-import dev.latchkey.key.internal.TokenKey;
+import dev.latchkey.key.internal.token.TokenKey;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;

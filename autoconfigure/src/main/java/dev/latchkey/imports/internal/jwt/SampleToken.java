@@ -2,7 +2,7 @@ package dev.latchkey.imports.internal.jwt;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.latchkey.key.internal.TokenKey;
+import dev.latchkey.key.internal.token.TokenKey;
 import java.util.Base64;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -5,7 +5,7 @@ import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.internal.AccessesKeyMaterial;
 import dev.latchkey.key.internal.KeysetSnapshot;
-import dev.latchkey.key.internal.TokenKey;
+import dev.latchkey.key.internal.token.TokenKey;
 import java.util.List;
 import java.util.Optional;
 

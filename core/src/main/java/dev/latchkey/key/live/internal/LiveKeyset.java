@@ -13,6 +13,7 @@ import dev.latchkey.key.internal.KeyIds;
 import dev.latchkey.key.internal.KeysetSnapshot;
 import dev.latchkey.key.internal.RemoteKey;
 import dev.latchkey.key.internal.TinkKeys;
+import dev.latchkey.key.internal.token.TokenSigner;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -2,9 +2,10 @@ package dev.latchkey.key.live.internal;
 
 import com.google.crypto.tink.KeysetHandle;
 import dev.latchkey.key.internal.AccessesKeyMaterial;
-import dev.latchkey.key.internal.JwkSets;
 import dev.latchkey.key.internal.RemoteKey;
-import dev.latchkey.key.internal.TokenKey;
+import dev.latchkey.key.internal.token.JwkSets;
+import dev.latchkey.key.internal.token.TokenKey;
+import dev.latchkey.key.internal.token.TokenSigner;
 import java.security.GeneralSecurityException;
 import java.util.Comparator;
 import java.util.List;

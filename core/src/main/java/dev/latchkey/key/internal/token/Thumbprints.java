@@ -1,10 +1,11 @@
-package dev.latchkey.key.internal;
+package dev.latchkey.key.internal.token;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.crypto.tink.KeysetHandle;
 import com.google.crypto.tink.jwt.JwkSetConverter;
 import com.google.crypto.tink.jwt.JwtSignaturePublicKey;
+import dev.latchkey.key.internal.AccessesKeyMaterial;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;

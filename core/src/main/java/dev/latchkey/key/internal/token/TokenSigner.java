@@ -1,4 +1,4 @@
-package dev.latchkey.key.live.internal;
+package dev.latchkey.key.internal.token;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -21,7 +21,7 @@ public record TokenSigner(String algorithm, @Nullable String kid, PublicKeySign 
 
   /** Tink's interface, with the same output as Tink has for a local key with this {@code kid}. */
   @SuppressWarnings("Immutable") // the fields are only copied, and the key is thread-safe
-  JwtPublicKeySign asTink() {
+  public JwtPublicKeySign asTink() {
     ObjectNode fields = JsonNodeFactory.instance.objectNode();
     if (kid != null) {
       fields.put("kid", kid);

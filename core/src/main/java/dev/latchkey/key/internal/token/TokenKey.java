@@ -1,4 +1,4 @@
-package dev.latchkey.key.internal;
+package dev.latchkey.key.internal.token;
 
 import com.google.crypto.tink.AccessesPartialKey;
 import com.google.crypto.tink.Key;
@@ -24,6 +24,8 @@ import com.google.crypto.tink.subtle.EcdsaSignJce;
 import com.google.crypto.tink.subtle.PrfMac;
 import com.google.crypto.tink.subtle.RsaSsaPkcs1SignJce;
 import com.google.crypto.tink.subtle.RsaSsaPssSignJce;
+import dev.latchkey.key.internal.AccessesKeyMaterial;
+import dev.latchkey.key.internal.RemotePublicKeys;
 import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package dev.latchkey.key.internal;
+package dev.latchkey.key.internal.token;
 
 import com.google.crypto.tink.KeyStatus;
 import com.google.crypto.tink.KeysetHandle;
@@ -6,6 +6,9 @@ import com.google.crypto.tink.jwt.JwkSetConverter;
 import com.google.crypto.tink.jwt.JwtMlDsaPublicKey;
 import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.PrimitiveFamily;
+import dev.latchkey.key.internal.AccessesKeyMaterial;
+import dev.latchkey.key.internal.KeysetSnapshot;
+import dev.latchkey.key.internal.TinkKeys;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.util.Optional;
