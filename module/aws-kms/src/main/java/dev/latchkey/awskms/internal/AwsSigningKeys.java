@@ -1,5 +1,6 @@
 package dev.latchkey.awskms.internal;
 
+import dev.latchkey.awskms.internal.naming.SigningKeyNames;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.SigningAlgorithm;
 import dev.latchkey.key.SigningKey;
@@ -89,7 +90,8 @@ final class AwsSigningKeys implements SigningKeys {
         keyset,
         id -> {
           SigningRequests requests = new SigningRequests(client, id, clock);
-          SigningKeyNames names = SigningKeyNames.of(id, KmsKeyName.of(wrappingKeyId, id));
+          SigningKeyNames names =
+              SigningKeyNames.of(id, KmsKeyName.of(wrappingKeyId, id).resource());
           SigningKeyCatalog catalog = new SigningKeyCatalog(requests, names);
           return new OfKeyset(requests, catalog, new SigningKeyCreation(requests, names, catalog));
         });

@@ -1,6 +1,8 @@
 package dev.latchkey.awskms.internal;
 
 import dev.latchkey.StoreUnavailableException;
+import dev.latchkey.awskms.internal.naming.SigningKeyNames;
+import dev.latchkey.awskms.internal.naming.SigningPolicy;
 import dev.latchkey.internal.Durations;
 import dev.latchkey.internal.Outage;
 import dev.latchkey.key.SigningAlgorithm;

@@ -1,11 +1,11 @@
-package dev.latchkey.pkcs11.internal;
+package dev.latchkey.pkcs11.internal.jdk;
 
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** What a PKCS#11 library returned. The JDK does not export the exception that carries it. */
-final class Ckr {
+public final class Ckr {
 
   private static final Pattern CODE = Pattern.compile("\\b(CKR_[A-Z0-9_]+|0x[0-9a-f]{8})\\b");
 
@@ -17,12 +17,12 @@ final class Ckr {
 
   private Ckr() {}
 
-  static boolean isOutOfSessions(Throwable failure) {
+  public static boolean isOutOfSessions(Throwable failure) {
     return OUT_OF_SESSIONS.contains(of(failure));
   }
 
   /** The code behind a failure, or the most specific message. */
-  static String of(Throwable failure) {
+  public static String of(Throwable failure) {
     String last = failure.getClass().getSimpleName();
     for (Throwable each = failure; each != null; each = each.getCause()) {
       if (each.getMessage() != null) {

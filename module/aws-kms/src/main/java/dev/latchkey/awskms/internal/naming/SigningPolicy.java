@@ -1,4 +1,4 @@
-package dev.latchkey.awskms.internal;
+package dev.latchkey.awskms.internal.naming;
 
 import static dev.latchkey.aws.internal.IamDocument.ordered;
 
@@ -14,10 +14,13 @@ import java.util.stream.Collectors;
  * <p>Only signing depends on the tag of a key. A tag takes minutes to apply, and a deleted key has
  * none, but a key must get its alias at once, and must be described after its deletion.
  */
-record SigningPolicy(List<KeysetId> keysets, String region) {
+public record SigningPolicy(List<KeysetId> keysets, String region) {
 
-  /** Tag of a signing key: its keyset. Unlike {@link IamPolicy#TAG}, it allows no decryption. */
-  static final String TAG = "latchkey:signs";
+  /**
+   * Tag of a signing key: its keyset. Unlike the tag of key-encryption keys, it allows no
+   * decryption.
+   */
+  public static final String TAG = "latchkey:signs";
 
   private static final String ACCOUNT = "aws:ResourceAccount";
   private static final String OWN = "${aws:PrincipalAccount}";
@@ -26,11 +29,11 @@ record SigningPolicy(List<KeysetId> keysets, String region) {
   private static final String EQUALS = "StringEquals";
 
   /** What the aliases of the signing keys of a keyset begin with. */
-  static String aliases(KeysetId keyset) {
+  public static String aliases(KeysetId keyset) {
     return "alias/latchkey-signing/" + keyset + "/";
   }
 
-  List<Map<String, Object>> statements() {
+  public List<Map<String, Object>> statements() {
     if (keysets.isEmpty()) {
       return List.of();
     }
@@ -76,7 +79,7 @@ record SigningPolicy(List<KeysetId> keysets, String region) {
   }
 
   /** The statements that allow one action, such as {@code kms:Sign}. */
-  String allowing(String action) {
+  public String allowing(String action) {
     return statements().stream()
         .filter(each -> each.get("Action") instanceof List<?> actions && actions.contains(action))
         .map(IamDocument::json)

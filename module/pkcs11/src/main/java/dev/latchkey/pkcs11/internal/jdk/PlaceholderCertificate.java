@@ -1,4 +1,4 @@
-package dev.latchkey.pkcs11.internal;
+package dev.latchkey.pkcs11.internal.jdk;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
@@ -19,7 +19,7 @@ import javax.security.auth.x500.X500Principal;
  * one. This one records the public key and the time of creation. It has no valid signature, so it
  * certifies nothing.
  */
-final class PlaceholderCertificate {
+public final class PlaceholderCertificate {
 
   private static final int INTEGER = 0x02;
   private static final int BIT_STRING = 0x03;
@@ -36,7 +36,7 @@ final class PlaceholderCertificate {
 
   private PlaceholderCertificate() {}
 
-  static Certificate of(String label, PublicKey key, Instant createdAt)
+  public static Certificate of(String label, PublicKey key, Instant createdAt)
       throws CertificateException {
     byte[] algorithm = HexFormat.of().parseHex(ECDSA_WITH_SHA256);
     byte[] name = new X500Principal("CN=" + label).getEncoded();
