@@ -98,8 +98,10 @@ final class VersionedKms implements KeyEncryptionKeys, SigningKeys {
     requireUp();
     created++;
     int version = rotateByHand();
+    SigningKey key =
+        new SigningKey("v" + version, algorithm, versions.get(version).pair().getPublic());
     afterCreate.run();
-    return new SigningKey("v" + version, algorithm, versions.get(version).pair().getPublic());
+    return key;
   }
 
   int rotateByHand() {
