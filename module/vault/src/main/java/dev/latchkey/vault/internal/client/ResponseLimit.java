@@ -40,7 +40,9 @@ public enum ResponseLimit {
    */
   NEW_RSA_KEY(METADATA, Duration.ofSeconds(90)),
 
-  /** A Transit key with RSA versions, which is locked while another instance adds a version. */
+  /**
+   * A Transit key with large RSA versions, which is locked while another instance adds a version.
+   */
   RSA_KEY(METADATA, Duration.ofSeconds(30));
 
   private static final int MEGABYTE = 1024 * 1024;

@@ -38,7 +38,9 @@ record TransitSigningKey(
 
   /** Reads from the active node: after a restore, a standby keeps the key from before. */
   SigningKeyVersions read() {
-    VaultAnswer answer = new ActiveNode(connection).get(path(), ifRsa(ResponseLimit.RSA_KEY));
+    ResponseLimit limit =
+        algorithm.keySize() > 2048 ? ResponseLimit.RSA_KEY : ResponseLimit.METADATA;
+    VaultAnswer answer = new ActiveNode(connection).get(path(), limit);
     if (answer.isNotFound()) {
       return versions(MissingNode.getInstance());
     }
