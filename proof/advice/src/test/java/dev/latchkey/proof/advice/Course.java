@@ -72,7 +72,7 @@ enum Course {
     void follow(Operator operator, Rollout rollout) throws IOException {
       prepare(operator);
       runIn(WRITE, operator, rollout);
-      Optional<Path> file = operator.save();
+      Optional<Path> file = operator.saveWhatIsDue();
       rollout.project().execute("update {table} set {index} = null");
       if (file.isPresent() && catchException(() -> operator.run(file.get())) != null) {
         rollout.compare("After the file has failed");

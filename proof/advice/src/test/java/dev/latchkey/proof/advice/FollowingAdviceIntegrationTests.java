@@ -39,7 +39,8 @@ class FollowingAdviceIntegrationTests {
     return Stream.of(Engine.values())
         .flatMap(
             engine ->
-                IntStream.range(0, Integer.getInteger("advice.seeds", KeyForm.of(engine).size()))
+                IntStream.range(
+                        0, Integer.getInteger("advice.seeds", KeyForm.of(engine).size() + 1))
                     .boxed()
                     .flatMap(seed -> Scenario.of(engine, seed)))
         .map(Scenario::name);

@@ -11,6 +11,7 @@ import dev.latchkey.proof.advice.schema.Attribute;
 import dev.latchkey.proof.advice.schema.Blueprint;
 import dev.latchkey.proof.advice.schema.DataFiles;
 import dev.latchkey.proof.advice.schema.Entities;
+import dev.latchkey.proof.advice.schema.KeyForm;
 import dev.latchkey.proof.advice.schema.Tables;
 import dev.latchkey.proof.advice.schema.Trait;
 import java.io.IOException;
@@ -108,16 +109,26 @@ final class Operator {
   }
 
   /** The file with the statements that are due; empty if there are none. */
-  Optional<Path> save(String... options) throws IOException {
+  private Optional<Path> save(String... options) throws IOException {
     Path file = project.migration(++migrations);
     encryptColumn(
         Stream.concat(Stream.of(options), Stream.of("--migration", file.toString()))
             .toArray(String[]::new));
     if (Files.notExists(file)) {
+      assertThat(migrations).as("the first migration must have a file").isGreaterThan(1);
       return Optional.empty();
     }
     transcript.note(file.getFileName().toString(), Files.readString(file));
     return Optional.of(file);
+  }
+
+  /** The same at the right time. Only a table without a unique key may need no statement. */
+  Optional<Path> saveWhatIsDue() throws IOException {
+    Optional<Path> file = save();
+    assertThat(file.isPresent() || blueprint.key() == KeyForm.NOT_UNIQUE)
+        .as("a file is saved")
+        .isTrue();
+    return file;
   }
 
   void run(Path file) throws IOException {
@@ -131,7 +142,7 @@ final class Operator {
    * later.
    */
   void migrateDuringALongTransaction() throws IOException {
-    Optional<Path> file = save();
+    Optional<Path> file = saveWhatIsDue();
     if (file.isPresent()) {
       project.database().execute("start transaction");
       try {

@@ -44,7 +44,7 @@ record Scenario(Engine engine, long seed, MigrationTool tool, Course course, int
     return Stream.of(
         new Scenario(
             engine, seed, tools[turn % 2], Course.GUIDE_AND_BACK, turn % 3 == 0 ? LARGE : SMALL),
-        new Scenario(engine, seed, tools[(turn + 1) % 2], detour, SMALL));
+        new Scenario(engine, seed, tools[(turn + engine.either(1, 0)) % 2], detour, SMALL));
   }
 
   String name() {
