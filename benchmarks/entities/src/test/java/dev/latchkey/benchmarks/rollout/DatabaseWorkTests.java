@@ -24,6 +24,6 @@ class DatabaseWorkTests {
         .allMatch(line -> line.matches(".* reads 1?\\d rows"));
     assertThat(output.getOut().lines().filter(line -> line.contains("The run sends")))
         .hasSize(2)
-        .allMatch(line -> line.contains("sends 3."));
+        .allMatch(line -> line.contains("sends 3.0"));
   }
 }
