@@ -17,7 +17,7 @@ final class LateWriters {
 
   private static final ProblemKind WAITING = ProblemKind.info("writes-paused");
 
-  /** Ends the digest of a pass that began too early, which no later pass may then resume. */
+  /** Ends the digest of a pass that began too early to complete the run. */
   private static final String EARLY = " early";
 
   /** Where a run is between its passes. No version finds this data, so each starts over. */
@@ -34,6 +34,13 @@ final class LateWriters {
   /** The digest of the scope of a pass that begins now. */
   String marked(String digest) {
     return keyset.olderOutputsUntil().isPresent() ? digest + EARLY : digest;
+  }
+
+  /** Whether a run is in the middle of a pass, early or not, through the data with this digest. */
+  static boolean continues(JobState job, String digest) {
+    return job.scope() != null
+        && List.of(digest, digest + EARLY).contains(job.scope().data())
+        && !BETWEEN_PASSES.equals(job.progress().position());
   }
 
   private static boolean isEarly(JobState job) {

@@ -356,7 +356,7 @@ final class ReencryptionJob implements DataReencryption, Followed {
     JobState.Scope scope = state.scope();
     if (scope == null
         || (!state.decryptsData()
-            && (!scope.data().equals(digest()) || triggers.precedesRotation(state)))) {
+            && (!LateWriters.continues(state, digest()) || triggers.precedesRotation(state)))) {
       return state.beginning(scope(null));
     }
     Position position = state.progress().position();
@@ -370,15 +370,15 @@ final class ReencryptionJob implements DataReencryption, Followed {
   }
 
   private JobState.Scope scope(@Nullable List<String> skipped) {
-    return new JobState.Scope(keys.metadata().active().id(), digest(), skipped, plain());
+    return new JobState.Scope(
+        keys.metadata().active().id(), writers.marked(digest()), skipped, plain());
   }
 
   private String digest() {
     String modes = plain().isEmpty() ? "" : " " + plain();
-    return writers.marked(
-        UUID.nameUUIDFromBytes(
-                (names() + " " + new TreeSet<>(keys.ownData()) + modes).getBytes(UTF_8))
-            .toString());
+    return UUID.nameUUIDFromBytes(
+            (names() + " " + new TreeSet<>(keys.ownData()) + modes).getBytes(UTF_8))
+        .toString();
   }
 
   private List<String> names() {

@@ -38,6 +38,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
@@ -45,11 +46,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -63,6 +66,8 @@ class ReencryptionJobTests {
   private static final byte[] NO_DATA = {};
 
   private final Shelf shelf = new Shelf();
+
+  private final AtomicReference<Instant> olderOutputsUntil = new AtomicReference<>();
 
   private final ApplicationContextRunner application =
       new ApplicationContextRunner()
@@ -150,8 +155,11 @@ class ReencryptionJobTests {
     return rotation.find("orders").orElseThrow();
   }
 
-  @Test
-  void leavesTheRestToAnotherInstanceWhenItStops() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void leavesTheRestToAnotherInstanceWhenItStops(boolean beginsBeforeAllHaveFollowed)
+      throws Exception {
+    olderOutputsUntil.set(beginsBeforeAllHaveFollowed ? Instant.MAX : null);
     RotatingKeyset keyset = new RotatingKeyset("AES256_GCM");
     for (int id = 1; id <= 3; id++) {
       shelf.contents.put(id, keyset.aead().encrypt(NO_DATA, NO_DATA));
@@ -181,6 +189,7 @@ class ReencryptionJobTests {
       stopped.join();
       assertThat(interrupted).as("interrupted while it writes").isFalse();
 
+      olderOutputsUntil.set(null);
       ReencryptionJob second = job(keyset, store);
       shelf.read.clear();
       second.step();
@@ -314,7 +323,7 @@ class ReencryptionJobTests {
   }
 
   private ReencryptionJob job(RotatingKeyset keyset, Reencryptor values, MemoryKeysetStore store) {
-    DataReencryption.Keyset keys = new OneShelf(keyset);
+    DataReencryption.Keyset keys = new OneShelf(keyset, olderOutputsUntil);
     return new ReencryptionJob(
         RotatingKeyset.ID,
         keys,
@@ -416,7 +425,13 @@ class ReencryptionJobTests {
     }
   }
 
-  private record OneShelf(RotatingKeyset keyset) implements DataReencryption.Keyset {
+  private record OneShelf(RotatingKeyset keyset, AtomicReference<Instant> until)
+      implements DataReencryption.Keyset {
+
+    @Override
+    public Optional<Instant> olderOutputsUntil() {
+      return Optional.ofNullable(until.get());
+    }
 
     @Override
     public KeysetMetadata metadata() {

@@ -80,7 +80,8 @@ final class RolloutSteps {
                     + " whatever else sets this mode, and restart the instances.")
                 .formatted(RowProblems.modeProperty(cipher))
             : "Every row is encrypted. If the column once held plaintext, the database's files, logs"
-                + " and backups may still do so: `latchkey encrypt-column` prints the last step.",
+                + " and backups may still do so. As the last step, rewrite the table with the"
+                + " statements that `latchkey encrypt-column` prints, unless you have done that.",
         null);
   }
 }
