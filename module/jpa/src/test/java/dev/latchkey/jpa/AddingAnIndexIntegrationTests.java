@@ -8,9 +8,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.autoconfigure.secret.RotatingSecretAutoConfiguration;
+import dev.latchkey.autoconfigure.status.RotationStatusAutoConfiguration;
 import dev.latchkey.fields.annotation.BlindIndex;
 import dev.latchkey.fields.annotation.Encrypted;
-import dev.latchkey.fields.count.internal.KnownRows;
 import dev.latchkey.jpa.Database.Schema;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
@@ -18,11 +19,14 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import jakarta.persistence.UniqueConstraint;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import org.awaitility.Awaitility;
 import org.hibernate.exception.ConstraintViolationException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
@@ -78,10 +82,14 @@ class AddingAnIndexIntegrationTests {
     follow(missing, schema);
 
     run(
-        version(schema, keys, Indexed.class),
+        version(schema, keys, Indexed.class)
+            .withConfiguration(
+                AutoConfigurations.of(
+                    RotatingSecretAutoConfiguration.class, RotationStatusAutoConfiguration.class)),
         application -> {
-          assertThat(application.context().getBean(KnownRows.class).problems())
-              .anyMatch(it -> it.text().contains("(ID 1, ID 2) have no index yet"));
+          Awaitility.await()
+              .atMost(Duration.ofMinutes(1))
+              .untilAsserted(() -> assertThat(output).contains("(ID 1, ID 2) have no index yet"));
           assertThat(refusal(() -> search("a@x", application)).action())
               .contains("POST /actuator/rotation/index", "reencrypt");
 

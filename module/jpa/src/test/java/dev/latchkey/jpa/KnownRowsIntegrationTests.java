@@ -22,6 +22,7 @@ import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
 import dev.latchkey.memory.internal.MemoryKeysetStore;
 import dev.latchkey.test.MutableClock;
 import jakarta.persistence.Entity;
+import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.Id;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -130,6 +131,10 @@ class KnownRowsIntegrationTests {
           assertThat(awaitOnly("index-stray", application).text()).contains("(ID 2)");
           assertThat(search("1@x", application)).containsExactly(1L);
 
+          change("update account set email_index = null where id > 19", application);
+          assertThat(awaitOnly("index-missing", application).text()).contains("12 of the rows");
+          assertThat(search("1@x", application)).containsExactly(1L);
+
           change("update account set email_index = null where id > 15", application);
           assertThat(awaitOnly("index-missing", application).text()).contains("16 of the rows");
           assertThat(refusal(() -> search("1@x", application)))
@@ -223,6 +228,37 @@ class KnownRowsIntegrationTests {
         });
   }
 
+  static class Seeding {
+
+    Seeding(EntityManagerFactory factory) {
+      factory.runInTransaction(
+          entities ->
+              entities
+                  .createQuery("select id from account where email = '1@x'", Long.class)
+                  .getResultList());
+    }
+  }
+
+  @Test
+  void refusesASearchWhileBeansAreCreatedAndAfterAProbeHasFailed() {
+    run(version().withBean(Seeding.class), application -> save(application, 1));
+    schema.execute("update account set email_index = null");
+
+    assertThat(refusal(version().withBean(Seeding.class))).hasMessageContaining("no index yet");
+
+    schema.execute("alter table account rename to away");
+    run(
+        version("latchkey.fields.count-interval=0"),
+        application -> {
+          schema.execute("alter table away rename to account");
+          await()
+              .untilAsserted(
+                  () ->
+                      assertThat(refusal(() -> search("1@x", application)))
+                          .hasMessageContaining("no index yet"));
+        });
+  }
+
   @Test
   void reportsAFailedReadAndThenWhatTheCountFinds() {
     run(
@@ -261,6 +297,7 @@ class KnownRowsIntegrationTests {
           customers.perform(KeyAction.COMPROMISE, old, false, "alice");
           customers.refresh();
 
+          await().until(() -> problems(application).toString().contains("2 rows"));
           Problem exposed = awaitOnly("compromised-data", application);
           assertThat(exposed.asText())
               .contains("2 rows of account.email still use key " + old, "reencrypt");

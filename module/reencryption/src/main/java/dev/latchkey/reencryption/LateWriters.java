@@ -4,6 +4,7 @@ import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemKind;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.rotation.internal.data.DataReencryption;
+import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
@@ -25,15 +26,18 @@ final class LateWriters {
 
   private final DataReencryption.Keyset keyset;
 
+  private final Duration twoRefreshes;
+
   private volatile boolean isUnique;
 
-  LateWriters(DataReencryption.Keyset keyset) {
+  LateWriters(DataReencryption.Keyset keyset, Duration refreshInterval) {
+    this.twoRefreshes = refreshInterval.multipliedBy(2);
     this.keyset = keyset;
   }
 
   /** The digest of the scope of a pass that begins now. */
   String marked(String digest) {
-    return keyset.olderOutputsUntil().isPresent() ? digest + EARLY : digest;
+    return keyset.olderOutputsUntil(twoRefreshes).isPresent() ? digest + EARLY : digest;
   }
 
   /** Whether a run is in the middle of a pass, early or not, through the data with this digest. */
@@ -72,7 +76,7 @@ final class LateWriters {
       return Optional.of("this instance has not followed the rotation yet");
     }
     return keyset
-        .olderOutputsUntil()
+        .olderOutputsUntil(twoRefreshes)
         .map(
             until ->
                 ("another instance may use the old key until %s (rotation.emergency-propagation)."

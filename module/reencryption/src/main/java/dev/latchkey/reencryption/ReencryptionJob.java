@@ -100,7 +100,7 @@ final class ReencryptionJob implements DataReencryption, Followed {
     this.triggers = triggers;
     this.data = data;
     this.failures = new OpenFailures(data);
-    this.writers = new LateWriters(keys);
+    this.writers = new LateWriters(keys, interval);
     this.keysets = keysets;
     this.documents = new CompanionDocuments(keysets, ReencryptionDocument.KIND);
     this.interval = interval;

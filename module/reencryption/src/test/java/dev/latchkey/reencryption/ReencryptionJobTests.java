@@ -429,7 +429,7 @@ class ReencryptionJobTests {
       implements DataReencryption.Keyset {
 
     @Override
-    public Optional<Instant> olderOutputsUntil() {
+    public Optional<Instant> olderOutputsUntil(Duration atLeast) {
       return Optional.ofNullable(until.get());
     }
 

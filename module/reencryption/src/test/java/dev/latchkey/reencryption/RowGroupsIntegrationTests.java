@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -70,14 +70,15 @@ class RowGroupsIntegrationTests {
     IndexProbe probe =
         new IndexProbe(RowGroups.of(hash.source().visible().get(0), FORMAT), searched, 60);
     assertThat(probe.indexed(120))
-        .containsExactlyInAnyOrderElementsOf(ciphertexts(searched::contains));
+        .containsExactlyInAnyOrderElementsOf(ids(kind -> searched.contains(kind.key)));
     assertThat(probe.unindexed(120))
-        .containsExactlyInAnyOrderElementsOf(ciphertexts(key -> !searched.contains(key)));
+        .containsExactlyInAnyOrderElementsOf(
+            ids(kind -> kind.content == Content.CIPHERTEXT && !searched.contains(kind.key)));
   }
 
-  private List<String> ciphertexts(LongPredicate indexedWith) {
+  private List<String> ids(Predicate<Kind> selected) {
     return indexes.keySet().stream()
-        .filter(kind -> kind.content == Content.CIPHERTEXT && indexedWith.test(kind.key))
+        .filter(selected)
         .flatMap(kind -> indexes.get(kind).stream())
         .toList();
   }

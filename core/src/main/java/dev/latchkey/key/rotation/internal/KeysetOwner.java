@@ -134,7 +134,7 @@ public final class KeysetOwner implements Rotator {
             definition.template().family(),
             () -> keyset.held().snapshot(),
             documents,
-            () -> rule.olderKeyInUseUntil(keyset.metadata(), keyset.storeTime()),
+            atLeast -> rule.olderKeyInUseUntil(keyset.metadata(), atLeast, keyset.storeTime()),
             clock);
     RecentUses uses = new RecentUses(definition.id().name(), registry, recentUse, clock);
     data.onRowsRead(

@@ -22,6 +22,8 @@ public final class CompromisedKeys {
 
   private static final ProblemKind KEPT = ProblemKind.warning("compromised-key-kept");
 
+  private static final String REENCRYPT = "{\"action\": \"reencrypt\"}";
+
   private CompromisedKeys() {}
 
   /** The next step for each compromised key that still works, once the active key is replaced. */
@@ -40,8 +42,7 @@ public final class CompromisedKeys {
       String text =
           "%s still use key %s, which is compromised. ".formatted(rows(counted), key.id());
       return data.isReencrypted()
-          ? DATA.problem(text + "To move them to the active key, send")
-              .withRequest("{\"action\": \"reencrypt\"}")
+          ? DATA.problem(text + "To move them to the active key, send").withRequest(REENCRYPT)
           : DATA.problem(text + "Re-encrypt them, then send").withRequest(destruction(key));
     }
     Instant replaced = active.since();
@@ -50,6 +51,13 @@ public final class CompromisedKeys {
             && counted.complete()
             && replaced != null
             && !counted.countedAt().isBefore(replaced);
+    KeysetStatus.Reencryption run = data.reencryptionStatus();
+    if (!isUnused && data.isReencrypted() && (run == null || !run.complete() || run.failed() > 0)) {
+      return DATA.problem(
+              "data may still use key %s, which is compromised. To move it, send"
+                  .formatted(key.id()))
+          .withRequest(REENCRYPT);
+    }
     String first = data.isReencrypted() ? "Send \"reencrypt\"" : "Re-encrypt its data";
     return KEPT.problem(
             "key %s is compromised and still works, and is never destroyed automatically. %s"

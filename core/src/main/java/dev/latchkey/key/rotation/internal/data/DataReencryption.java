@@ -5,6 +5,7 @@ import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.rotation.KeysetStatus;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -78,8 +79,10 @@ public interface DataReencryption {
     /**
      * Until when another instance may compute an index with an older key. Empty if that time is
      * over, or if nothing relies on equal outputs of the keyset.
+     *
+     * @param atLeast the least time after a rotation, however short the emergency propagation is
      */
-    default Optional<Instant> olderOutputsUntil() {
+    default Optional<Instant> olderOutputsUntil(Duration atLeast) {
       return Optional.empty();
     }
 

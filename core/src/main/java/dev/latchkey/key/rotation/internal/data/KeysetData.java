@@ -23,12 +23,14 @@ import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.internal.data.References.Found;
 import dev.latchkey.key.rotation.internal.plan.Step.Block;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -54,7 +56,7 @@ public final class KeysetData implements DataReencryption.Keyset {
   private final RegisteredData registered;
   private final Uniqueness uniqueness;
   private final Inquiries inquiries;
-  private final Supplier<Optional<Instant>> olderKeyInUseUntil;
+  private final Function<Duration, Optional<Instant>> olderKeyInUseUntil;
   private volatile @Nullable DataReencryption reencryption;
   private volatile Runnable counter = () -> {};
 
@@ -71,7 +73,7 @@ public final class KeysetData implements DataReencryption.Keyset {
       PrimitiveFamily family,
       Supplier<KeysetSnapshot> held,
       OwnedDocuments documents,
-      Supplier<Optional<Instant>> olderKeyInUseUntil,
+      Function<Duration, Optional<Instant>> olderKeyInUseUntil,
       Clock clock) {
     this.olderKeyInUseUntil = olderKeyInUseUntil;
     this.keyset = keyset;
@@ -123,8 +125,8 @@ public final class KeysetData implements DataReencryption.Keyset {
   }
 
   @Override
-  public Optional<Instant> olderOutputsUntil() {
-    return uniqueness.matters() ? olderKeyInUseUntil.get() : Optional.empty();
+  public Optional<Instant> olderOutputsUntil(Duration atLeast) {
+    return uniqueness.matters() ? olderKeyInUseUntil.apply(atLeast) : Optional.empty();
   }
 
   /** Whether anything counts all references to the keyset, so that a count of 0 is evidence. */

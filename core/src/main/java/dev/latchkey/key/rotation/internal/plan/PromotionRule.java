@@ -100,13 +100,14 @@ public record PromotionRule(
   }
 
   /** Until when an instance may not have noticed the last promotion; empty if that time is over. */
-  public Optional<Instant> olderKeyInUseUntil(KeysetMetadata keys, Instant storeNow) {
+  public Optional<Instant> olderKeyInUseUntil(
+      KeysetMetadata keys, Duration atLeast, Instant storeNow) {
     boolean hasRotated =
         keys.keys().stream()
             .anyMatch(key -> key.state() != KeyState.ACTIVE && key.state() != KeyState.PENDING);
     return Optional.ofNullable(keys.active().since())
         .filter(since -> maxStaleness != null && hasRotated)
-        .map(since -> since.plus(emergencyPropagation))
+        .map(since -> since.plus(Collections.max(List.of(emergencyPropagation, atLeast))))
         .filter(storeNow::isBefore);
   }
 

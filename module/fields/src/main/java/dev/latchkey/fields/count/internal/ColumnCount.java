@@ -1,7 +1,6 @@
 package dev.latchkey.fields.count.internal;
 
 import dev.latchkey.fields.value.internal.ValueCipher;
-import dev.latchkey.key.live.Reencryptor;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.internal.data.OnePassCount;
 import dev.latchkey.reencryption.internal.count.RegisteredColumn;
@@ -49,13 +48,13 @@ final class ColumnCount implements OnePassCount {
 
   static ColumnCount ofValues(
       RegisteredColumn column, ValueCipher<?> cipher, KeysetRegistry registry, Clock clock) {
-    List<Reencryptor> keysets =
-        cipher.contexts().stream().map(each -> registry.reencryptor(each.keys().keyset())).toList();
-    return new ColumnCount(column, () -> UsableKeys.of(keysets, registry), cipher, null, clock);
+    List<String> keysets = cipher.contexts().stream().map(each -> each.keys().keyset()).toList();
+    return new ColumnCount(
+        column, () -> UsableKeys.ofValues(keysets, registry), cipher, null, clock);
   }
 
-  static ColumnCount ofIndexes(IndexCoverage coverage, Clock clock) {
-    return new ColumnCount(coverage.index(), coverage::keys, null, coverage, clock);
+  static ColumnCount ofIndexes(RegisteredColumn column, IndexCoverage coverage, Clock clock) {
+    return new ColumnCount(column, coverage::keys, null, coverage, clock);
   }
 
   RegisteredColumn column() {
@@ -128,28 +127,22 @@ final class ColumnCount implements OnePassCount {
       if (coverage != null && share.isPresent()) {
         coverage.counted(share.get(), excused);
       }
-      accept(result);
+      if (coverage != null && result.isComplete()) {
+        coverage.countedAll();
+      }
+      accept(result, pass.wasCutShort());
       return result.hasEnded();
     }
   }
 
-  private void accept(Pass.Result result) {
+  private void accept(Pass.Result result, boolean wasCutShort) {
     Pass.Result before = known;
     if (result.hasEnded()) {
       failures = result.isComplete() ? 0 : failures + 1;
     }
     if (result.hasEnded() || before == null || !before.hasEnded()) {
       // an outage does not mend what was found
-      known =
-          before != null && result.failure() != null && result.tally().equals(Tally.EMPTY)
-              ? new Pass.Result(
-                  result.beganAt(),
-                  result.keys(),
-                  before.tally(),
-                  result.hasEnded(),
-                  result.failure(),
-                  false)
-              : result;
+      known = before != null && wasCutShort ? result.keeping(before.tally()) : result;
     }
   }
 

@@ -55,7 +55,7 @@ final class CountSchedule implements Followed {
 
   private final Map<ColumnCount, Done> done = new HashMap<>();
 
-  private final CompletableFuture<@Nullable Void> firstPause = new CompletableFuture<>();
+  private final CompletableFuture<@Nullable Void> smallTablesCounted = new CompletableFuture<>();
 
   private @Nullable Running running;
 
@@ -85,9 +85,9 @@ final class CountSchedule implements Followed {
     return Collections.min(List.of(work.multipliedBy(PAUSE_PER_WORK), LONGEST_PAUSE));
   }
 
-  /** Done when all columns are counted, or when the rest needs pauses. */
-  CompletableFuture<@Nullable Void> firstPause() {
-    return firstPause;
+  /** Done when all columns are counted, or as soon as one needs several steps or a pause. */
+  CompletableFuture<@Nullable Void> smallTablesCounted() {
+    return smallTablesCounted;
   }
 
   @Override
@@ -114,13 +114,15 @@ final class CountSchedule implements Followed {
     running = hasEnded ? null : new Running(now.column, now.pass, spent);
     if (hasEnded) {
       done.put(now.column, new Done(end, spent));
+    } else {
+      smallTablesCounted.complete(null);
     }
     busy = busy.plus(work);
     return busy.compareTo(BURST) < 0 ? new Step(Duration.ZERO, true) : pause(pauseAfter(work));
   }
 
   private Step pause(Duration time) {
-    firstPause.complete(null);
+    smallTablesCounted.complete(null);
     return new Step(time, false);
   }
 

@@ -1,6 +1,5 @@
 package dev.latchkey.fields.count.internal;
 
-import dev.latchkey.follow.internal.Following;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.reencryption.internal.Route;
 import dev.latchkey.reencryption.internal.count.RegisteredColumn;
@@ -8,9 +7,6 @@ import dev.latchkey.reencryption.internal.sql.Column;
 import dev.latchkey.reencryption.internal.sql.IndexProbe;
 import dev.latchkey.reencryption.internal.sql.RowGroups;
 import java.time.Clock;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,131 +14,138 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import javax.sql.DataSource;
 
 /**
  * Decides whether one blind index covers enough ciphertexts to be searched. The count finds every
  * gap in the end. A short probe finds a new index before the first search, and notices soon when a
- * gap has been filled.
+ * gap has been filled. An empty tenant means all rows.
  */
 final class IndexCoverage {
 
-  private static final Logger logger = LoggerFactory.getLogger(IndexCoverage.class);
+  /** What a gap does to searches. */
+  enum Effect {
+    /** They miss stray rows, or rows that a run has reported as failed. */
+    MISSES_FEW,
+    /** They miss more, but refusing them in a running application would do greater harm. */
+    MISSES_MANY,
+    REFUSED
+  }
 
-  /** How long a probe may take. A table that has to be read whole is left to the count. */
-  static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
-
-  private static final Duration LEAST_PAUSE = Duration.ofSeconds(1);
+  /** The ciphertexts of one tenant that a search would miss. */
+  record Gap(SomeRows rows, Effect effect) {}
 
   /**
-   * The ciphertexts of one tenant that a search would miss.
+   * The column of an index.
    *
-   * @param blocksSearches false for stray rows, which hurt only themselves
+   * @param places its rows for each declared tenant
+   * @param failedRows how many of them runs have reported as failed
    */
-  record Gap(Column<?> place, SomeRows rows, boolean blocksSearches) {}
+  record Index(
+      String keyset, Column<?> direct, Supplier<List<Column<?>>> places, LongSupplier failedRows) {
 
-  private final RegisteredColumn index;
+    static Index of(RegisteredColumn column) {
+      return new Index(
+          column.keyset(),
+          column.direct(),
+          () ->
+              column.parts().get().stream().<Column<?>>map(RegisteredColumn.Part::column).toList(),
+          column.failedRows());
+    }
 
+    /** An index that is searched while beans are created, before tenants and runs are known. */
+    static Index unregistered(String keyset, Column<?> direct) {
+      return new Index(keyset, direct, () -> List.of(direct), () -> 0);
+    }
+  }
+
+  private final Index index;
   private final KeysetRegistry registry;
-
   private final Executor background;
-
   private final Clock clock;
 
   private final Map<Optional<String>, Gap> gaps = new ConcurrentHashMap<>();
-
-  private final Set<String> seenTenants = ConcurrentHashMap.newKeySet();
-
-  private final AtomicBoolean isProbingAgain = new AtomicBoolean();
-
+  private final Map<Optional<String>, ProbeAttempts> probes = new ConcurrentHashMap<>();
+  private final Set<Optional<String>> answered = ConcurrentHashMap.newKeySet();
   private final AtomicLong runs = new AtomicLong();
 
-  private volatile Instant nextProbe = Instant.MIN;
-
-  IndexCoverage(RegisteredColumn index, KeysetRegistry registry, Executor background, Clock clock) {
+  IndexCoverage(Index index, KeysetRegistry registry, Executor background, Clock clock) {
     this.index = index;
     this.registry = registry;
     this.background = background;
     this.clock = clock;
   }
 
-  RegisteredColumn index() {
+  Index index() {
     return index;
   }
 
   UsableKeys keys() {
-    return UsableKeys.of(List.of(index.reencryptor()), registry);
+    return UsableKeys.ofIndexes(index.keyset, registry);
   }
 
   List<Gap> gaps() {
-    return gaps.values().stream().sorted(Comparator.comparing(gap -> gap.place().what())).toList();
+    return List.copyOf(gaps.values());
   }
 
-  /**
-   * Whether searches would miss more than stray rows. Sends no query on this thread.
-   *
-   * @param tenant null if it is unknown whose rows are searched
-   */
-  boolean blocksSearches(@Nullable String tenant) {
-    if (tenant != null && seenTenants.add(tenant)) {
-      Column<?> direct = index.direct();
-      Route route = new Route(direct.route().dataSource(), tenant, Runnable::run, null, false);
-      // nothing could look earlier at a tenant that is not declared
-      Following.await(PROBE_TIMEOUT, Stream.of(probeSoon(() -> List.of(direct.on(route)))));
+  /** Why rows are searched about which neither a probe nor a count has answered. */
+  Optional<RuntimeException> failure() {
+    return probes.entrySet().stream()
+        .filter(each -> !answered.contains(each.getKey()))
+        .flatMap(each -> each.getValue().failure().stream())
+        .findFirst();
+  }
+
+  /** Whether to refuse a search. Sends no query, but waits briefly for the first answer. */
+  boolean blocksSearches(Optional<String> tenant) {
+    if (!answered.contains(tenant)) {
+      probeOf(tenant).await();
     }
     if (gaps.isEmpty()) {
       return false;
     }
-    Stream<Gap> searched =
-        tenant == null ? gaps.values().stream() : Stream.ofNullable(gaps.get(Optional.of(tenant)));
-    boolean isBlocked = searched.anyMatch(Gap::blocksSearches);
-    if (isBlocked) {
-      probeAgain();
+    List<Gap> searched = tenant.isEmpty() ? gaps() : Stream.ofNullable(gaps.get(tenant)).toList();
+    boolean isBlocked = searched.stream().anyMatch(gap -> gap.effect == Effect.REFUSED);
+    if (!searched.isEmpty()) { // another instance or the command may have filled the indexes
+      CompletableFuture<?> unused = probeOf(tenant).start(isBlocked);
     }
     return isBlocked;
   }
 
-  /** Probes the rows of all declared tenants in the background. */
-  CompletableFuture<@Nullable Void> probeAll() {
-    return probeSoon(
-        () -> index.parts().get().stream().<Column<?>>map(RegisteredColumn.Part::column).toList());
+  ProbeAttempts probeOf(Optional<String> tenant) {
+    return probes.computeIfAbsent(
+        tenant,
+        it ->
+            new ProbeAttempts(
+                () -> it.ifPresentOrElse(this::probeTenant, this::probeAll), background, clock));
   }
 
-  /** Another instance or the command may have filled the indexes. */
-  private void probeAgain() {
-    Instant start = clock.instant();
-    if (start.isAfter(nextProbe) && isProbingAgain.compareAndSet(false, true)) {
-      CompletableFuture<?> unused =
-          probeSoon(() -> gaps().stream().<Column<?>>map(Gap::place).toList())
-              .thenRun(
-                  () -> {
-                    Instant end = clock.instant();
-                    nextProbe =
-                        end.plus(LEAST_PAUSE)
-                            .plus(CountSchedule.pauseAfter(Duration.between(start, end)));
-                    isProbingAgain.set(false);
-                  });
+  private void probeTenant(String tenant) {
+    DataSource database = index.direct.route().dataSource();
+    probe(index.direct.on(new Route(database, tenant, Runnable::run, null, false)));
+  }
+
+  private void probeAll() {
+    List<Column<?>> places = index.places.get();
+    List<Optional<String>> declared = places.stream().map(IndexCoverage::tenant).toList();
+    gaps.keySet().removeIf(tenant -> !declared.contains(tenant) && !probes.containsKey(tenant));
+    RuntimeException failure = null;
+    for (Column<?> place : places) {
+      try {
+        probe(place);
+      } catch (RuntimeException ex) {
+        failure = ex;
+      }
     }
-  }
-
-  private CompletableFuture<@Nullable Void> probeSoon(Supplier<List<Column<?>>> places) {
-    return CompletableFuture.runAsync(
-        () -> attempt(() -> places.get().forEach(place -> attempt(() -> probe(place)))),
-        background);
-  }
-
-  /** The count reports a database that keeps failing. */
-  private void attempt(Runnable probe) {
-    try {
-      probe.run();
-    } catch (RuntimeException ex) {
-      logger.debug("The {} are left to the count: {}", index.what(), ex.getClass().getName());
+    if (failure != null) {
+      throw failure;
+    }
+    if (answered.containsAll(declared)) {
+      countedAll();
     }
   }
 
@@ -153,7 +156,8 @@ final class IndexCoverage {
       return;
     }
     IndexProbe probe =
-        new IndexProbe(RowGroups.of(place, Pass.FORMAT), keys, (int) PROBE_TIMEOUT.toSeconds());
+        new IndexProbe(
+            RowGroups.of(place, Pass.FORMAT), keys, (int) ProbeAttempts.TIMEOUT.toSeconds());
     List<String> missed = probe.unindexed(SomeRows.NAMED + 1);
     long excused = excused(missed.size());
     if (excused > 0) {
@@ -162,42 +166,51 @@ final class IndexCoverage {
     long open = missed.size() - excused;
     long sound = open > 0 && open <= SomeRows.NAMED ? probe.indexed(SomeRows.NAMED).size() : 0;
     synchronized (this) {
-      boolean isKnown = open > SomeRows.NAMED && isBlocked(place); // perhaps with its full size
-      if (run == runs.get() && !isKnown) {
-        judge(place, SomeRows.of(missed), sound, excused);
+      // only a count knows how much more than the limit there is
+      if (run == runs.get() && (open <= SomeRows.NAMED || !answered.contains(tenant(place)))) {
+        judge(tenant(place), SomeRows.of(missed), sound, excused);
       }
     }
   }
 
   /** How many rows a run had to leave. They are reported as failed, and block no search. */
   long excused(long missed) {
-    return missed == 0 ? 0 : index.failedRows().getAsLong();
+    return missed == 0 ? 0 : index.failedRows.getAsLong();
   }
 
   /** Before a count has ended, only more rows than strays are certain. */
   synchronized void counted(Pass.Share share, long excused) {
     SomeRows missed = share.tally().unusable();
+    Optional<String> tenant = tenant(share.rows());
     if (share.hasEnded()
-        || (missed.count() - excused > SomeRows.NAMED && !isBlocked(share.rows()))) {
-      judge(share.rows(), missed, share.tally().sound(), excused);
+        || (missed.count() - excused > SomeRows.NAMED && !answered.contains(tenant))) {
+      judge(tenant, missed, share.tally().sound(), excused);
     }
   }
 
-  /** The last rows of a new index are not strays: searches wait for all of them. */
-  private void judge(Column<?> place, SomeRows missed, long sound, long excused) {
-    long open = missed.count() - excused;
-    if (open <= 0) {
-      gaps.remove(tenant(place));
+  /** Notes that there is an answer for each declared tenant. */
+  void countedAll() {
+    answered.add(Optional.empty());
+  }
+
+  private void judge(Optional<String> tenant, SomeRows missed, long sound, long excused) {
+    if (missed.exist()) {
+      gaps.put(tenant, new Gap(missed, effect(tenant, missed.count() - excused, sound)));
     } else {
-      boolean blocks = isBlocked(place) || !SomeRows.areStrays(open, sound);
-      gaps.put(tenant(place), new Gap(place, missed, blocks));
+      gaps.remove(tenant);
     }
-    tenant(place).ifPresent(seenTenants::add);
+    answered.add(tenant);
   }
 
-  private boolean isBlocked(Column<?> place) {
-    Gap gap = gaps.get(tenant(place));
-    return gap != null && gap.blocksSearches();
+  private Effect effect(Optional<String> tenant, long open, long sound) {
+    Gap before = gaps.get(tenant);
+    if (open > 0 && before != null && before.effect == Effect.REFUSED) {
+      return Effect.REFUSED; // the last rows of a new index are not strays
+    }
+    if (SomeRows.areStrays(open, sound)) {
+      return Effect.MISSES_FEW;
+    }
+    return answered.contains(tenant) && open <= sound ? Effect.MISSES_MANY : Effect.REFUSED;
   }
 
   private static Optional<String> tenant(Column<?> place) {
@@ -207,7 +220,9 @@ final class IndexCoverage {
   /** A run has computed all indexes that it could, but only those of declared tenants. */
   synchronized void rewritten() {
     runs.incrementAndGet();
-    gaps.keySet().forEach(tenant -> tenant.ifPresent(seenTenants::remove));
+    answered.removeIf(tenant -> tenant.isPresent() && gaps.containsKey(tenant));
+    probes.clear();
     gaps.clear();
+    countedAll();
   }
 }

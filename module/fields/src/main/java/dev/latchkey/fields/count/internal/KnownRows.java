@@ -20,12 +20,13 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
-import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.SmartLifecycle;
 
@@ -36,7 +37,7 @@ import org.springframework.context.SmartLifecycle;
 public final class KnownRows
     implements ColumnCounter, ProblemSource, ColumnStatusSource, SmartLifecycle {
 
-  /** How long startup waits for small tables to be counted, and shutdown for a statement. */
+  /** How long startup waits for probes and small tables, and shutdown for a statement. */
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(2);
 
   private final KeysetRegistry registry;
@@ -50,6 +51,8 @@ public final class KnownRows
   private final List<ColumnCount> columns = new CopyOnWriteArrayList<>();
 
   private final List<IndexCoverage> indexes = new CopyOnWriteArrayList<>();
+
+  private final Map<Column<?>, IndexCoverage> unregistered = new ConcurrentHashMap<>();
 
   private final Executor probes = DaemonThreads.executor("latchkey-indexes", 1);
 
@@ -88,12 +91,10 @@ public final class KnownRows
       count = ColumnCount.ofValues(column, values.cipher(), registry, clock);
     } else if (column.reencryptor() instanceof IndexReencryptor
         && column.direct().sql().isComputed()) {
-      IndexCoverage coverage = new IndexCoverage(column, registry, probes, clock);
+      IndexCoverage coverage =
+          new IndexCoverage(IndexCoverage.Index.of(column), registry, probes, clock);
       indexes.add(coverage);
-      count = ColumnCount.ofIndexes(coverage, clock);
-      if (running) {
-        probe(coverage);
-      }
+      count = ColumnCount.ofIndexes(column, coverage, clock);
     } else {
       return Optional.empty();
     }
@@ -118,14 +119,28 @@ public final class KnownRows
    *
    * @param tenant whose own tables are searched; null if that is unknown
    */
-  public boolean blocksSearches(
-      DataSource database, String table, String column, @Nullable String tenant) {
+  public boolean blocksSearches(String keyset, Column<?> index, @Nullable String tenant) {
+    return coverageOf(keyset, index).blocksSearches(Optional.ofNullable(tenant));
+  }
+
+  private IndexCoverage coverageOf(String keyset, Column<?> index) {
     for (IndexCoverage each : indexes) {
-      if (each.index().belongsTo(database, table, column) && each.blocksSearches(tenant)) {
-        return true;
+      if (haveSameSource(each.index().direct(), index)
+          && each.index().direct().sql().column().equals(index.sql().column())) {
+        return each;
       }
     }
-    return false;
+    return unregistered.computeIfAbsent(
+        index,
+        it ->
+            new IndexCoverage(
+                IndexCoverage.Index.unregistered(keyset, it), registry, probes, clock));
+  }
+
+  private static boolean haveSameSource(Column<?> one, Column<?> other) {
+    return one.sql().source().equals(other.sql().source())
+        && one.sql().table().equals(other.sql().table())
+        && one.route().dataSource().equals(other.route().dataSource());
   }
 
   @Override
@@ -183,11 +198,7 @@ public final class KnownRows
   private @Nullable ColumnCount indexOf(Column<?> values) {
     return columns.stream()
         .filter(each -> each.cipher() == null)
-        .filter(
-            each ->
-                each.column()
-                    .belongsTo(
-                        values.route().dataSource(), values.sql().table(), values.sql().column()))
+        .filter(each -> haveSameSource(each.column().direct(), values))
         .findFirst()
         .orElse(null);
   }
@@ -196,15 +207,13 @@ public final class KnownRows
   @Override
   public void start() {
     running = true;
-    indexes.forEach(KnownRows::probe);
     follow();
-    if (schedule != null && !columns.isEmpty()) {
-      Following.await(LONGEST_WAIT, Stream.of(schedule.firstPause()));
-    }
-  }
-
-  private static void probe(IndexCoverage index) {
-    Following.await(IndexCoverage.PROBE_TIMEOUT, Stream.of(index.probeAll()));
+    Following.await(
+        LONGEST_WAIT,
+        Stream.concat(
+            indexes.stream().map(each -> each.probeOf(Optional.empty()).start(true)),
+            Stream.ofNullable(columns.isEmpty() ? null : schedule)
+                .map(CountSchedule::smallTablesCounted)));
   }
 
   private synchronized void follow() {

@@ -36,6 +36,10 @@ final class Pass {
       @Nullable RuntimeException failure,
       boolean hasAllReferences) {
 
+    Result keeping(Tally earlier) {
+      return new Result(beganAt, keys, tally.atLeast(earlier), hasEnded, failure, false);
+    }
+
     /** Whether it has seen every row, so that a zero is established. */
     boolean isComplete() {
       return hasEnded && failure == null;
@@ -63,6 +67,8 @@ final class Pass {
 
   private boolean hasAllReferences;
 
+  private boolean wasCutShort;
+
   Pass(RegisteredColumn column, UsableKeys keys, @Nullable IndexSample sample, Instant now) {
     this.column = column;
     this.keys = keys;
@@ -81,6 +87,7 @@ final class Pass {
       return share;
     } catch (RuntimeException ex) {
       fail(ex);
+      wasCutShort = true;
       endWalk();
       return Optional.empty();
     }
@@ -116,6 +123,11 @@ final class Pass {
 
   private Tally tally() {
     return current == null ? finished : finished.plus(current.tally);
+  }
+
+  /** Whether it has left out rows that are visible. */
+  boolean wasCutShort() {
+    return wasCutShort;
   }
 
   Result result() {
@@ -156,12 +168,12 @@ final class Pass {
 
     private Tally with(Filter range) {
       Tally sum = tally;
+      boolean hasCiphertexts = false;
       for (RowGroups.Group each : groups.in(range)) {
+        hasCiphertexts |= each.content() == RowGroups.Content.CIPHERTEXT;
         sum = sum.plus(each, keys);
       }
-      return draw == null || sum.sound() == tally.sound()
-          ? sum
-          : sum.plusStale(draw.staleIn(range));
+      return draw == null || !hasCiphertexts ? sum : sum.plusStale(draw.staleIn(range));
     }
   }
 }

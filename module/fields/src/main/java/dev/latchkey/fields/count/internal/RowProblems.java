@@ -7,7 +7,6 @@ import dev.latchkey.fields.value.internal.ValueCipher;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemKind;
 import dev.latchkey.internal.problem.Subject;
-import dev.latchkey.reencryption.internal.count.RegisteredColumn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -60,7 +59,11 @@ final class RowProblems {
       problems.add(stale(tally.stale(), what));
     }
     if (known.failure() != null && count.failures() > 1) { // one failure may be a failover
-      problems.add(unknown(known.failure(), what));
+      Problem unknown = unknown(known.failure(), what);
+      problems.add(
+          unknown.withText(
+              unknown.text()
+                  + " If this instance cannot count, set `latchkey.fields.count-interval=0`."));
     }
     return problems.stream().map(each -> each.about(Subject.keyset(count.column().keyset())));
   }
@@ -76,16 +79,19 @@ final class RowProblems {
     String found =
         "%s cannot be read or found, because the column refuses plaintext. "
             .formatted(tally.plaintext().among(what));
-    return SomeRows.areStrays(tally.plaintext().count(), tally.sound())
-        ? PLAINTEXT_STRAY.problem(found + toEncrypt(cipher))
-        : PLAINTEXT_REFUSED.problem(
-            "%sIf a version without encryption still runs, deploy with `%s=write`. %s"
-                .formatted(found, modeProperty(cipher), toEncrypt(cipher)));
+    long rows = tally.plaintext().count();
+    String inRollout =
+        rows > SomeRows.NAMED && tally.sound() == 0
+            ? "If a version without encryption still runs, deploy with `%s=write`. "
+                .formatted(modeProperty(cipher))
+            : "";
+    return (SomeRows.areStrays(rows, tally.sound()) ? PLAINTEXT_STRAY : PLAINTEXT_REFUSED)
+        .problem(found + inRollout + toEncrypt(cipher));
   }
 
   /** No run encrypts plaintext unasked: a user who can write the table could forge values. */
   static String toEncrypt(ValueCipher<?> cipher) {
-    return ("If the values are genuine, start an instance with `%s=accept`, send it %s, and remove"
+    return ("If the values are genuine, restart an instance with `%s=accept`, send it %s, and remove"
             + " the property when the run is complete.")
         .formatted(modeProperty(cipher), REENCRYPT);
   }
@@ -95,22 +101,25 @@ final class RowProblems {
   }
 
   private static Problem undecryptable(Pass.Result known, String what) {
-    String ended =
-        known.tally().byKey().keySet().stream()
-            .filter(key -> !known.keys().enabled().contains(key))
-            .sorted()
-            .map(String::valueOf)
-            .collect(Collectors.joining(" or "));
-    return ROWS_UNDECRYPTABLE.problem(
-        "%s cannot be decrypted: %s Otherwise, replace the values."
-            .formatted(
-                known.tally().unusable().among(what),
-                ended.isEmpty()
-                    ? "the keyset does not have their key, or they are damaged. Send \"restore\" to"
-                        + " an instance that still has the key, or restore a backup."
-                    : ("key %s is no longer usable. Depending on its state, send \"enable\" or"
-                            + " \"cancel-destroy\", or stop rejecting compromised keys. Then send \"reencrypt\".")
-                        .formatted(ended)));
+    Map<Long, Long> ended = new TreeMap<>(known.tally().byKey());
+    ended.keySet().removeAll(known.keys().enabled());
+    SomeRows rows = known.tally().unusable();
+    StringBuilder text = new StringBuilder(rows.among(what) + " cannot be decrypted.");
+    if (!ended.isEmpty()) {
+      text.append(
+          (" To make key %s usable, send \"enable\" or \"cancel-destroy\", or stop rejecting"
+                  + " compromised keys, depending on its state. Then send \"reencrypt\".")
+              .formatted(
+                  ended.keySet().stream()
+                      .map(String::valueOf)
+                      .collect(Collectors.joining(" and "))));
+    }
+    if (rows.count() > ended.values().stream().mapToLong(Long::longValue).sum()) {
+      text.append(
+          " For a key that is destroyed or unknown, send \"restore\" to an instance that still has"
+              + " it, or restore a backup of the store. Otherwise, replace the values.");
+    }
+    return ROWS_UNDECRYPTABLE.problem(text.toString());
   }
 
   private static Problem stale(SomeRows rows, String what) {
@@ -135,26 +144,28 @@ final class RowProblems {
                     : failure.getClass().getName() + ". Remove the cause of that exception."));
   }
 
-  /** One problem for the tenants whose searches are refused, and one for all stray rows. */
+  /** One problem for all tenants whose gaps have the same effect. */
   static Stream<Problem> of(IndexCoverage coverage) {
-    Map<Boolean, SomeRows> gaps = new TreeMap<>();
-    coverage.gaps().forEach(gap -> gaps.merge(gap.blocksSearches(), gap.rows(), SomeRows::plus));
-    return gaps.entrySet().stream()
-        .map(each -> unindexed(each.getValue(), each.getKey(), coverage.index()));
+    String what = coverage.index().direct().what();
+    Map<IndexCoverage.Effect, SomeRows> gaps = new TreeMap<>();
+    coverage.gaps().forEach(gap -> gaps.merge(gap.effect(), gap.rows(), SomeRows::plus));
+    return Stream.concat(
+            gaps.entrySet().stream().map(each -> unindexed(each.getValue(), each.getKey(), what)),
+            coverage.failure().map(failure -> unknown(failure, what)).stream())
+        .map(each -> each.about(Subject.keyset(coverage.index().keyset())));
   }
 
-  private static Problem unindexed(SomeRows rows, boolean blocksSearches, RegisteredColumn index) {
-    return (blocksSearches ? INDEX_MISSING : INDEX_STRAY)
+  private static Problem unindexed(SomeRows rows, IndexCoverage.Effect effect, String what) {
+    return (effect == IndexCoverage.Effect.MISSES_FEW ? INDEX_STRAY : INDEX_MISSING)
         .problem(
             ("at least %s have no index yet, or an index of an unusable key. %s, and a unique"
                     + " constraint accepts their values again. To compute the indexes, send")
                 .formatted(
-                    rows.among(index.what()),
-                    blocksSearches
+                    rows.among(what),
+                    effect == IndexCoverage.Effect.REFUSED
                         ? "Searches of JPA are refused, SQL of your own misses these rows"
                         : "A search misses these rows"))
-        .withRequest(REENCRYPT)
-        .about(Subject.keyset(index.keyset()));
+        .withRequest(REENCRYPT);
   }
 
   static Problem of(FailedReads.Failure read) {

@@ -32,6 +32,10 @@ record SomeRows(long count, List<String> ids) {
     return plus(new SomeRows(more.rows(), room == 0 ? List.of() : more.ids().apply(room)));
   }
 
+  SomeRows atLeast(SomeRows other) {
+    return other.count > count ? other : this;
+  }
+
   boolean exist() {
     return count > 0;
   }

@@ -8,7 +8,7 @@ import java.util.Map;
  * What a count has found in a column of values or of indexes.
  *
  * @param byKey the rows of each key that the column's keysets have
- * @param sound ciphertexts with a usable key, or with a usable index
+ * @param sound ciphertexts with a usable key; for an index, all values that have it
  * @param plaintext values that are not encrypted; for an index, those of them that lack it
  * @param unusable ciphertexts whose key does not decrypt; for an index, those that lack it
  * @param stale indexes that differ from their value, or have outlived it
@@ -25,7 +25,7 @@ record Tally(
       case NULL -> new Tally(counts, sound, plaintext, unusable, stale.plus(rows));
       case PLAINTEXT ->
           keys.enabled().contains(rows.key())
-              ? new Tally(counts, sound, plaintext, unusable, stale)
+              ? new Tally(counts, sound + rows.rows(), plaintext, unusable, stale)
               : new Tally(counts, sound, plaintext.plus(rows), unusable, stale);
       case CIPHERTEXT ->
           keys.mayOpen(rows.key())
@@ -41,6 +41,18 @@ record Tally(
         plaintext.plus(more.plaintext),
         unusable.plus(more.unusable),
         stale.plus(more.stale));
+  }
+
+  /** The larger finding of each kind. */
+  Tally atLeast(Tally other) {
+    Map<Long, Long> keys = new HashMap<>(byKey);
+    other.byKey.forEach((key, rows) -> keys.merge(key, rows, Math::max));
+    return new Tally(
+        keys,
+        Math.max(sound, other.sound),
+        plaintext.atLeast(other.plaintext),
+        unusable.atLeast(other.unusable),
+        stale.atLeast(other.stale));
   }
 
   Tally plusStale(SomeRows more) {

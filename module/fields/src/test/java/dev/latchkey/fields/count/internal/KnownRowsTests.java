@@ -6,11 +6,14 @@ import static org.awaitility.Awaitility.await;
 
 import dev.latchkey.actuate.internal.RotationMetrics;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
+import dev.latchkey.autoconfigure.secret.RotatingSecretAutoConfiguration;
+import dev.latchkey.autoconfigure.status.RotationStatusAutoConfiguration;
 import dev.latchkey.fields.EncryptedColumn;
 import dev.latchkey.fields.FieldCipherAutoConfiguration;
 import dev.latchkey.fields.FieldCiphers;
 import dev.latchkey.fields.value.internal.ColumnCiphers;
 import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.ProblemList;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.internal.KeysetOwner;
@@ -19,6 +22,7 @@ import dev.latchkey.key.rotation.internal.column.ColumnStatus;
 import dev.latchkey.reencryption.JdbcColumn;
 import dev.latchkey.reencryption.Reencryption;
 import dev.latchkey.reencryption.ReencryptionAutoConfiguration;
+import dev.latchkey.reencryption.Tenants;
 import dev.latchkey.reencryption.internal.Route;
 import dev.latchkey.reencryption.internal.count.RegisteredColumn;
 import dev.latchkey.reencryption.internal.sql.CiphertextEncoding;
@@ -35,6 +39,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
@@ -81,7 +86,9 @@ class KnownRowsTests {
               AutoConfigurations.of(
                   KeysetAutoConfiguration.class,
                   FieldCipherAutoConfiguration.class,
-                  ReencryptionAutoConfiguration.class))
+                  ReencryptionAutoConfiguration.class,
+                  RotatingSecretAutoConfiguration.class,
+                  RotationStatusAutoConfiguration.class))
           .withBean(DataSource.class, () -> database)
           .withUserConfiguration(Columns.class)
           .withPropertyValues(
@@ -199,6 +206,34 @@ class KnownRowsTests {
   }
 
   @Test
+  void keepsAFindingInTheListWhenALaterCountFailsHalfway() {
+    AtomicBoolean isDown = new AtomicBoolean();
+    jdbc.execute("create schema b; create table b.customer as select * from customer");
+    jdbc.execute("insert into b.customer (id, iban) values ('x', 'DE02')");
+    Tenants tenants =
+        Tenants.perTransaction(
+            () -> List.of("PUBLIC", "B"),
+            (name, connection) ->
+                connection.setSchema(isDown.get() && name.equals("B") ? "GONE" : name));
+    application
+        .withBean(Tenants.class, () -> tenants)
+        .run(
+            context -> {
+              jdbc.update(
+                  "insert into customer (id, iban) values ('a', ?)",
+                  column(context.getBean(FieldCiphers.class), "iban").toText("DE01"));
+              KeysetOwner customers =
+                  context.getBean(RotationService.class).owned("customers").orElseThrow();
+              for (boolean fails : List.of(false, true)) {
+                isDown.set(fails);
+                customers.perform(KeyAction.COUNT, null, false, "alice");
+                assertThat(context.getBean(ProblemList.class).current())
+                    .anyMatch(it -> it.text().contains("(ID x of tenant B)"));
+              }
+            });
+  }
+
+  @Test
   void usesABoundedShareOfOneConnection() {
     jdbc.execute("insert into customer (id) select x from system_range(1, 45000)");
     application.run(
@@ -247,6 +282,9 @@ class KnownRowsTests {
             () -> List.of(new RegisteredColumn.Part(column, Optional::empty)),
             () -> 0);
     return ColumnCount.ofIndexes(
-        new IndexCoverage(registered, ciphers.keysets(), Runnable::run, clock), clock);
+        registered,
+        new IndexCoverage(
+            IndexCoverage.Index.of(registered), ciphers.keysets(), Runnable::run, clock),
+        clock);
   }
 }

@@ -6,6 +6,11 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.count.internal.KnownRows;
 import dev.latchkey.fields.table.internal.DeclaredColumn;
 import dev.latchkey.fields.table.internal.MappedColumn;
+import dev.latchkey.reencryption.internal.Route;
+import dev.latchkey.reencryption.internal.sql.CiphertextEncoding;
+import dev.latchkey.reencryption.internal.sql.Column;
+import dev.latchkey.reencryption.internal.sql.IdColumns;
+import dev.latchkey.reencryption.internal.sql.JdbcColumnSql;
 import java.util.List;
 import javax.sql.DataSource;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
@@ -17,7 +22,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class UnindexedRows {
 
-  private record Tables(List<MappedColumn> indexed, DataSource database, boolean isPerTenant) {}
+  private record Indexed(MappedColumn column, String keyset, Column<?> index) {}
+
+  private record Tables(List<Indexed> indexed, boolean isPerTenant) {}
 
   private final KnownRows rows;
 
@@ -37,7 +44,23 @@ public final class UnindexedRows {
   public void watch(List<MappedColumn> stored, DataSource database, boolean isPerTenant) {
     tables =
         new Tables(
-            stored.stream().filter(each -> each.index() != null).toList(), database, isPerTenant);
+            stored.stream()
+                .filter(each -> each.index() != null)
+                .map(each -> indexed(each, database))
+                .toList(),
+            isPerTenant);
+  }
+
+  private static Indexed indexed(MappedColumn column, DataSource database) {
+    MappedColumn.Index index = requireNonNull(column.index());
+    JdbcColumnSql<Object> sql =
+        JdbcColumnSql.of(
+                column.table(), IdColumns.of(column.id().get(0), Object.class), index.name())
+            .computedFrom(column.name());
+    return new Indexed(
+        column,
+        index.index().keyset(),
+        new Column<>(sql, CiphertextEncoding.NONE, Route.to(database)));
   }
 
   /** Fails if a search of an attribute is known to miss more than stray rows. */
@@ -47,10 +70,10 @@ public final class UnindexedRows {
       return;
     }
     String tenant = known.isPerTenant ? session.getTenantIdentifier() : null;
-    for (MappedColumn column : known.indexed) {
-      if (stores(column, attribute, known)
-          && rows.blocksSearches(known.database, column.table(), column.name(), tenant)) {
-        throw refusal(attribute, column);
+    for (Indexed each : known.indexed) {
+      if (stores(each.column, attribute, known)
+          && rows.blocksSearches(each.keyset, each.index, tenant)) {
+        throw refusal(attribute, each.column);
       }
     }
   }
@@ -60,6 +83,7 @@ public final class UnindexedRows {
     return isOf(column, attribute)
         || (column.declared().context().equalsIgnoreCase(attribute.context())
             && known.indexed.stream()
+                .map(Indexed::column)
                 .noneMatch(each -> isOf(each, attribute) && each.mapping().isWritten()));
   }
 

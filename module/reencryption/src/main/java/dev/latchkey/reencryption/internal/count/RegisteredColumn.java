@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import javax.sql.DataSource;
 
 /**
  * A column that is registered for re-encryption.
@@ -40,12 +39,5 @@ public record RegisteredColumn(
 
   public String keyset() {
     return reencryptor.keyset();
-  }
-
-  /** Whether it is the column with these names, or is computed from that column. */
-  public boolean belongsTo(DataSource database, String table, String column) {
-    return direct.sql().source().equals(column)
-        && direct.sql().table().equals(table)
-        && direct.route().dataSource().equals(database);
   }
 }

@@ -20,22 +20,23 @@ public record IndexProbe(RowGroups<?> rows, Set<Long> keys, int timeoutSeconds) 
   /** The IDs of ciphertexts whose index is null, or is in a gap between the keys. */
   public List<String> unindexed(int most) {
     String gaps = " or (%1$s >= ? and %1$s < ?)".repeat(keys.size() - 1);
-    return ids("(%1$s is null or %1$s < ?" + gaps + " or %1$s >= ?)", most);
+    return ids(
+        "(%1$s is null or %1$s < ?" + gaps + " or %1$s >= ?)",
+        rows.with(RowGroups.Content.CIPHERTEXT),
+        most);
   }
 
-  /** The IDs of ciphertexts that a search finds. */
+  /** The IDs of rows with a usable index. */
   public List<String> indexed(int most) {
     List<String> ranges = Collections.nCopies(keys.size(), "(%1$s >= ? and %1$s < ?)");
-    return ids("(" + String.join(" or ", ranges) + ")", most);
+    return ids("(" + String.join(" or ", ranges) + ")", Filter.ALL, most);
   }
 
-  private List<String> ids(String condition, int most) {
+  private List<String> ids(String condition, Filter among, int most) {
     JdbcColumnSql<?> sql = rows.column().sql();
     List<byte[]> bounds =
         keys.stream().sorted().flatMap(key -> Stream.of(prefix(key), prefix(key + 1))).toList();
-    Filter filter =
-        Filter.of(condition.formatted(sql.column()), bounds)
-            .and(rows.with(RowGroups.Content.CIPHERTEXT));
+    Filter filter = Filter.of(condition.formatted(sql.column()), bounds).and(among);
     String query =
         "select %s from %s where not %s%s"
             .formatted(sql.id(), sql.table(), sql.id().missing(), filter.appended());
