@@ -1,7 +1,7 @@
 package dev.latchkey.reencryption;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.reencryption.internal.sql.RowIdText;
+import dev.latchkey.reencryption.internal.RowIdText;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Spliterators;

@@ -3,11 +3,11 @@ package dev.latchkey.reencryption;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.key.internal.KeyIds;
+import dev.latchkey.reencryption.internal.count.IndexProbe;
+import dev.latchkey.reencryption.internal.count.RowGroups;
+import dev.latchkey.reencryption.internal.count.RowGroups.Content;
 import dev.latchkey.reencryption.internal.sql.Column;
-import dev.latchkey.reencryption.internal.sql.IndexProbe;
 import dev.latchkey.reencryption.internal.sql.Ranges;
-import dev.latchkey.reencryption.internal.sql.RowGroups;
-import dev.latchkey.reencryption.internal.sql.RowGroups.Content;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.HashMap;

@@ -1,6 +1,7 @@
 package dev.latchkey.key.rotation.internal.data;
 
 import dev.latchkey.key.rotation.KeyReferences;
+import dev.latchkey.key.rotation.internal.column.OnePassCount;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 

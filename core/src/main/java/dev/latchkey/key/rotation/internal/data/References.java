@@ -5,6 +5,7 @@ import dev.latchkey.internal.DurationText;
 import dev.latchkey.internal.Durations;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.rotation.KeysetStatus;
+import dev.latchkey.key.rotation.internal.column.OnePassCount;
 import dev.latchkey.key.rotation.internal.plan.Step.Block;
 import java.time.Clock;
 import java.time.Duration;

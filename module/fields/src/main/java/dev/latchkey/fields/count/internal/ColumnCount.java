@@ -2,7 +2,7 @@ package dev.latchkey.fields.count.internal;
 
 import dev.latchkey.fields.value.internal.ValueCipher;
 import dev.latchkey.key.live.internal.KeysetRegistry;
-import dev.latchkey.key.rotation.internal.data.OnePassCount;
+import dev.latchkey.key.rotation.internal.column.OnePassCount;
 import dev.latchkey.reencryption.internal.count.RegisteredColumn;
 import java.time.Clock;
 import java.util.List;

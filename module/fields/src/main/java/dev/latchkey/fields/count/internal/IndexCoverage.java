@@ -2,10 +2,10 @@ package dev.latchkey.fields.count.internal;
 
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.reencryption.internal.Route;
+import dev.latchkey.reencryption.internal.count.IndexProbe;
 import dev.latchkey.reencryption.internal.count.RegisteredColumn;
+import dev.latchkey.reencryption.internal.count.RowGroups;
 import dev.latchkey.reencryption.internal.sql.Column;
-import dev.latchkey.reencryption.internal.sql.IndexProbe;
-import dev.latchkey.reencryption.internal.sql.RowGroups;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;

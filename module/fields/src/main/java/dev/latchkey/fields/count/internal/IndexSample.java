@@ -2,7 +2,7 @@ package dev.latchkey.fields.count.internal;
 
 import dev.latchkey.key.live.Reencryptor;
 import dev.latchkey.reencryption.internal.count.RegisteredColumn;
-import dev.latchkey.reencryption.internal.sql.RowGroups;
+import dev.latchkey.reencryption.internal.count.RowGroups;
 import dev.latchkey.reencryption.internal.sql.StoredRow;
 import dev.latchkey.reencryption.internal.syntax.Filter;
 import java.security.GeneralSecurityException;

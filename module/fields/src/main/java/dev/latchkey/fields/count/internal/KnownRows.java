@@ -12,7 +12,7 @@ import dev.latchkey.internal.problem.ProblemSource;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.internal.column.ColumnStatus;
 import dev.latchkey.key.rotation.internal.column.ColumnStatusSource;
-import dev.latchkey.key.rotation.internal.data.OnePassCount;
+import dev.latchkey.key.rotation.internal.column.OnePassCount;
 import dev.latchkey.reencryption.internal.count.ColumnCounter;
 import dev.latchkey.reencryption.internal.count.RegisteredColumn;
 import dev.latchkey.reencryption.internal.sql.Column;

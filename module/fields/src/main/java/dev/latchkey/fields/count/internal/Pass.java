@@ -2,9 +2,9 @@ package dev.latchkey.fields.count.internal;
 
 import dev.latchkey.fields.value.internal.StoredForm;
 import dev.latchkey.reencryption.internal.count.RegisteredColumn;
+import dev.latchkey.reencryption.internal.count.RowGroups;
 import dev.latchkey.reencryption.internal.sql.Column;
 import dev.latchkey.reencryption.internal.sql.Ranges;
-import dev.latchkey.reencryption.internal.sql.RowGroups;
 import dev.latchkey.reencryption.internal.syntax.Filter;
 import java.time.Instant;
 import java.util.ArrayDeque;

@@ -1,6 +1,6 @@
 package dev.latchkey.fields.count.internal;
 
-import dev.latchkey.reencryption.internal.sql.RowGroups;
+import dev.latchkey.reencryption.internal.count.RowGroups;
 import java.util.HashMap;
 import java.util.Map;
 

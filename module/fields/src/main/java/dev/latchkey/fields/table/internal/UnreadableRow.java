@@ -6,7 +6,7 @@ import dev.latchkey.fields.value.internal.StoredForm;
 import dev.latchkey.fields.value.internal.ValueCipher;
 import dev.latchkey.internal.Printable;
 import dev.latchkey.key.internal.KeyIds;
-import dev.latchkey.reencryption.internal.sql.RowIdText;
+import dev.latchkey.reencryption.internal.RowIdText;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package dev.latchkey.reencryption.internal.count;
 
-import dev.latchkey.key.rotation.internal.data.OnePassCount;
+import dev.latchkey.key.rotation.internal.column.OnePassCount;
 import java.util.Optional;
 import java.util.Set;
 

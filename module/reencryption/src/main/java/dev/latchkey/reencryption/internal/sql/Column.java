@@ -107,7 +107,7 @@ public record Column<I>(JdbcColumnSql<I> sql, CiphertextEncoding encoding, Route
     return false;
   }
 
-  CatalogEntry entry(Connection connection) throws SQLException {
+  public CatalogEntry entry(Connection connection) throws SQLException {
     return CatalogEntry.of(Dialects.of(connection), sql.name().text(), sql.column());
   }
 
@@ -119,7 +119,7 @@ public record Column<I>(JdbcColumnSql<I> sql, CiphertextEncoding encoding, Route
   }
 
   /** Counts. A router may choose another server for each connection, so each one is checked. */
-  <T> T counted(Route.Work<T> work) {
+  public <T> T counted(Route.Work<T> work) {
     return query(
         "counted",
         connection -> {
@@ -145,7 +145,7 @@ public record Column<I>(JdbcColumnSql<I> sql, CiphertextEncoding encoding, Route
         "Not all %s are visible: %s".formatted(what(), spot.cause()), spot.fix());
   }
 
-  <T> T query(String verb, Route.Work<T> work) {
+  public <T> T query(String verb, Route.Work<T> work) {
     try {
       return route.readCommitted(work);
     } catch (SQLException ex) {

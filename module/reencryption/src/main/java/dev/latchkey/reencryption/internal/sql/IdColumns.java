@@ -76,7 +76,8 @@ public record IdColumns<I>(Map<String, Class<?>> types, boolean isList) {
   }
 
   /** Returns the index of the next parameter. */
-  static int set(PreparedStatement statement, int index, List<?> values) throws SQLException {
+  public static int set(PreparedStatement statement, int index, List<?> values)
+      throws SQLException {
     int next = index;
     for (Object value : values) {
       statement.setObject(next++, value);
@@ -142,7 +143,7 @@ public record IdColumns<I>(Map<String, Class<?>> types, boolean isList) {
         : String.join(" or ", Collections.nCopies(ids, "(" + equal() + ")"));
   }
 
-  String missing() {
+  public String missing() {
     return types.keySet().stream()
         .map(name -> name + " is null")
         .collect(Collectors.joining(" or ", "(", ")"));

@@ -116,7 +116,7 @@ public record JdbcColumnSql<I>(
   }
 
   /** Includes computed values that have outlived their source. */
-  String hasValue() {
+  public String hasValue() {
     String unclaimed =
         otherSources.stream().map(each -> " and " + each + " is null").collect(joining());
     return isComputed()

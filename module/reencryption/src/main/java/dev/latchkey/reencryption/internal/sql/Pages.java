@@ -52,7 +52,7 @@ public final class Pages<I> implements Iterator<StoredRow<I>> {
     this(column, after, size, associatedData, Filter.ALL);
   }
 
-  Pages(
+  public Pages(
       Column<I> column,
       @Nullable I after,
       int size,

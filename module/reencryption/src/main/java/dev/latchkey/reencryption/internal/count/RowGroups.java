@@ -1,11 +1,17 @@
-package dev.latchkey.reencryption.internal.sql;
+package dev.latchkey.reencryption.internal.count;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.latchkey.internal.Printable;
 import dev.latchkey.key.internal.KeyIds;
+import dev.latchkey.reencryption.internal.RowIdText;
 import dev.latchkey.reencryption.internal.catalog.Syntax;
 import dev.latchkey.reencryption.internal.dialect.Dialects;
+import dev.latchkey.reencryption.internal.sql.Column;
+import dev.latchkey.reencryption.internal.sql.IdColumns;
+import dev.latchkey.reencryption.internal.sql.JdbcColumnSql;
+import dev.latchkey.reencryption.internal.sql.Pages;
+import dev.latchkey.reencryption.internal.sql.StoredRow;
 import dev.latchkey.reencryption.internal.syntax.Filter;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

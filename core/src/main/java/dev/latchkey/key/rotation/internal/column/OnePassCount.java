@@ -1,4 +1,4 @@
-package dev.latchkey.key.rotation.internal.data;
+package dev.latchkey.key.rotation.internal.column;
 
 import java.time.Instant;
 import java.util.Map;
@@ -14,7 +14,7 @@ public interface OnePassCount {
    */
   record Totals(Map<Long, Long> byKey, Instant at) {
 
-    long of(long key) {
+    public long of(long key) {
       return byKey.getOrDefault(key, 0L);
     }
   }

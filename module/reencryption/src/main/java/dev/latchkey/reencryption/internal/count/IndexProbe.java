@@ -1,5 +1,6 @@
-package dev.latchkey.reencryption.internal.sql;
+package dev.latchkey.reencryption.internal.count;
 
+import dev.latchkey.reencryption.internal.sql.JdbcColumnSql;
 import dev.latchkey.reencryption.internal.syntax.Filter;
 import java.nio.ByteBuffer;
 import java.sql.PreparedStatement;

@@ -1,4 +1,4 @@
-package dev.latchkey.reencryption.internal.sql;
+package dev.latchkey.reencryption.internal;
 
 import dev.latchkey.internal.Printable;
 import java.util.HexFormat;
