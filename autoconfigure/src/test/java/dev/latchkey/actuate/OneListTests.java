@@ -1,8 +1,10 @@
 package dev.latchkey.actuate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.google.crypto.tink.DeterministicAead;
 import dev.latchkey.actuate.internal.AttentionMetrics;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import dev.latchkey.autoconfigure.secret.RotatingSecretAutoConfiguration;
@@ -21,6 +23,7 @@ import dev.latchkey.store.Backend;
 import dev.latchkey.test.internal.ShownProblems;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.observation.ObservationRegistry;
+import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -106,11 +109,13 @@ final class OneListTests {
               assertThat(context)
                   .hasSingleBean(ProblemList.class)
                   .doesNotHaveBean(RotationEndpoint.class);
-              found.add(FULL.withText("it is \u001b[2J98% full"));
-              await().until(() -> output.getAll().contains("it is <U+001B>[2J98% full"));
-              found.set(0, FULL.withText("it is 99% full"));
+              found.add(FULL.withText("it is \u001b[2J 98% full"));
+              await().until(() -> output.getAll().contains("it is <U+001B>[2J 98% full"));
+              found.set(0, FULL.withText("it is \u001b[2J 99% full"));
               found.add(ProblemKind.info("step").problem("Continue."));
               await().until(() -> output.getAll().contains("(info, step): Continue."));
+              found.set(1, ProblemKind.info("step").problem("Finish."));
+              await().until(() -> output.getAll().contains("(info, step): Finish."));
               found.clear();
               await().until(() -> output.getAll().contains("No longer listed (disk-full)"));
 
@@ -149,15 +154,17 @@ final class OneListTests {
   }
 
   @Test
-  void treatsEveryWarningAgainstARestartAsCritical() {
+  void treatsAStoresWarningAgainstARestartAsCritical() {
+    found.add(ProblemKind.warning("rows-failed").problem("Row 'DO NOT RESTART' failed."));
     found.add(
         ProblemKind.warning("refresh-failed").problem("The KMS lost its key. DO NOT RESTART."));
 
     application.run(
         context -> {
           ShownProblems shown = shown(context);
-          assertThat(shown.attention()).hasSize(1);
-          assertThat(shown.inGauge()).containsOnlyKeys("critical do-not-restart");
+          assertThat(shown.attention()).hasSize(2);
+          assertThat(shown.inGauge())
+              .containsOnlyKeys("critical do-not-restart", "warning rows-failed");
         });
   }
 
@@ -205,6 +212,27 @@ final class OneListTests {
                               .containsSubsequence(
                                   "still active", "pause writes", "To replace it now"));
             });
+  }
+
+  @Test
+  void wakesNoOperatorWhenAClientSendsDataOfADisabledKey() {
+    application.run(
+        context -> {
+          RotationService rotation = context.getBean(RotationService.class);
+          RotationEndpoint endpoint = context.getBean(RotationEndpoint.class);
+          DeterministicAead aead = rotation.registry().primitive("orders", DeterministicAead.class);
+          long key = rotation.keyset("orders").orElseThrow().metadata().active().id();
+          byte[] cookie = aead.encryptDeterministically(new byte[1], new byte[0]);
+          endpoint.perform("orders", "rotate", null, true);
+          endpoint.perform("orders", "disable", Long.toString(key), true);
+
+          assertThatThrownBy(() -> aead.decryptDeterministically(cookie, new byte[0]))
+              .isInstanceOf(GeneralSecurityException.class);
+
+          ShownProblems shown = shown(context);
+          assertThat(shown.attention()).hasSize(1);
+          assertThat(shown.inGauge()).containsOnlyKeys("warning data-rejected");
+        });
   }
 
   private static ShownProblems shown(ApplicationContext context) {

@@ -103,6 +103,8 @@ final class AmongOtherBeansTests {
           .containsExactly("start key-1", "stop", "start key-2");
       assertThat(context.getBean("closeable", Gateway.class).calls)
           .containsExactly("start key-1", "start key-2");
+      assertThat(context.getBean("inferred", Gateway.class).calls)
+          .containsExactly("start key-1", "shutdown", "start key-2");
       assertThat(context.getBean("neverStarted", Gateway.class).calls).isEmpty();
       assertThat(context.getBean("annotatedToo", Bank.class).initializations).isEqualTo(2);
     }
@@ -195,7 +197,7 @@ final class AmongOtherBeansTests {
           context,
           () -> {
             caller.start();
-            awaitThat(() -> request.isDone() || caller.getState() == Thread.State.TIMED_WAITING);
+            awaitThat(request::isDone);
           });
 
       assertThat(request.get()).isEmpty();
@@ -207,7 +209,8 @@ final class AmongOtherBeansTests {
     try (ConfigurableApplicationContext context = run(Scoped.class)) {
       duringRefresh(
           context,
-          () -> assertThat(attention(context).toString()).contains("the old value: partners."));
+          () ->
+              awaitThat(() -> attention(context).toString().contains("the old value: partners.")));
 
       awaitThat(() -> attention(context).isEmpty());
     }
@@ -352,6 +355,12 @@ final class AmongOtherBeansTests {
     @Bean(initMethod = "start", destroyMethod = "close")
     @ConfigurationProperties("bank")
     Gateway closeable() {
+      return new CloseableGateway();
+    }
+
+    @Bean(initMethod = "start")
+    @ConfigurationProperties("bank")
+    Gateway inferred() {
       return new Gateway();
     }
 
@@ -368,7 +377,7 @@ final class AmongOtherBeansTests {
     }
   }
 
-  static class Gateway implements AutoCloseable {
+  static class Gateway {
 
     final List<String> calls = new CopyOnWriteArrayList<>();
     private String key = "";
@@ -384,6 +393,13 @@ final class AmongOtherBeansTests {
     void stop() {
       calls.add("stop");
     }
+
+    public void shutdown() {
+      calls.add("shutdown");
+    }
+  }
+
+  static class CloseableGateway extends Gateway implements AutoCloseable {
 
     @Override
     public void close() {

@@ -92,6 +92,9 @@ final class IgnoredSettingsIntegrationTests {
     assertWarns(
         output,
         List.of(
+            "secrets.db.reference=dir@db",
+            "secrets.db.max-age=1h",
+            "rotation.when-stale=out-of-service",
             "mail.secret=",
             "mail.password-field=key",
             "datasources.orders.secret=db",

@@ -1,10 +1,14 @@
 package dev.latchkey.actuate.internal;
 
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.ProblemKind;
+import dev.latchkey.internal.problem.ProblemSource;
 import dev.latchkey.key.rotation.KeysetStatus.Freshness;
 import dev.latchkey.key.rotation.RotationEvent.KeysetFreshnessChanged;
 import dev.latchkey.secret.SecretEvent.SecretConfirmed;
 import dev.latchkey.secret.SecretEvent.SecretExpired;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
@@ -16,14 +20,16 @@ import org.springframework.context.event.EventListener;
  * Stops accepting traffic while a keyset or a secret is stale, and resumes afterwards. If another
  * component refused traffic in the meantime, that refusal stays.
  */
-public final class ReadinessWhenStale {
+public final class ReadinessWhenStale implements ProblemSource {
+
+  private static final ProblemKind OUT_OF_SERVICE = ProblemKind.critical("out-of-service");
 
   private final ApplicationEventPublisher publisher;
 
   /** Ids of keysets, names of secrets. */
   private final Set<Object> stale = new HashSet<>();
 
-  private @Nullable Object lastRefusal;
+  private volatile @Nullable Object lastRefusal;
 
   public ReadinessWhenStale(ApplicationEventPublisher publisher) {
     this.publisher = publisher;
@@ -62,5 +68,15 @@ public final class ReadinessWhenStale {
   @EventListener
   synchronized void on(AvailabilityChangeEvent<ReadinessState> event) {
     lastRefusal = event.getState() == ReadinessState.REFUSING_TRAFFIC ? event.getSource() : null;
+  }
+
+  @Override
+  public List<Problem> problems() {
+    return lastRefusal == this
+        ? List.of(
+            OUT_OF_SERVICE.problem(
+                "This instance refuses traffic while a keyset or a secret is stale. Restore its"
+                    + " connection to the store."))
+        : List.of();
   }
 }

@@ -57,9 +57,14 @@ record IgnoredKeysetSettings(
         "only one process uses the store '%s'. Remove it".formatted(store),
         ROTATION,
         "max-staleness",
-        "when-stale",
         "drain",
         "clock-skew");
+    if (!settings.isSetInAny("latchkey.secrets", "max-age")) {
+      settings.warn(
+          "keysets in this store never become stale, and no secret has a max-age. Remove it",
+          ROTATION,
+          "when-stale");
+    }
   }
 
   private void ofOtherStores(String store) {
@@ -93,7 +98,11 @@ record IgnoredKeysetSettings(
     }
     ImportFrom from = imports.get(name);
     if (from == null) {
-      settings.warn("import-from is not set. Remove it", prefix, "import-short-secret");
+      settings.warn(
+          "import-from is not set. Remove it",
+          prefix,
+          "import-short-secret",
+          "import-sample-token");
     } else {
       ofImport(from, KeysetTemplate.of(String.valueOf(keyset.template())).family());
     }

@@ -4,6 +4,7 @@ import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.property.internal.IgnoredSettings;
 import dev.latchkey.secret.SecretValue;
 import dev.latchkey.secret.rotating.internal.RotatingSecrets;
+import java.util.ArrayList;
 import java.util.List;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -29,13 +30,14 @@ record UnusedFeatures(IgnoredSettings settings, RotatingSecrets secrets, boolean
       return;
     }
     String reason = "the application has no keysets. Add one under latchkey.keysets, or remove it";
-    // max-staleness also limits the age of Vault's proofs
-    settings.warnOfGroup(
-        reason,
-        "latchkey.rotation",
-        settings.isSet("latchkey.vault.uri")
-            ? List.of("latchkey.rotation.max-staleness")
-            : List.of());
+    List<String> effective = new ArrayList<>();
+    if (settings.isSet("latchkey.vault.uri")) {
+      effective.add("latchkey.rotation.max-staleness"); // limits the age of Vault's proofs
+    }
+    if (settings.isSetInAny("latchkey.secrets", "max-age")) {
+      effective.add("latchkey.rotation.when-stale");
+    }
+    settings.warnOfGroup(reason, "latchkey.rotation", effective);
     settings.warn(reason, "latchkey.store", "max-document-size");
     settings.warnOfGroup(reason, "latchkey.store.vault");
   }
@@ -43,9 +45,7 @@ record UnusedFeatures(IgnoredSettings settings, RotatingSecrets secrets, boolean
   /** An import may have an address of its own, and take the other settings from here. */
   private void ofVault() {
     if (!settings.isSet("latchkey.vault.uri")
-        && settings.groupsIn("latchkey.keysets").stream()
-            .noneMatch(
-                name -> settings.isSet("latchkey.keysets.%s.import.vault.uri".formatted(name)))) {
+        && !settings.isSetInAny("latchkey.keysets", "import.vault.uri")) {
       settings.warnOfGroup(
           "latchkey.vault.uri is not set, so Latchkey does not use Vault. Set the address, or remove it",
           "latchkey.vault",

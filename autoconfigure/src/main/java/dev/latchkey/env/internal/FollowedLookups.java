@@ -4,6 +4,7 @@ import dev.latchkey.env.internal.follow.BeanRefresh;
 import dev.latchkey.env.internal.follow.OutdatedHolders;
 import dev.latchkey.env.internal.follow.SpringCloudRefresh;
 import dev.latchkey.env.internal.imports.SecretConfigDataResource;
+import dev.latchkey.env.internal.lifecycle.BetweenRefreshes;
 import dev.latchkey.env.internal.text.SecretTexts;
 import dev.latchkey.internal.DaemonThreads;
 import dev.latchkey.internal.Parallel;
@@ -16,7 +17,6 @@ import dev.latchkey.secret.SecretValue;
 import dev.latchkey.secret.following.internal.FollowedPath;
 import dev.latchkey.secret.following.internal.Holder;
 import dev.latchkey.secret.following.internal.Polling;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -59,7 +59,6 @@ public final class FollowedLookups {
   private static final Logger logger = LoggerFactory.getLogger(FollowedLookups.class);
 
   private static final int MAX_DOUBLINGS = 6;
-  private static final Duration WAIT_FOR_REFRESH = Duration.ofSeconds(2);
 
   private final ConfigurableApplicationContext context;
   private final StartupReader reader;
@@ -77,8 +76,7 @@ public final class FollowedLookups {
 
   private volatile boolean running;
 
-  /** Whether a wait for the refresh in progress has timed out, so that scrapes do not repeat it. */
-  private volatile boolean refreshHangs;
+  private final BetweenRefreshes answer = new BetweenRefreshes(refreshing, this::currentProblems);
 
   /** The next attempt with versions that beans have rejected. Guarded by {@link #refreshing}. */
   private @Nullable Future<?> retry;
@@ -323,30 +321,11 @@ public final class FollowedLookups {
   }
 
   /**
-   * Lists the problems of followed properties, each with its fix. Waits for a refresh in progress,
-   * because its beans need no restart. If the refresh hangs, they are reported as outdated.
+   * The problems of followed lookups. Beans that are being refreshed need no restart, so they are
+   * reported as outdated only if the refresh hangs.
    */
   public List<Problem> problems() {
-    boolean isLocked = lockBetweenRefreshes();
-    try {
-      return currentProblems();
-    } finally {
-      if (isLocked) {
-        refreshing.unlock();
-      }
-    }
-  }
-
-  private boolean lockBetweenRefreshes() {
-    try {
-      boolean isLocked =
-          refreshing.tryLock(refreshHangs ? 0 : WAIT_FOR_REFRESH.toMillis(), TimeUnit.MILLISECONDS);
-      refreshHangs = !isLocked;
-      return isLocked;
-    } catch (InterruptedException ex) {
-      Thread.currentThread().interrupt();
-      return false;
-    }
+    return answer.get();
   }
 
   private List<Problem> currentProblems() {

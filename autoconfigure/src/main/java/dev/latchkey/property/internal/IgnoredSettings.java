@@ -94,6 +94,11 @@ public record IgnoredSettings(Environment environment) {
         .stream();
   }
 
+  /** Whether any entry of a map, such as {@code latchkey.secrets}, has a property. */
+  public boolean isSetInAny(String map, String property) {
+    return groupsIn(map).stream().anyMatch(each -> isSet(map + "." + each + "." + property));
+  }
+
   private Stream<ConfigurationPropertyName> names() {
     return StreamSupport.stream(ConfigurationPropertySources.get(environment).spliterator(), false)
         .flatMap(

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import dev.latchkey.autoconfigure.secret.RotatingSecretAutoConfiguration;
 import dev.latchkey.autoconfigure.status.RotationStatusAutoConfiguration;
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.ProblemList;
+import dev.latchkey.internal.problem.Severity;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.rotation.KeysetStatus.Freshness;
 import dev.latchkey.key.rotation.RotationEvent.KeysetFreshnessChanged;
@@ -60,7 +63,11 @@ class ReadinessWhenStaleTests {
           accept(context);
           context.publishEvent(new SecretExpired("payments"));
           assertThat(readiness(context)).isEqualTo(ReadinessState.REFUSING_TRAFFIC);
+          assertThat(context.getBean(ProblemList.class).current())
+              .map(Problem::severity)
+              .containsExactly(Severity.CRITICAL);
           context.publishEvent(new SecretConfirmed("payments"));
+          assertThat(context.getBean(ProblemList.class).current()).isEmpty();
           assertThat(readiness(context)).isEqualTo(ReadinessState.ACCEPTING_TRAFFIC);
         });
   }

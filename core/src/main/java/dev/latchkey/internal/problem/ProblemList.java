@@ -16,6 +16,10 @@ public final class ProblemList {
   private static final ProblemKind CHECK_FAILED = ProblemKind.warning("check-failed");
   private static final ProblemKind DO_NOT_RESTART = ProblemKind.critical("do-not-restart");
 
+  /** The kinds whose texts come from a store or a KMS. Others may quote a row or a tenant. */
+  private static final Set<String> FAILURES_OF_STORES =
+      Set.of("store", "refresh-failed", "kms-check-failed", "destruction-waiting", "lookup-stuck");
+
   private final Set<ProblemSource> sources;
   private final List<Consumer<List<Problem>>> listeners = new CopyOnWriteArrayList<>();
 
@@ -71,7 +75,8 @@ public final class ProblemList {
    * the keys in memory are the last copy.
    */
   private static Problem criticalIfRestartLosesKeys(Problem problem) {
-    return problem.severity() != Severity.CRITICAL && problem.text().contains("DO NOT RESTART")
+    return FAILURES_OF_STORES.contains(problem.kind().name())
+            && problem.text().contains("DO NOT RESTART")
         ? new Problem(
             problem.subject(),
             DO_NOT_RESTART,

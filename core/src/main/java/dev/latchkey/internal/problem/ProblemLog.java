@@ -4,6 +4,7 @@ import dev.latchkey.internal.Printable;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -15,10 +16,13 @@ import org.slf4j.event.Level;
  */
 public final class ProblemLog {
 
+  /** Counts, times and durations such as {@code 1h20m}, but no digit within a name. */
+  private static final Pattern FIGURES = Pattern.compile("(?<![\\w./-])\\d[\\w:.-]*");
+
   private final Logger logger;
   private Map<Topic, List<Problem>> known = Map.of();
 
-  private record Topic(@Nullable Subject subject, ProblemKind kind) {}
+  private record Topic(@Nullable Subject subject, ProblemKind kind, String words) {}
 
   public ProblemLog(Logger logger) {
     this.logger = logger;
@@ -30,7 +34,11 @@ public final class ProblemLog {
         problems.stream()
             .collect(
                 Collectors.groupingBy(
-                    each -> new Topic(each.subject(), each.kind()),
+                    each ->
+                        new Topic(
+                            each.subject(),
+                            each.kind(),
+                            FIGURES.matcher(each.text()).replaceAll("")),
                     LinkedHashMap::new,
                     Collectors.toList()));
     now.forEach(
@@ -40,7 +48,12 @@ public final class ProblemLog {
             group.stream().filter(each -> !before.contains(each)).forEach(this::appeared);
           }
         });
-    known.keySet().stream().filter(topic -> !now.containsKey(topic)).forEach(this::left);
+    known.forEach(
+        (topic, group) -> {
+          if (!now.containsKey(topic)) {
+            group.forEach(this::left);
+          }
+        });
     known = now;
   }
 
@@ -54,11 +67,10 @@ public final class ProblemLog {
             Printable.text(problem.asText()));
   }
 
-  private void left(Topic topic) {
-    Subject subject = topic.subject();
+  private void left(Problem problem) {
     logger.info(
-        "No longer listed ({}){}",
-        topic.kind().name(),
-        subject == null ? "" : ": " + subject.text());
+        "No longer listed ({}): {}",
+        problem.kind().name(),
+        Printable.text(problem.message().split("\\. |\\R", 2)[0]));
   }
 }

@@ -22,7 +22,8 @@ public record IgnoredLogin(IgnoredSettings settings, String secret, boolean hasU
   public void warnOf(BootLogin boot) {
     String prefix = boot.bootPrefix();
     String provided =
-        "the client logs in with %s. Remove it, unless another bean reads it".formatted(secret);
+        "the client logs in with %s. Remove it, unless another bean or the latchkey command needs it"
+            .formatted(secret);
     if (hasUsername) {
       settings.warn(provided, prefix, "username");
     } else if (!boot.defaultsToBootUsername()) {

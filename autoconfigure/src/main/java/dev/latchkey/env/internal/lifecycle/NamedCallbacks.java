@@ -8,6 +8,7 @@ import org.springframework.beans.BeanUtils;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
@@ -41,15 +42,26 @@ public record NamedCallbacks(Object bean, RootBeanDefinition definition) {
     if (definition.getInitMethodNames() != null
         || !definition.getExternallyManagedInitMethods().isEmpty()
         || bean instanceof InitializingBean) {
-      methods(
-              definition.getDestroyMethodNames(),
-              definition.getExternallyManagedDestroyMethods().stream())
+      methods(destroyMethods(), definition.getExternallyManagedDestroyMethods().stream())
           .filter(
               each ->
                   !is(each, DisposableBean.class, "destroy")
                       && !is(each, AutoCloseable.class, "close"))
           .forEach(this::call);
     }
+  }
+
+  /** The method that Spring infers counts only as the counterpart of an {@code initMethod}. */
+  private String @Nullable [] destroyMethods() {
+    if (!AbstractBeanDefinition.INFER_METHOD.equals(definition.getDestroyMethodName())) {
+      return definition.getDestroyMethodNames();
+    }
+    return definition.getInitMethodNames() == null || bean instanceof DisposableBean
+        ? null
+        : Stream.of("close", "shutdown")
+            .filter(name -> ClassUtils.hasMethod(bean.getClass(), name))
+            .limit(1)
+            .toArray(String[]::new);
   }
 
   private Stream<Method> methods(String @Nullable [] names, Stream<String> annotated) {

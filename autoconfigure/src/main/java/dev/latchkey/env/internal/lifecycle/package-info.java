@@ -1,4 +1,4 @@
-/** Calls the life cycle methods of a bean that is bound again. Not for applications. */
+/** What happens while beans are bound again. Not for applications. */
 @NullMarked
 package dev.latchkey.env.internal.lifecycle;
 

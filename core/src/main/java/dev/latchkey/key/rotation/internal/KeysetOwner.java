@@ -460,7 +460,7 @@ public final class KeysetOwner implements Rotator {
         next,
         keyset.freshness(),
         frozen != null || !newer.isEmpty(),
-        KeysetProblems.text(keyProblems(frozen, newer, next)),
+        KeysetProblems.text(keyProblems(frozen, newer, next, warnings().findFirst())),
         events.counts(),
         usage.counters().usage(),
         usage.total(held.metadata().active().id()),
@@ -479,13 +479,18 @@ public final class KeysetOwner implements Rotator {
     KeysetStatus status = status();
     return KeysetProblems.of(
         status,
-        keyProblems(keyset.frozen(), newerFormats(), status.next()),
+        Stream.concat(
+                keyProblems(keyset.frozen(), newerFormats(), status.next(), Optional.empty())
+                    .stream(),
+                warnings())
+            .toList(),
         dataProblems(),
         data.precautionForRotating());
   }
 
   /** Whatever else is wrong, it must not hide that the keyset does not sign. */
-  private List<Problem> keyProblems(@Nullable Frozen frozen, List<String> newer, NextStep next) {
+  private List<Problem> keyProblems(
+      @Nullable Frozen frozen, List<String> newer, NextStep next, Optional<Problem> unlessFailing) {
     List<Problem> problems = new ArrayList<>();
     if (frozen != null) {
       problems.add(KeysetProblems.FROZEN.problem(restorer.withFailure(frozen.problem())));
@@ -493,7 +498,7 @@ public final class KeysetOwner implements Rotator {
       problems.addAll(failures(newer));
     }
     if (problems.isEmpty()) {
-      warning().ifPresent(problems::add);
+      unlessFailing.ifPresent(problems::add);
     }
     problems.addAll(
         remoteKeys.problems(next.action() == NextStep.Action.PROMOTE ? next.at() : null));
@@ -519,7 +524,10 @@ public final class KeysetOwner implements Rotator {
                     each ->
                         !counted.contains(each.getKey())
                             && !stranded.hasUncountedData(each.getKey()))
-                .map(each -> StrandedData.KEY_UNUSABLE.problem(each.getValue() + ".")))
+                .map(
+                    each ->
+                        KeysetProblems.rejectionOf(each.getKey(), keyset.metadata())
+                            .problem(each.getValue() + ".")))
         .flatMap(problems -> problems)
         .toList();
   }
@@ -551,15 +559,16 @@ public final class KeysetOwner implements Rotator {
         .toList();
   }
 
-  private Optional<Problem> warning() {
-    return Optional.ofNullable(trust.doubt())
-        .map(
-            doubt ->
-                KeysetProblems.WRONG_CLOCK.problem(
-                    doubt
-                        + ". No key is disabled or destroyed automatically while clocks differ,"
-                        + " or for 24 hours after a clock has jumped"))
-        .or(() -> Optional.ofNullable(writer.size().warning()).map(KEYSET_SIZE::problem))
+  private Stream<Problem> warnings() {
+    return Stream.concat(
+            Stream.ofNullable(trust.doubt())
+                .map(
+                    doubt ->
+                        KeysetProblems.WRONG_CLOCK.problem(
+                            doubt
+                                + ". No key is disabled or destroyed automatically while clocks differ,"
+                                + " or for 24 hours after a clock has jumped")),
+            Stream.ofNullable(writer.size().warning()).map(KEYSET_SIZE::problem))
         .map(problem -> problem.about(Subject.keyset(name())));
   }
 }

@@ -5,10 +5,13 @@ import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemKind;
 import dev.latchkey.internal.problem.Subject;
 import dev.latchkey.key.KeyMetadata;
+import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeyUsage;
+import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.KeysetStatus.Freshness;
 import dev.latchkey.key.rotation.KeysetStatus.OpenDestruction;
+import dev.latchkey.key.rotation.internal.data.StrandedData;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +26,7 @@ public final class KeysetProblems {
   static final ProblemKind REFRESH_FAILED = ProblemKind.warning("refresh-failed");
   static final ProblemKind WRONG_CLOCK = ProblemKind.warning("wrong-clock");
 
+  private static final ProblemKind DATA_REJECTED = ProblemKind.warning("data-rejected");
   private static final ProblemKind STALE = ProblemKind.warning("keyset-stale");
   private static final ProblemKind COMPROMISED = ProblemKind.critical("compromised-key-active");
   private static final ProblemKind USAGE_LIMIT = ProblemKind.critical("usage-limit");
@@ -69,6 +73,16 @@ public final class KeysetProblems {
     return problems.isEmpty()
         ? null
         : problems.stream().map(Problem::asText).collect(Collectors.joining("\n"));
+  }
+
+  /**
+   * The kind of a failed decryption. Any client can send data of a key that was disabled on
+   * purpose, so that is critical only once a count finds stored data.
+   */
+  static ProblemKind rejectionOf(long key, KeysetMetadata keyset) {
+    return keyset.state(key).orElse(KeyState.DESTROYED) == KeyState.DESTROYED
+        ? StrandedData.KEY_UNUSABLE
+        : DATA_REJECTED;
   }
 
   /** Reports a wrong clock once, with the first of the keysets that it concerns. */

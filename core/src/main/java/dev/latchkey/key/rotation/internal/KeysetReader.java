@@ -16,7 +16,6 @@ import dev.latchkey.key.rotation.KeysetStatus.Wrapping;
 import dev.latchkey.key.rotation.RotationEvent;
 import dev.latchkey.key.rotation.RotationRefusedException;
 import dev.latchkey.key.rotation.internal.FollowedKeyset.Frozen;
-import dev.latchkey.key.rotation.internal.data.StrandedData;
 import dev.latchkey.key.rotation.internal.remote.RemoteKeys;
 import java.time.Clock;
 import java.time.Duration;
@@ -149,9 +148,11 @@ public final class KeysetReader implements Rotator {
   }
 
   private List<Problem> dataProblems() {
-    return registry.rejections(name()).values().stream()
-        .map(text -> "%s, if %s sends it.".formatted(text, owner()))
-        .map(StrandedData.KEY_UNUSABLE::problem)
+    return registry.rejections(name()).entrySet().stream()
+        .map(
+            each ->
+                KeysetProblems.rejectionOf(each.getKey(), keyset.metadata())
+                    .problem("%s, if %s sends it.".formatted(each.getValue(), owner())))
         .toList();
   }
 
