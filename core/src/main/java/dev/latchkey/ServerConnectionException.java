@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stands in a chain of causes for a broken connection to a server, which it has as a suppressed
+ * Replaces a broken connection to a server in a chain of causes, and keeps it as a suppressed
  * exception.
  *
  * <p>Spring MVC and WebFlux search the causes of an exception for signs of a broken connection. If

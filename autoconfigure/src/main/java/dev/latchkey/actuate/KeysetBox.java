@@ -98,7 +98,8 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
     return obstacle == null
         ? Markup.NONE
         : Markup.of(
-            "<p><b>This keyset does not rotate by itself:</b> %s</p>", PageText.withCode(obstacle));
+            "<p><b>This keyset does not rotate automatically:</b> %s</p>",
+            PageText.withCode(obstacle));
   }
 
   private boolean hasOwnRow(Data data) {

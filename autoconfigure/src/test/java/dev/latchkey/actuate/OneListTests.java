@@ -201,7 +201,7 @@ final class OneListTests {
               rotation.refresh();
 
               assertThat(page(context))
-                  .containsSubsequence("does not rotate by itself", "unique index");
+                  .containsSubsequence("does not rotate automatically", "unique index");
 
               context.getBean(RotationEndpoint.class).perform("orders", "compromise", null, null);
 

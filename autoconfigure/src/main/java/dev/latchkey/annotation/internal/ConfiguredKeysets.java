@@ -70,7 +70,7 @@ public record ConfiguredKeysets(Map<String, Keyset> keysets) {
     return new ConfiguredKeysets(keysets);
   }
 
-  /** Why no keyset has a type that a module offers; empty if its module knows no reason. */
+  /** Why no keyset has a type that a module offers; empty if its module does not know why. */
   public static Optional<LatchkeyException> whyUnavailable(Class<?> type) {
     return Keyset.modules().flatMap(module -> module.whyUnavailable(type).stream()).findFirst();
   }

@@ -112,7 +112,8 @@ record IgnoredKeysetSettings(
     String prefix = from.property();
     if (!opensStoreOrKms(from)) {
       for (String group : List.of("store", "kms", "vault")) {
-        settings.warnOfGroup("import-from names no store. Remove it", prefix + ".import." + group);
+        settings.warnOfGroup(
+            "import-from does not name a store. Remove it", prefix + ".import." + group);
       }
     }
     if (from.key() == null) {

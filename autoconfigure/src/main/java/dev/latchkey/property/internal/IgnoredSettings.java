@@ -75,7 +75,7 @@ public record IgnoredSettings(Environment environment) {
     return find(name).findAny().isPresent();
   }
 
-  /** The names directly below a group, such as {@code redis} for {@code latchkey}. */
+  /** The names directly below a group, for example {@code redis} for {@code latchkey}. */
   public List<String> groupsIn(String group) {
     ConfigurationPropertyName parent = name(group);
     return names()

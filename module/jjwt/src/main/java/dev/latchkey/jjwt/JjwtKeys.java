@@ -51,7 +51,7 @@ public final class JjwtKeys {
   /**
    * Returns new keys that exist only in memory, for a test without Spring.
    *
-   * @param template a key template for tokens, such as {@code JWT_ES256}
+   * @param template a key template for tokens, for example {@code JWT_ES256}
    * @throws LatchkeyException if JJWT cannot use keys of the template
    */
   public static JjwtKeys random(String template) {

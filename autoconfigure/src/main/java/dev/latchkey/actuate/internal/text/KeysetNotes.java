@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What the page says about a keyset beyond its status.
  *
- * @param obstacle why the keyset does not rotate by itself, and how to rotate it; or null
+ * @param obstacle why the keyset does not rotate automatically, and how to rotate it; or null
  * @param imported the IDs of the keys that are known to be imported
  */
 public record KeysetNotes(

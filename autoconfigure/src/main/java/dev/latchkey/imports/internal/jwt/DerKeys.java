@@ -17,7 +17,8 @@ import javax.crypto.spec.PBEKeySpec;
 import org.springframework.boot.ssl.pem.PemContent;
 
 /**
- * Reads the bytes of a private key, and tells a wrong password from the other causes of failure.
+ * Reads the bytes of a private key, and distinguishes a wrong password from the other causes of
+ * failure.
  */
 @AccessesKeyMaterial
 final class DerKeys {
@@ -139,7 +140,7 @@ final class DerKeys {
 
   LatchkeyException unsupportedCipher() {
     return source.refuse(
-        "is encrypted in a way that this Java runtime cannot decrypt, such as with 3DES or a 'DEK-Info' header",
+        "is encrypted in a way that this Java runtime cannot decrypt, for example with 3DES or a 'DEK-Info' header",
         "Encrypt it again with the password in %1$s.import-password, " + ENCRYPT_AGAIN);
   }
 

@@ -25,7 +25,7 @@ public final class UsageCounters {
     return unnamed;
   }
 
-  /** The uses of all keys whose output carries no ID, which cannot be told apart. */
+  /** The uses of all keys whose output carries no ID, which cannot be distinguished. */
   public KeyUsage withoutKeyId() {
     return unnamed.usage();
   }

@@ -36,7 +36,7 @@ record SigningRequests(Supplier<KmsClient> clients, KeysetId keyset, Clock clock
     return clients.get().serviceClientConfiguration().region().id();
   }
 
-  /** Sends a request that names no key. */
+  /** Sends a request without a key. */
   <T> T send(String operation, Function<KmsClient, T> request) {
     try {
       return request.apply(clients.get());

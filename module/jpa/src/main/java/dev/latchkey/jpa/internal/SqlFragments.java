@@ -70,7 +70,7 @@ record SqlFragments(Property property, EncryptedAttribute attribute) {
     }
   }
 
-  /** Whether SQL in any mapping tells the plaintext of a column from its ciphertexts. */
+  /** Whether SQL in any mapping distinguishes the plaintext of a column from its ciphertexts. */
   static boolean expectsPlaintext(Metadata metadata, String column) {
     return Stream.concat(
             metadata.getEntityBindings().stream().map(SqlFragments::fragments),

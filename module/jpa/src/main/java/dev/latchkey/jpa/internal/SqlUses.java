@@ -21,7 +21,10 @@ record SqlUses(Table table, Column column) {
     return Sql.read(expression).filter(sql -> isInRow(sql.withoutCasts().only())).isPresent();
   }
 
-  /** Whether SQL names the column and the marker, as it does to tell ciphertexts from plaintext. */
+  /**
+   * Whether SQL names the column and the marker, as it does to distinguish ciphertexts from
+   * plaintext.
+   */
   static boolean testsMarker(String text, String column) {
     return Sql.read(text)
         .filter(sql -> sql.names(column) && sql.all().anyMatch(Token::isMarker))

@@ -61,7 +61,7 @@ final class SecretKeyGenerator {
     try {
       keys.setKeyEntry(label, newKey(keys.getProvider()), null, null);
     } catch (GeneralSecurityException | ProviderException ex) {
-      // the copy may exist nevertheless, and Java opens no token in which two keys have one label
+      // the copy may still exist, and Java opens no token in which two keys have one label
       if (Ckr.isOutOfSessions(ex) || Token.load(keys.getProvider(), null).containsAlias(label)) {
         throw ex;
       }

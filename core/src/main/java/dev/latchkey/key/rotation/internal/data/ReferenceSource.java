@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param acceptsPlaintext whether values that are not encrypted are read from it
  * @param writesPlaintext whether new values are stored in it without encryption
  * @param isColumn whether a database counts it, so that a count for the status alone is affordable
- * @param onePass counts all keys at once; null if each key needs a count of its own
+ * @param onePass counts all keys in one pass; null if each key needs a count of its own
  */
 public record ReferenceSource(
     KeyReferences counter,

@@ -36,7 +36,7 @@ record ConsistencyWait(Kms kms, Clock clock) {
 
   private <T> T atMost(Duration limit, Supplier<T> attempt) {
     Instant start = clock.instant();
-    Duration waited = Duration.ZERO; // the clock of an application's test may stand still
+    Duration waited = Duration.ZERO; // the clock of an application's test may be fixed
     for (int failures = 0; ; failures++) {
       boolean isLast =
           waited.compareTo(limit) >= 0 || !Durations.isWithin(limit, start, clock.instant());

@@ -55,7 +55,7 @@ record LostKeys(Map<Long, String> reasons, boolean needsOperator) {
     return new LostKeys(reasons, isLostAgain || wasPromotedElsewhere);
   }
 
-  /** Whether a key follows a key in the KMS that was given up before it became active. */
+  /** Whether a key follows a key in the KMS that was replaced before it became active. */
   private static boolean isReplacement(KeyMetadata key, KeysetSnapshot keyset) {
     List<KeyMetadata> keys = keyset.metadata().keys();
     int index = keys.indexOf(key);

@@ -159,7 +159,7 @@ public final class RemoteKeys {
   }
 
   /**
-   * Like {@link #check()}, for an operator who wants lost keys replaced, however many were lost
+   * Like {@link #check()}, for an operator who asks to replace lost keys, however many were lost
    * before.
    */
   public void checkForOperator() {

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  * The IAM statements with which the owner of keysets creates signing keys, and signs with them.
  *
  * <p>Only signing depends on the tag of a key. A tag takes minutes to apply, and a deleted key has
- * none, but a key must get its alias at once, and must be described after its deletion.
+ * none, but a key must get its alias immediately, and must be described after its deletion.
  */
 public record SigningPolicy(List<KeysetId> keysets, String region) {
 

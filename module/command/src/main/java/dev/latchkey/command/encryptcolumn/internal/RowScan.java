@@ -87,7 +87,7 @@ record RowScan(Connection connection) {
 
   /**
    * The groups of rows that a new key takes for equal. The database compares the parts that it has.
-   * For an index that is not filled, the normalized plaintext stands in: the first of two passes
+   * For an index that is not filled, the normalized plaintext is used: the first of two passes
    * keeps only a hash of each row, so that a large table fits into memory.
    */
   List<List<String>> duplicates(TableIndex key, String id, List<ColumnNeeds> unfilled)

@@ -87,7 +87,7 @@ final class ColumnCount implements OnePassCount {
     return newest == null || (last != null && !last.keys().equals(keys.get()));
   }
 
-  /** Whether the last pass has found something that a person may be mending. */
+  /** Whether the last pass has found something that a person may be repairing. */
   boolean hasFindings() {
     Pass.Result last = known;
     Tally tally = last == null ? Tally.EMPTY : last.tally();
@@ -141,7 +141,7 @@ final class ColumnCount implements OnePassCount {
       failures = result.isComplete() ? 0 : failures + 1;
     }
     if (result.hasEnded() || before == null || !before.hasEnded()) {
-      // an outage does not mend what was found
+      // an outage does not repair what was found
       known = before != null && wasCutShort ? result.keeping(before.tally()) : result;
     }
   }

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Turns what is known about rows into problems, each with the way to mend it. */
+/** Turns what is known about rows into problems, each with its fix. */
 final class RowProblems {
 
   static final String REENCRYPT = "{\"action\": \"reencrypt\"}";

@@ -169,7 +169,7 @@ public record MappedColumn(
         Stream.concat(rowColumns(), Stream.of(index.name)).toArray(String[]::new));
   }
 
-  /** Null for a ciphertext, and for unreadable plaintext, which the run reports by itself. */
+  /** Null for a ciphertext, and for unreadable plaintext, which the run reports on its own. */
   private @Nullable Object plaintext(ResultSet row) throws SQLException {
     byte[] stored = stored(row);
     try {

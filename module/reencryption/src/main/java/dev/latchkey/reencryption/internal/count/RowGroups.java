@@ -59,7 +59,7 @@ public final class RowGroups<I> {
   /**
    * Rows with the same content and key.
    *
-   * @param key {@link KeyIds#NONE} if they name no key
+   * @param key {@link KeyIds#NONE} if they do not name a key
    * @param ids finds the IDs of at most so many of them, as text
    */
   public record Group(Content content, long key, long rows, IntFunction<List<String>> ids) {}

@@ -58,7 +58,7 @@ final class PostgresDialect extends Dialect {
   private static final String READERS =
       """
       select distinct coalesce('view ' || r.ev_class::regclass, 'policy ' || p.polname,
-        case when a.attnum = any(k.partattrs) then 'partition key' end)
+        case when a.attnum = any(k.partattrs) then 'partition key' else null end)
       from pg_attribute a join tree on a.attrelid = id
       join pg_depend d on d.refclassid = 'pg_class'::regclass and d.refobjid = a.attrelid
       left join pg_rewrite r on d.classid = 'pg_rewrite'::regclass and r.oid = d.objid

@@ -41,7 +41,7 @@ final class MiniStackKms {
           def log_message(self, *arguments):
               pass
       server = HTTPServer(("127.0.0.1", 0), Handler)
-      print("Running on http://127.0.0.1:%d/" % server.server_port, flush=True)
+      print("Running on http://127.0.0.1:%s/" % server.server_port, flush=True)
       server.serve_forever()
       """;
 

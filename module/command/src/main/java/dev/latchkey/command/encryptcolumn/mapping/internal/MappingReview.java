@@ -19,8 +19,8 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 
 /**
- * Tells from class files whether startup accepts the mapping of an attribute. Only Hibernate can
- * resolve all of a mapping, so anything but the simple annotations counts as not examined.
+ * Determines from class files whether startup accepts the mapping of an attribute. Only Hibernate
+ * can resolve all of a mapping, so anything but the simple annotations counts as not examined.
  *
  * @param hierarchy the class of the attribute's entity, followed by its mapped superclasses
  */

@@ -40,7 +40,7 @@ public class Ddl {
   private static final int LONGEST_NAME = 63;
 
   /**
-   * On a new database, all migrations run at once, and must pass the rows that they have seeded.
+   * On a new database, all migrations run in a row, and must pass the rows that they have seeded.
    */
   private static final int SEEDED_ROWS = 100;
 
