@@ -41,7 +41,8 @@ record IgnoredKeysetSettings(
     if (!backend.shared()) {
       ofUnsharedStore(backend.type());
     }
-    if (imports.values().stream().noneMatch(IgnoredKeysetSettings::opensStoreOrKms)) {
+    // Without an import, the method reference must not load the classes of imports.
+    if (imports.isEmpty() || imports.values().stream().noneMatch(IgnoredKeysetSettings::opensStoreOrKms)) {
       ofOtherStores(backend.type());
     }
   }
