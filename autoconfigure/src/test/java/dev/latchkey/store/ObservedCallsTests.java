@@ -104,7 +104,9 @@ class ObservedCallsTests {
         .forEach(it -> all.remove(it.getId().getTag("operation")));
     assertThat(all)
         .containsExactly(
+            "abandonIncomplete",
             "checkInterval",
+            "consistencyDelay",
             "createdByAnother",
             "description",
             "forKeyset",
