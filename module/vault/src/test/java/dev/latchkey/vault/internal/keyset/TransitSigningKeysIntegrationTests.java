@@ -30,6 +30,12 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import dev.latchkey.vault.internal.client.ResponseLimit;
+import static org.mockito.Mockito.spy;
+import static org.mockito.Mockito.verify;
+import static org.mockito.Mockito.times;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.eq;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -65,6 +71,13 @@ final class TransitSigningKeysIntegrationTests extends SigningKeysContract {
   protected Stream<SigningAlgorithm> algorithms() {
     return super.algorithms().filter(it -> it.keySize() <= 2048);
   }
+
+  @Test
+ void waitsLongerForEachNewRsaKey() { prepare(TOKENS); VaultConnection watched = spy(connection); SigningAlgorithm rsa = algorithms().filter(it -> it.keySize() == 2048).findFirst().orElseThrow(); SigningKeys slow = new TransitSigningKeys(watched, mount);
+
+ assertThat(slow.create(TOKENS, rsa)).isNotEqualTo(slow.create(TOKENS, rsa));
+
+ verify(watched, times(2)).post(any(), any(), eq(ResponseLimit.NEW_RSA_KEY)); }
 
   @Test
   @Tag("thorough") // creates large RSA keys
