@@ -81,7 +81,7 @@ final class JobTriggers {
 
   /** Whether the keyset has rotated since the last re-encryption began. */
   private boolean isNeeded(@Nullable JobState last) {
-    return keyset.metadata().keys().stream().anyMatch(JobTriggers::isOlder)
+    return keyset.metadata().keys().stream().anyMatch(key -> isOlder(key) && !wasOnlySpare(key))
         && (last == null || precedesRotation(last));
   }
 
@@ -96,6 +96,11 @@ final class JobTriggers {
     return keys.state(scope.key())
         .filter(state -> state == KeyState.ACTIVE || state == KeyState.PENDING)
         .isEmpty();
+  }
+
+  /** A spare that was compromised before its promotion has written no row. */
+  private static boolean wasOnlySpare(KeyMetadata key) {
+    return key.times().keySet().equals(Set.of(KeyState.PENDING, KeyState.COMPROMISED));
   }
 
   private static boolean isOlder(KeyMetadata key) {
