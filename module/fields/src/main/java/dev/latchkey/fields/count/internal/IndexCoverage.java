@@ -100,20 +100,24 @@ final class IndexCoverage {
         .findFirst();
   }
 
-  /** Whether to refuse a search. Sends no query, but waits briefly for the first answer. */
+  /** Whether to refuse a search. Sends no query, but may wait briefly for a probe. */
   boolean blocksSearches(Optional<String> tenant) {
-    if (!answered.contains(tenant)) {
-      probeOf(tenant).await();
+    // another instance or the command may have filled the indexes since the last probe
+    boolean wasRefused = isRefused(tenant);
+    if (wasRefused || !answered.contains(tenant)) {
+      probeOf(tenant).await(wasRefused);
+    } else if (!gapsOf(tenant).isEmpty()) {
+      CompletableFuture<?> unused = probeOf(tenant).start(false);
     }
-    if (gaps.isEmpty()) {
-      return false;
-    }
-    List<Gap> searched = tenant.isEmpty() ? gaps() : Stream.ofNullable(gaps.get(tenant)).toList();
-    boolean isBlocked = searched.stream().anyMatch(gap -> gap.effect == Effect.REFUSED);
-    if (!searched.isEmpty()) { // another instance or the command may have filled the indexes
-      CompletableFuture<?> unused = probeOf(tenant).start(isBlocked);
-    }
-    return isBlocked;
+    return isRefused(tenant);
+  }
+
+  private boolean isRefused(Optional<String> tenant) {
+    return !gaps.isEmpty() && gapsOf(tenant).stream().anyMatch(gap -> gap.effect == Effect.REFUSED);
+  }
+
+  private List<Gap> gapsOf(Optional<String> tenant) {
+    return tenant.isEmpty() ? gaps() : Stream.ofNullable(gaps.get(tenant)).toList();
   }
 
   ProbeAttempts probeOf(Optional<String> tenant) {

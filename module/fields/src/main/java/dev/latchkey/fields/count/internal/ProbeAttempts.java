@@ -54,11 +54,11 @@ final class ProbeAttempts {
   }
 
   /** Also waits for it. All callers share one deadline, and none waits after a timeout. */
-  void await() {
+  void await(boolean isUrgent) {
     CompletableFuture<@Nullable Void> running;
     Duration left;
     synchronized (this) {
-      running = start(false);
+      running = start(isUrgent);
       Instant now = clock.instant();
       if (awaitedUntil == null) {
         awaitedUntil = failure != null && RowErrors.isTimeout(failure) ? now : now.plus(TIMEOUT);

@@ -234,6 +234,34 @@ class KnownRowsTests {
   }
 
   @Test
+  void allowsTheFirstSearchAfterAnotherInstanceHasFilledTheIndexes() {
+    jdbc.execute("alter table customer add iban_index varbinary");
+    application.run(
+        context -> {
+          EncryptedColumn<String> iban = column(context.getBean(FieldCiphers.class), "iban");
+          jdbc.update("insert into customer (id, iban) values ('a', ?)", iban.toText("DE01"));
+          Column<String> index =
+              new Column<>(
+                  JdbcColumnSql.of("customer", IdColumns.of("id", String.class), "iban_index")
+                      .computedFrom("iban"),
+                  CiphertextEncoding.NONE,
+                  Route.to(h2));
+          IndexCoverage coverage =
+              new IndexCoverage(
+                  IndexCoverage.Index.unregistered("customers", index),
+                  context.getBean(ColumnCiphers.class).keysets(),
+                  Runnable::run,
+                  clock);
+          assertThat(coverage.blocksSearches(Optional.empty())).isTrue();
+
+          jdbc.update("update customer set iban_index = ?", iban.toBytes("names its key"));
+          clock.advance(Duration.ofSeconds(2));
+
+          assertThat(coverage.blocksSearches(Optional.empty())).isFalse();
+        });
+  }
+
+  @Test
   void usesABoundedShareOfOneConnection() {
     jdbc.execute("insert into customer (id) select x from system_range(1, 45000)");
     application.run(
