@@ -117,7 +117,9 @@ final class RowProblems {
     if (rows.count() > ended.values().stream().mapToLong(Long::longValue).sum()) {
       text.append(
           " For a key that is destroyed or unknown, send \"restore\" to an instance that still has"
-              + " it, or restore a backup of the store. Otherwise, replace the values.");
+              + " it. An older backup of the store may have it too, but restoring that in place can"
+              + " lose all newer keys: open it with a copy of the application and its database."
+              + " Otherwise, replace the values.");
     }
     return ROWS_UNDECRYPTABLE.problem(text.toString());
   }

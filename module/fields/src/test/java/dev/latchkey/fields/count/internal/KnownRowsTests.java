@@ -1,5 +1,6 @@
 package dev.latchkey.fields.count.internal;
 
+import org.springframework.context.ApplicationContext;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -259,6 +260,30 @@ class KnownRowsTests {
 
           assertThat(coverage.blocksSearches(Optional.empty())).isFalse();
         });
+  }
+
+  @Test
+  void advisesNoRestoreOverTheStoreForARowOfAnUnknownKey() {
+    application.run(
+        other ->
+            jdbc.update(
+                "insert into customer (id, iban) values ('a', ?)",
+                column(other.getBean(FieldCiphers.class), "iban").toText("DE01")));
+    application.run(
+        context -> {
+          count(context);
+
+          assertThat(context.getBean(KnownRows.class).problems())
+              .map(Problem::text)
+              .singleElement()
+              .asString()
+              .contains("(ID a) cannot be decrypted", "lose all newer keys", "a copy of");
+        });
+  }
+
+  private static void count(ApplicationContext context) {
+    KeysetOwner customers = context.getBean(RotationService.class).owned("customers").orElseThrow();
+    customers.perform(KeyAction.COUNT, null, false, "alice");
   }
 
   @Test
