@@ -31,6 +31,7 @@ final class RowProblems {
   private static final ProblemKind ROWS_UNKNOWN = ProblemKind.warning("rows-unknown");
 
   private static final ProblemKind READ_FAILED = ProblemKind.warning("read-failed");
+  private static final ProblemKind READS_FAILING = ProblemKind.critical("reads-failing");
 
   private static final ProblemKind INDEX_MISSING = ProblemKind.critical("index-missing");
 
@@ -171,6 +172,14 @@ final class RowProblems {
   }
 
   static Problem of(FailedReads.Failure read) {
+    if (read.isWidespread()) {
+      return READS_FAILING
+          .problem(
+              ("many values of %s cannot be read. Check the mode and the mapping of the column, and"
+                      + " its keyset, before you change any row. The last failure: %s.")
+                  .formatted(read.column(), read.message()))
+          .about(Subject.keyset(read.keyset()));
+    }
     return READ_FAILED
         .problem(
             "a read has failed within the last hour: %s.%s"

@@ -1,5 +1,8 @@
 package dev.latchkey.fields.value.internal;
 
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.Set;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,6 +17,9 @@ public final class FailedReads {
 
   /** An application that has more has names that depend on its data. */
   private static final int MOST_COLUMNS = 100;
+
+  /** More unreadable values than this are not strays. */
+  private static final int MOST_STRAYS = 10;
 
   private static final Duration SHOWN = Duration.ofHours(1);
 
@@ -31,10 +37,20 @@ public final class FailedReads {
    * A read that has failed.
    *
    * @param message never contains the value
+   * @param isWidespread whether many different values of the column have failed
    */
-  public record Failure(String keyset, String column, Cause cause, String message, Instant at) {}
+  public record Failure(
+      String keyset,
+      String column,
+      Cause cause,
+      String message,
+      Instant at,
+      boolean isWidespread) {}
 
-  private final Map<String, Failure> last = new ConcurrentHashMap<>();
+  /** The last failure of a column, and the hashes of its first unreadable values. */
+  private record Failures(Failure last, Set<Integer> values) {}
+
+  private final Map<String, Failures> columns = new ConcurrentHashMap<>();
 
   private final Clock clock;
 
@@ -42,9 +58,19 @@ public final class FailedReads {
     this.clock = clock;
   }
 
-  void add(String keyset, String column, Cause cause, String message) {
-    if (last.containsKey(column) || recent().size() < MOST_COLUMNS) {
-      last.put(column, new Failure(keyset, column, cause, message, clock.instant()));
+  void add(String keyset, String column, byte[] stored, Cause cause, String message) {
+    if (columns.containsKey(column) || recent().size() < MOST_COLUMNS) {
+      columns.compute(
+          column,
+          (name, before) -> {
+            Set<Integer> values = before == null ? new HashSet<>() : before.values;
+            if (values.size() <= MOST_STRAYS) {
+              values.add(Arrays.hashCode(stored));
+            }
+            boolean isWidespread = values.size() > MOST_STRAYS;
+            return new Failures(
+                new Failure(keyset, column, cause, message, clock.instant(), isWidespread), values);
+          });
     }
   }
 
@@ -52,11 +78,14 @@ public final class FailedReads {
   public List<Failure> recent() {
     Instant now = clock.instant();
     forget(each -> each.at().isBefore(now.minus(SHOWN)));
-    return last.values().stream().sorted(Comparator.comparing(Failure::column)).toList();
+    return columns.values().stream()
+        .map(Failures::last)
+        .sorted(Comparator.comparing(Failure::column))
+        .toList();
   }
 
   /** Removes the failures that something else has judged since. */
   public void forget(Predicate<Failure> isOutdated) {
-    last.values().removeIf(isOutdated);
+    columns.values().removeIf(each -> isOutdated.test(each.last));
   }
 }

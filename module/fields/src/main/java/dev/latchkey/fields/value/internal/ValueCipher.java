@@ -213,7 +213,7 @@ public record ValueCipher<T>(
   public void reportFailedRead(byte[] stored, StoredForm form, String message) {
     if (isUse) {
       ColumnKeys keys = contexts.get(0).keys();
-      keys.failedReads().add(keys.keyset(), name, whyUnreadable(stored, form), message);
+      keys.failedReads().add(keys.keyset(), name, stored, whyUnreadable(stored, form), message);
     }
   }
 

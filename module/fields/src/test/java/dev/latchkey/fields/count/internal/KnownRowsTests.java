@@ -1,5 +1,15 @@
 package dev.latchkey.fields.count.internal;
 
+import dev.latchkey.autoconfigure.status.RotationMetricsAutoConfiguration;
+import dev.latchkey.autoconfigure.status.RotationHealthAutoConfiguration;
+import dev.latchkey.autoconfigure.status.RotationEndpointAutoConfiguration;
+import org.springframework.boot.actuate.autoconfigure.endpoint.EndpointAutoConfiguration;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import dev.latchkey.actuate.internal.AttentionMetrics;
+import dev.latchkey.actuate.RotationEndpoint;
+import dev.latchkey.test.internal.ShownProblems;
+import java.util.function.Consumer;
+import java.util.Collections;
 import org.springframework.context.ApplicationContext;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -284,6 +294,44 @@ class KnownRowsTests {
   private static void count(ApplicationContext context) {
     KeysetOwner customers = context.getBean(RotationService.class).owned("customers").orElseThrow();
     customers.perform(KeyAction.COUNT, null, false, "alice");
+  }
+
+  @Test
+  void showsAForgottenModeAsCriticalInHealthAndTheGaugeWithAndWithoutACount() {
+    jdbc.execute("insert into customer (id, iban) select x, 'DE' || x from system_range(1, 11)");
+    application
+        .withConfiguration(
+            AutoConfigurations.of(
+                EndpointAutoConfiguration.class,
+                RotationEndpointAutoConfiguration.class,
+                RotationHealthAutoConfiguration.class,
+                RotationMetricsAutoConfiguration.class))
+        .withPropertyValues("management.endpoints.web.exposure.include=rotation")
+        .run(
+            context -> {
+              EncryptedColumn<String> iban = column(context.getBean(FieldCiphers.class), "iban");
+              Consumer<String> read =
+                  stored ->
+                      assertThatThrownBy(() -> iban.fromText(stored))
+                          .hasMessageContaining("not encrypted");
+              ShownProblems shown =
+                  new ShownProblems(
+                      () -> context.getBean(RotationEndpoint.class).rotation().attention(),
+                      context.getBean(HealthIndicator.class),
+                      ShownProblems.registryOf(context.getBean(AttentionMetrics.class)));
+
+              Collections.nCopies(20, "DE1").forEach(read);
+              assertThat(shown.attention()).hasSize(1);
+              assertThat(shown.inGauge()).containsOnlyKeys("warning read-failed");
+
+              jdbc.queryForList("select iban from customer", String.class).forEach(read);
+              assertThat(shown.attention()).singleElement().asString().doesNotContain("DE");
+              assertThat(shown.inGauge()).containsOnlyKeys("critical reads-failing");
+
+              count(context);
+              assertThat(shown.attention()).singleElement().asString().contains("11 of the rows");
+              assertThat(shown.inGauge()).containsOnlyKeys("critical plaintext-refused");
+            });
   }
 
   @Test
