@@ -1,5 +1,13 @@
 package dev.latchkey.jpa;
 
+import static org.mockito.Mockito.mock;
+import org.hibernate.StatelessSession;
+import org.postgresql.jdbc.AutoSave;
+import org.postgresql.xa.PGXADataSource;
+import javax.transaction.xa.XAResource;
+import javax.transaction.xa.Xid;
+import javax.sql.XAConnection;
+import java.sql.Connection;
 import static dev.latchkey.jpa.Application.run;
 import static dev.latchkey.jpa.Application.version;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -113,6 +121,37 @@ class ValueAndIndexIntegrationTests {
           application.save(again);
           assertDeletesDespiteADuplicateConstant(application);
         });
+  }
+
+  @Test
+  void deletesDespiteADuplicateConstantInADistributedTransaction() throws Exception {
+    Schema schema = Database.POSTGRESQL.create();
+    PGXADataSource database = new PGXADataSource();
+    database.setUrl(schema.url());
+    database.setUser(schema.user());
+    database.setAutosave(AutoSave.CONSERVATIVE);
+    XAConnection distributed = database.getXAConnection();
+    try (Connection connection = distributed.getConnection()) {
+      distributed.getXAResource().start(mock(Xid.class), XAResource.TMNOFLAGS);
+      run(
+          version(schema, keys, Repeated.class)
+              .withPropertyValues("spring.jpa.hibernate.ddl-auto=create-only"),
+          application -> {
+            try (StatelessSession session =
+                application.factory().openStatelessSession(connection)) {
+              for (long id = 1; id <= 3; id++) {
+                Repeated row = new Repeated();
+                row.id = id;
+                session.insert(row);
+                session.delete(row);
+              }
+              assertThat(session.createQuery("select id from repeated", Long.class).list())
+                  .hasSize(3);
+            }
+          });
+    } finally {
+      distributed.close();
+    }
   }
 
   private static void assertDeletesDespiteADuplicateConstant(Application application) {

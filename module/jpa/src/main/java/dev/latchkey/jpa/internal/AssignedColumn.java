@@ -10,7 +10,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Savepoint;
+import java.sql.Statement;
 import java.sql.Types;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -73,12 +73,12 @@ record AssignedColumn(MappedColumn column, boolean encrypts) {
       throws SQLException {
     Connection connection = Sessions.connection(session);
     // only PostgreSQL aborts the transaction of a statement that fails
-    Savepoint before =
-        session.getDialect() instanceof PostgreSQLDialect
-                && !connection.getAutoCommit()
-                && !session.getTransactionCoordinator().getTransactionCoordinatorBuilder().isJta()
-            ? connection.setSavepoint()
-            : null;
+    boolean needsSavepoint =
+        session.getDialect() instanceof PostgreSQLDialect && !connection.getAutoCommit();
+    if (needsSavepoint) {
+      savepoint("savepoint", connection);
+    }
+    boolean isAccepted = true;
     try {
       update(changes, key, connection);
     } catch (SQLException ex) {
@@ -86,15 +86,22 @@ record AssignedColumn(MappedColumn column, boolean encrypts) {
       if (!state.startsWith("23") && !state.startsWith("22")) {
         throw ex;
       }
-      if (before != null) {
-        connection.rollback(before);
+      if (needsSavepoint) {
+        savepoint("rollback to savepoint", connection);
       }
-      return false;
+      isAccepted = false;
     }
-    if (before != null) {
-      connection.releaseSavepoint(before);
+    if (needsSavepoint) {
+      savepoint("release savepoint", connection);
     }
-    return true;
+    return isAccepted;
+  }
+
+  /** Uses SQL, because a connection in a JTA transaction refuses JDBC's methods for savepoints. */
+  private static void savepoint(String command, Connection connection) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute(command + " latchkey_assigned");
+    }
   }
 
   private static String where(ReadBack.Key key) {
