@@ -1,5 +1,6 @@
 package dev.latchkey.command.encryptcolumn.internal;
 
+import dev.latchkey.internal.Printable;
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
 
@@ -292,6 +293,8 @@ final class TableReports {
   /** The first few of many IDs. */
   private static String named(List<String> ids, long count) {
     List<String> first = ids.subList(0, Math.min(ids.size(), RowScan.NAMED));
-    return "id " + String.join(", ", first) + (count > first.size() ? ", and more" : "");
+    return "id "
+        + Printable.name(String.join(", ", first))
+        + (count > first.size() ? ", and more" : "");
   }
 }

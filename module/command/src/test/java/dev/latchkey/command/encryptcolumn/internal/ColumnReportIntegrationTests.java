@@ -250,6 +250,17 @@ class ColumnReportIntegrationTests {
   }
 
   @Test
+  void printsTheIdOfARowOnOneLine() throws IOException {
+    usePostgres();
+    compile(Club.Member.class);
+    jdbc.execute("create table club_member (id text primary key, email varchar(20))");
+    jdbc.update("insert into club_member values (?, 'ann@a'), ('b', 'Ann@a')", "a\nselect 1;");
+
+    assertThat(Run.in(project, "encrypt-column").out())
+        .contains("id a<U+000A>select 1;, b", "id a<U+000A>select 1; = b");
+  }
+
+  @Test
   void changesNothingWhateverTheCatalogContains() throws IOException {
     usePostgres();
     compile(Club.Member.class);
