@@ -1,5 +1,6 @@
 package dev.latchkey.jpa.internal;
 
+import dev.latchkey.fields.rule.internal.PlaintextSize;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
@@ -67,9 +68,6 @@ import org.springframework.util.ClassUtils;
  * so that its logs and its caches contain ciphertexts only.
  */
 public final class EncryptedAttribute implements UserType<Object> {
-
-  /** The most bytes of UTF-8 for a character. */
-  private static final int BYTES_PER_CHARACTER = 4;
 
   /** Identifies the cache instead of a row, in a form that no row has. */
   private static final String CACHE = "\0cache";
@@ -240,16 +238,8 @@ public final class EncryptedAttribute implements UserType<Object> {
   /** How many bytes its plaintext can have; 0 for a number, a time or another short value. */
   long plaintextBytes() {
     Class<?> type = returnedClass();
-    long most = length == null ? Length.DEFAULT : length;
-    if (type == byte[].class) {
-      return most;
-    }
-    boolean isShort =
-        type != String.class
-            && !declaresLength()
-            && BeanUtils.isSimpleValueType(type)
-            && !type.getPackageName().equals("java.net");
-    return isShort ? 0 : most * BYTES_PER_CHARACTER;
+    long most = length == null ? PlaintextSize.DEFAULT_LENGTH : length;
+    return PlaintextSize.inBytes(most, type == byte[].class, PlaintextSize.isShort(type));
   }
 
   /** The index of its values, if it is searchable. */

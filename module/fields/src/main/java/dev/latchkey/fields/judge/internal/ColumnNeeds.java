@@ -1,5 +1,6 @@
 package dev.latchkey.fields.judge.internal;
 
+import dev.latchkey.fields.rule.internal.PlaintextSize;
 import dev.latchkey.fields.annotation.Normalization;
 import dev.latchkey.fields.table.internal.ColumnDefinition;
 import dev.latchkey.fields.table.internal.MappedColumn;
@@ -31,8 +32,6 @@ public record ColumnNeeds(
     List<String> boundTo,
     @Nullable Index index,
     @Nullable Decimal decimal) {
-
-  private static final int BYTES_PER_CHARACTER = 4;
 
   /**
    * What a blind index needs.
@@ -113,7 +112,7 @@ public record ColumnNeeds(
 
   /** How many characters or bytes the mapping allows. */
   long length() {
-    return mapping.plaintextBytes() / (form == StoredForm.TEXT ? BYTES_PER_CHARACTER : 1);
+    return mapping.plaintextBytes() / (form == StoredForm.TEXT ? PlaintextSize.BYTES_PER_CHARACTER : 1);
   }
 
   /** The room that the ciphertext of so many bytes takes. */

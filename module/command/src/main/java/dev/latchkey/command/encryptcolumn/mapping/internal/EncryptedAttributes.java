@@ -1,5 +1,6 @@
 package dev.latchkey.command.encryptcolumn.mapping.internal;
 
+import dev.latchkey.fields.rule.internal.PlaintextSize;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.latchkey.command.encryptcolumn.mapping.internal.CompiledClass.Annotations;
@@ -321,9 +322,7 @@ public record EncryptedAttributes(Map<String, CompiledClass> classes, Naming nam
     }
     return type == null
         ? own == null || own.parent().equals("java/lang/Enum")
-        : type != String.class
-            && BeanUtils.isSimpleValueType(type)
-            && !type.getPackageName().equals("java.net");
+        : PlaintextSize.isShort(type);
   }
 
   private @Nullable String history(CompiledClass entity, Field field) {

@@ -1,5 +1,6 @@
 package dev.latchkey.command.encryptcolumn.mapping.internal;
 
+import dev.latchkey.fields.rule.internal.PlaintextSize;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.latchkey.command.encryptcolumn.mapping.internal.CompiledClass.Annotations;
@@ -31,11 +32,6 @@ public record TableDeclaration(
     @Nullable String history,
     boolean isIndexAudited) {
 
-  /** Hibernate's length of a column for which none is declared. */
-  private static final int DEFAULT_LENGTH = 255;
-
-  private static final long BYTES_PER_CHARACTER = 4;
-
   /**
    * Reads the annotations.
    *
@@ -55,7 +51,7 @@ public record TableDeclaration(
                 annotations.value("Size", "max"),
                 annotations.value("Length", "max"),
                 annotations.value("Column", "length"))
-            .orElse(DEFAULT_LENGTH);
+            .orElse(PlaintextSize.DEFAULT_LENGTH);
     Integer scale =
         first(
                 annotations.value("Digits", "fraction"),
@@ -63,9 +59,8 @@ public record TableDeclaration(
                 annotations.value("Column", "secondPrecision"),
                 annotations.value("FractionalSeconds", "value"))
             .orElse(null);
-    long bytes = field.type().equals("byte[]") ? length : length * BYTES_PER_CHARACTER;
     return new TableDeclaration(
-        isShort && length == DEFAULT_LENGTH ? 0 : bytes,
+        PlaintextSize.inBytes(length, field.type().equals("byte[]"), isShort),
         field.type().matches("java\\..*(BigDecimal|Time|Timestamp|Instant)")
             ? new ColumnNeeds.Decimal(scale)
             : null,
