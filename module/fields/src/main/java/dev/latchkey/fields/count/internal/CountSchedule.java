@@ -29,12 +29,6 @@ final class CountSchedule implements Followed {
   /** How long it may work without a pause, and on average in each interval. */
   private static final Duration BURST = Duration.ofSeconds(1);
 
-  /** Beyond that, a pass uses its connection for one twentieth of the time. */
-  private static final int PAUSE_PER_WORK = 19;
-
-  /** A statement that has waited for a lock or a connection must not end the counting. */
-  private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
-
   private static final Duration LONGEST_REST = Duration.ofDays(1);
 
   /** The last pass of a column. */
@@ -81,10 +75,6 @@ final class CountSchedule implements Followed {
     this.clock = clock;
   }
 
-  static Duration pauseAfter(Duration work) {
-    return Collections.min(List.of(work.multipliedBy(PAUSE_PER_WORK), LONGEST_PAUSE));
-  }
-
   /** Done when all columns are counted, or as soon as one needs several steps or a pause. */
   CompletableFuture<@Nullable Void> smallTablesCounted() {
     return smallTablesCounted;
@@ -118,7 +108,7 @@ final class CountSchedule implements Followed {
       smallTablesCounted.complete(null);
     }
     busy = busy.plus(work);
-    return busy.compareTo(BURST) < 0 ? new Step(Duration.ZERO, true) : pause(pauseAfter(work));
+    return busy.compareTo(BURST) < 0 ? new Step(Duration.ZERO, true) : pause(CountPauses.after(work));
   }
 
   private Step pause(Duration time) {

@@ -81,7 +81,7 @@ final class ProbeAttempts {
     synchronized (this) {
       failure = failed;
       attempts++;
-      restedAt = hasWorked ? end.plus(CountSchedule.pauseAfter(Duration.between(start, end))) : end;
+      restedAt = hasWorked ? end.plus(CountPauses.after(Duration.between(start, end))) : end;
     }
   }
 
