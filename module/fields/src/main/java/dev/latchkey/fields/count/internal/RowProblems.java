@@ -78,7 +78,7 @@ final class RowProblems {
           .withRequest(REENCRYPT);
     }
     String found =
-        "%s cannot be read or found, because the column refuses plaintext. "
+        "%s cannot be read or found, because the column refuses plaintext. A unique index does not see such a value, so check that it was not saved again. "
             .formatted(tally.plaintext().among(what));
     long rows = tally.plaintext().count();
     String inRollout =
