@@ -124,4 +124,10 @@ public record IgnoredSettings(Environment environment) {
     Matcher optional = OPTIONAL_VARIABLE.matcher(value);
     return optional.matches() ? environment.containsProperty(optional.group(1)) : !value.isBlank();
   }
+
+  /** Omits the environment, which prints all its values if debug logging is enabled. */
+  @Override
+  public String toString() {
+    return "IgnoredSettings";
+  }
 }
