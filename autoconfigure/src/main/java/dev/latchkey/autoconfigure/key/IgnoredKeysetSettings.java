@@ -42,7 +42,8 @@ record IgnoredKeysetSettings(
       ofUnsharedStore(backend.type());
     }
     // Without an import, the method reference must not load the classes of imports.
-    if (imports.isEmpty() || imports.values().stream().noneMatch(IgnoredKeysetSettings::opensStoreOrKms)) {
+    if (imports.isEmpty()
+        || imports.values().stream().noneMatch(IgnoredKeysetSettings::opensStoreOrKms)) {
       ofOtherStores(backend.type());
     }
   }

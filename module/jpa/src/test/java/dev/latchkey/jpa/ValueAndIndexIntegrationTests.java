@@ -1,16 +1,9 @@
 package dev.latchkey.jpa;
 
-import static org.mockito.Mockito.mock;
-import org.hibernate.StatelessSession;
-import org.postgresql.jdbc.AutoSave;
-import org.postgresql.xa.PGXADataSource;
-import javax.transaction.xa.XAResource;
-import javax.transaction.xa.Xid;
-import javax.sql.XAConnection;
-import java.sql.Connection;
 import static dev.latchkey.jpa.Application.run;
 import static dev.latchkey.jpa.Application.version;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.mock;
 
 import dev.latchkey.fields.annotation.BlindIndex;
 import dev.latchkey.fields.annotation.Encrypted;
@@ -20,8 +13,13 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.MappedSuperclass;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.time.LocalDate;
 import java.util.List;
+import javax.sql.XAConnection;
+import javax.transaction.xa.XAResource;
+import javax.transaction.xa.Xid;
+import org.hibernate.StatelessSession;
 import org.hibernate.annotations.SQLDelete;
 import org.hibernate.annotations.SQLRestriction;
 import org.hibernate.annotations.SQLUpdate;
@@ -29,6 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.postgresql.jdbc.AutoSave;
+import org.postgresql.xa.PGXADataSource;
 
 /** A value and its index change together, also if SQL decides the value. */
 class ValueAndIndexIntegrationTests {

@@ -1,33 +1,18 @@
 package dev.latchkey.reencryption;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.awaitility.Awaitility.await;
 
-import com.google.crypto.tink.Aead;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetTemplate;
-import dev.latchkey.key.PrimitiveFamily;
-import dev.latchkey.key.document.KeysetStore;
-import dev.latchkey.key.document.StoredDocument;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.RotationPolicy;
-import dev.latchkey.key.rotation.RotationRefusedException;
 import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
 import dev.latchkey.memory.internal.MemoryKeysetStore;
 import dev.latchkey.test.internal.TestKeysets;
-import java.security.GeneralSecurityException;
 import java.time.Clock;
-import java.time.Duration;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class JobTriggersTests {
@@ -35,14 +20,17 @@ class JobTriggersTests {
   @Test
   void asksForNewIndexesOnlyOnceACompromisedKeyIsReplaced() {
     KeysetTemplate template = KeysetTemplate.of("HMAC_SHA256_PRF");
-    KeysetOwner index = new TestKeysets(new MemoryKeysetStore(Clock.systemUTC()), new MemoryKeyEncryptionKeys())
-          .owner(
-              TestKeysets.own(new KeysetId("shop", "index"), template, RotationPolicy.NEVER, true, null),
-              new KeysetRegistry(Map.of("index", template.family())),
-              Clock.systemUTC(),
-              event -> {});
+    KeysetOwner index =
+        new TestKeysets(new MemoryKeysetStore(Clock.systemUTC()), new MemoryKeyEncryptionKeys())
+            .owner(
+                TestKeysets.own(
+                    new KeysetId("shop", "index"), template, RotationPolicy.NEVER, true, null),
+                new KeysetRegistry(Map.of("index", template.family())),
+                Clock.systemUTC(),
+                event -> {});
     index.open();
-    JobTriggers triggers = new JobTriggers(index.data(), /* automatic= */ false, /* indexed= */ true);
+    JobTriggers triggers =
+        new JobTriggers(index.data(), /* automatic= */ false, /* indexed= */ true);
     long compromised = index.data().metadata().active().id();
 
     index.perform(KeyAction.COMPROMISE, null, false, "alice");

@@ -1,6 +1,5 @@
 package dev.latchkey.jpa.internal;
 
-import dev.latchkey.fields.rule.internal.PlaintextSize;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
@@ -12,6 +11,7 @@ import dev.latchkey.fields.annotation.Formerly;
 import dev.latchkey.fields.annotation.Normalization;
 import dev.latchkey.fields.internal.FieldCodec;
 import dev.latchkey.fields.rule.internal.AttributeRules;
+import dev.latchkey.fields.rule.internal.PlaintextSize;
 import dev.latchkey.fields.table.internal.DeclaredColumn;
 import dev.latchkey.fields.table.internal.DeclaredColumn.Attribute;
 import dev.latchkey.fields.value.internal.ColumnCiphers;
@@ -58,7 +58,6 @@ import org.hibernate.service.ServiceRegistry;
 import org.hibernate.type.descriptor.WrapperOptions;
 import org.hibernate.usertype.UserType;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.BeanUtils;
 import org.springframework.core.GenericTypeResolver;
 import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;

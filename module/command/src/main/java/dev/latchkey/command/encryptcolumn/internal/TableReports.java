@@ -1,6 +1,5 @@
 package dev.latchkey.command.encryptcolumn.internal;
 
-import dev.latchkey.internal.Printable;
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
 
@@ -16,6 +15,7 @@ import dev.latchkey.fields.judge.internal.Verdict;
 import dev.latchkey.fields.table.internal.ColumnDefinition;
 import dev.latchkey.fields.table.internal.MappedColumn;
 import dev.latchkey.fields.value.internal.StoredForm;
+import dev.latchkey.internal.Printable;
 import dev.latchkey.reencryption.internal.catalog.ColumnShape;
 import dev.latchkey.reencryption.internal.catalog.SqlName;
 import dev.latchkey.reencryption.internal.catalog.TableIndex;

@@ -108,7 +108,9 @@ final class CountSchedule implements Followed {
       smallTablesCounted.complete(null);
     }
     busy = busy.plus(work);
-    return busy.compareTo(BURST) < 0 ? new Step(Duration.ZERO, true) : pause(CountPauses.after(work));
+    return busy.compareTo(BURST) < 0
+        ? new Step(Duration.ZERO, true)
+        : pause(CountPauses.after(work));
   }
 
   private Step pause(Duration time) {

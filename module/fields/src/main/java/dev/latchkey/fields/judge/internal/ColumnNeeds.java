@@ -1,7 +1,7 @@
 package dev.latchkey.fields.judge.internal;
 
-import dev.latchkey.fields.rule.internal.PlaintextSize;
 import dev.latchkey.fields.annotation.Normalization;
+import dev.latchkey.fields.rule.internal.PlaintextSize;
 import dev.latchkey.fields.table.internal.ColumnDefinition;
 import dev.latchkey.fields.table.internal.MappedColumn;
 import dev.latchkey.fields.value.internal.StoredForm;
@@ -112,7 +112,8 @@ public record ColumnNeeds(
 
   /** How many characters or bytes the mapping allows. */
   long length() {
-    return mapping.plaintextBytes() / (form == StoredForm.TEXT ? PlaintextSize.BYTES_PER_CHARACTER : 1);
+    return mapping.plaintextBytes()
+        / (form == StoredForm.TEXT ? PlaintextSize.BYTES_PER_CHARACTER : 1);
   }
 
   /** The room that the ciphertext of so many bytes takes. */

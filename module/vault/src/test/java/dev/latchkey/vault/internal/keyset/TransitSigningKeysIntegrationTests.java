@@ -2,6 +2,11 @@ package dev.latchkey.vault.internal.keyset;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.eq;
+import static org.mockito.Mockito.spy;
+import static org.mockito.Mockito.times;
+import static org.mockito.Mockito.verify;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
@@ -15,6 +20,7 @@ import dev.latchkey.test.BaoServer;
 import dev.latchkey.test.SigningKeysContract;
 import dev.latchkey.vault.internal.client.PolicyLine;
 import dev.latchkey.vault.internal.client.ReadProofs;
+import dev.latchkey.vault.internal.client.ResponseLimit;
 import dev.latchkey.vault.internal.client.VaultConnection;
 import dev.latchkey.vault.internal.client.VaultTestConnection;
 import java.io.IOException;
@@ -30,12 +36,6 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import dev.latchkey.vault.internal.client.ResponseLimit;
-import static org.mockito.Mockito.spy;
-import static org.mockito.Mockito.verify;
-import static org.mockito.Mockito.times;
-import static org.mockito.ArgumentMatchers.any;
-import static org.mockito.ArgumentMatchers.eq;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -73,11 +73,17 @@ final class TransitSigningKeysIntegrationTests extends SigningKeysContract {
   }
 
   @Test
- void waitsLongerForEachNewRsaKey() { prepare(TOKENS); VaultConnection watched = spy(connection); SigningAlgorithm rsa = algorithms().filter(it -> it.keySize() == 2048).findFirst().orElseThrow(); SigningKeys slow = new TransitSigningKeys(watched, mount);
+  void waitsLongerForEachNewRsaKey() {
+    prepare(TOKENS);
+    VaultConnection watched = spy(connection);
+    SigningAlgorithm rsa =
+        algorithms().filter(it -> it.keySize() == 2048).findFirst().orElseThrow();
+    SigningKeys slow = new TransitSigningKeys(watched, mount);
 
- assertThat(slow.create(TOKENS, rsa)).isNotEqualTo(slow.create(TOKENS, rsa));
+    assertThat(slow.create(TOKENS, rsa)).isNotEqualTo(slow.create(TOKENS, rsa));
 
- verify(watched, times(2)).post(any(), any(), eq(ResponseLimit.NEW_RSA_KEY)); }
+    verify(watched, times(2)).post(any(), any(), eq(ResponseLimit.NEW_RSA_KEY));
+  }
 
   @Test
   @Tag("thorough") // creates large RSA keys

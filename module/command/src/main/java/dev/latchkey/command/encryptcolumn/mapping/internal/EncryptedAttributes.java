@@ -1,12 +1,12 @@
 package dev.latchkey.command.encryptcolumn.mapping.internal;
 
-import dev.latchkey.fields.rule.internal.PlaintextSize;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.latchkey.command.encryptcolumn.mapping.internal.CompiledClass.Annotations;
 import dev.latchkey.command.encryptcolumn.mapping.internal.CompiledClass.Field;
 import dev.latchkey.fields.annotation.Normalization;
 import dev.latchkey.fields.annotation.Plaintext;
+import dev.latchkey.fields.rule.internal.PlaintextSize;
 import dev.latchkey.fields.rule.internal.Searchable;
 import dev.latchkey.fields.value.internal.StoredForm;
 import java.io.IOException;
@@ -27,7 +27,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.BeanUtils;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 

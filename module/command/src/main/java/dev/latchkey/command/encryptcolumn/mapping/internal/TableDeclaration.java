@@ -1,11 +1,11 @@
 package dev.latchkey.command.encryptcolumn.mapping.internal;
 
-import dev.latchkey.fields.rule.internal.PlaintextSize;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.latchkey.command.encryptcolumn.mapping.internal.CompiledClass.Annotations;
 import dev.latchkey.command.encryptcolumn.mapping.internal.CompiledClass.Field;
 import dev.latchkey.fields.judge.internal.ColumnNeeds;
+import dev.latchkey.fields.rule.internal.PlaintextSize;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
