@@ -136,21 +136,30 @@ class ValueAndIndexIntegrationTests {
       run(
           version(schema, keys, Repeated.class)
               .withPropertyValues("spring.jpa.hibernate.ddl-auto=create-only"),
-          application -> {
-            try (StatelessSession session =
-                application.factory().openStatelessSession(connection)) {
-              for (long id = 1; id <= 3; id++) {
-                Repeated row = new Repeated();
-                row.id = id;
-                session.insert(row);
-                session.delete(row);
-              }
-              assertThat(session.createQuery("select id from repeated", Long.class).list())
-                  .hasSize(3);
-            }
-          });
+          application ->
+              assertDeletesThreeRows(application.factory().openStatelessSession(connection)));
     } finally {
       distributed.close();
+    }
+  }
+
+  @Test
+  void deletesDespiteADuplicateConstantWithoutATransaction() {
+    run(
+        version(Database.POSTGRESQL.create(), keys, Repeated.class)
+            .withPropertyValues("spring.jpa.hibernate.ddl-auto=create-only"),
+        application -> assertDeletesThreeRows(application.factory().openStatelessSession()));
+  }
+
+  private static void assertDeletesThreeRows(StatelessSession session) {
+    try (session) {
+      for (long id = 1; id <= 3; id++) {
+        Repeated row = new Repeated();
+        row.id = id;
+        session.insert(row);
+        session.delete(row);
+      }
+      assertThat(session.createQuery("select id from repeated", Long.class).list()).hasSize(3);
     }
   }
 

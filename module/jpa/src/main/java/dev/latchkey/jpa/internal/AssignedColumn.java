@@ -28,6 +28,8 @@ import org.slf4j.LoggerFactory;
  */
 record AssignedColumn(MappedColumn column, boolean encrypts) {
 
+  private static final String NO_TRANSACTION = "25P01";
+
   private static final Logger logger = LoggerFactory.getLogger(AssignedColumn.class);
 
   /** Encrypts and indexes the value of a row, in the transaction that has just written it. */
@@ -73,11 +75,8 @@ record AssignedColumn(MappedColumn column, boolean encrypts) {
       throws SQLException {
     Connection connection = Sessions.connection(session);
     // only PostgreSQL aborts the transaction of a statement that fails
-    boolean needsSavepoint =
-        session.getDialect() instanceof PostgreSQLDialect && !connection.getAutoCommit();
-    if (needsSavepoint) {
-      savepoint("savepoint", connection);
-    }
+    boolean hasSavepoint =
+        session.getDialect() instanceof PostgreSQLDialect && setSavepoint(connection);
     boolean isAccepted = true;
     try {
       update(changes, key, connection);
@@ -86,15 +85,31 @@ record AssignedColumn(MappedColumn column, boolean encrypts) {
       if (!state.startsWith("23") && !state.startsWith("22")) {
         throw ex;
       }
-      if (needsSavepoint) {
+      if (hasSavepoint) {
         savepoint("rollback to savepoint", connection);
       }
       isAccepted = false;
     }
-    if (needsSavepoint) {
+    if (hasSavepoint) {
       savepoint("release savepoint", connection);
     }
     return isAccepted;
+  }
+
+  /**
+   * False outside of a transaction. Only the server knows: under XA, the driver can report
+   * auto-commit.
+   */
+  private static boolean setSavepoint(Connection connection) throws SQLException {
+    try {
+      savepoint("savepoint", connection);
+      return true;
+    } catch (SQLException ex) {
+      if (NO_TRANSACTION.equals(ex.getSQLState())) {
+        return false;
+      }
+      throw ex;
+    }
   }
 
   /** Uses SQL, because a connection in a JTA transaction refuses JDBC's methods for savepoints. */
