@@ -37,6 +37,7 @@
     <module>module/jwks</module>
     <module>module/jjwt</module>
     <module>module/security</module>
+    <module>module/sql</module>
     <module>module/reencryption</module>
     <module>module/fields</module>
     <module>module/jpa</module>

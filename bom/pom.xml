@@ -166,6 +166,11 @@
       </dependency>
       <dependency>
         <groupId>dev.latchkey</groupId>
+        <artifactId>latchkey-sql</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.latchkey</groupId>
         <artifactId>latchkey-fields</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -32,6 +32,10 @@
       <artifactId>latchkey-reencryption</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.latchkey</groupId>
+      <artifactId>latchkey-sql</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-data-jdbc</artifactId>
     </dependency>

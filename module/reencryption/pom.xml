@@ -28,6 +28,10 @@
       <artifactId>latchkey-deprecated</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.latchkey</groupId>
+      <artifactId>latchkey-sql</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.springframework</groupId>
       <artifactId>spring-jdbc</artifactId>
       <optional>true</optional>
@@ -121,20 +125,19 @@
                 </goals>
                 <configuration>
                   <reportsDirectory>${project.build.directory}/mutation/reference-counting</reportsDirectory>
+                  <crossModule>true</crossModule>
                   <targetClasses>
                     <glob>dev.latchkey.reencryption.ColumnSource</glob>
                     <glob>dev.latchkey.reencryption.JdbcColumn</glob>
                     <glob>dev.latchkey.reencryption.Reencryption</glob>
                     <glob>dev.latchkey.reencryption.RowSource*</glob>
                     <glob>dev.latchkey.reencryption.Tenants</glob>
-                    <glob>dev.latchkey.reencryption.internal.sql.CiphertextEncoding$Text</glob>
-                    <glob>dev.latchkey.reencryption.internal.sql.OtherTenants</glob>
-                    <glob>dev.latchkey.reencryption.internal.sql.PrefixCounter</glob>
-                    <glob>dev.latchkey.reencryption.internal.sql.TextHeads</glob>
-                    <glob>dev.latchkey.reencryption.internal.sql.Visibility</glob>
-                    <glob>dev.latchkey.reencryption.internal.catalog.CatalogEntry</glob>
-                    <glob>dev.latchkey.reencryption.internal.syntax.PlainView</glob>
-                    <glob>dev.latchkey.reencryption.internal.syntax.SessionCondition</glob>
+                    <glob>dev.latchkey.reencryption.internal.jdbc.CiphertextEncoding$Text</glob>
+                    <glob>dev.latchkey.reencryption.internal.jdbc.OtherTenants</glob>
+                    <glob>dev.latchkey.reencryption.internal.jdbc.PrefixCounter</glob>
+                    <glob>dev.latchkey.reencryption.internal.jdbc.TextHeads</glob>
+                    <glob>dev.latchkey.reencryption.internal.jdbc.Visibility</glob>
+                    <glob>dev.latchkey.sql.internal.catalog.CatalogEntry</glob>
                   </targetClasses>
                   <!-- These re-encrypt, and do not count. -->
                   <excludedMethods>run,lambda$run$*,start,finish,lambda$finish$*,after,inOrder,replace,startingAfter,onProgress,withBatch,withAssociatedData*,lambda$withAssociatedData$*,storage,triggers,updateTriggers,isDone,lambda$isDone$*,decrypt*,writesPlaintext,table,checks,foreignKeys,syntax,unresolved,statement*,*LargeObject*,largeObjects*</excludedMethods>
@@ -142,8 +145,6 @@
                     <glob>dev.latchkey.reencryption.JdbcColumnCountTests</glob>
                     <glob>dev.latchkey.reencryption.ReencryptionTests</glob>
                     <glob>dev.latchkey.reencryption.TenantsTests</glob>
-                    <glob>dev.latchkey.reencryption.internal.catalog.*Tests</glob>
-                    <glob>dev.latchkey.reencryption.internal.syntax.*Tests</glob>
                   </targetTests>
                 </configuration>
               </execution>

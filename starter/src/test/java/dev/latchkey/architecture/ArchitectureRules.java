@@ -91,10 +91,12 @@ record ArchitectureRules(String root) {
     house = room(house, "keyset", "key");
     house = room(house, "rotation", "key", "keyset");
     house = room(house, "deprecated", "key", "keyset", "rotation");
+    house = room(house, "sql");
     house =
         room(
             house,
             "reencryption",
+            "sql",
             "keyset",
             "rotation",
             "key",
@@ -127,6 +129,7 @@ record ArchitectureRules(String root) {
             "autoconfigure",
             "annotation",
             "reencryption",
+            "sql",
             "internal");
     house =
         room(
@@ -137,8 +140,11 @@ record ArchitectureRules(String root) {
             "autoconfigure",
             "fields",
             "reencryption",
+            "sql",
             "internal");
-    house = room(house, "datajdbc", "key", "autoconfigure", "fields", "reencryption", "internal");
+    house =
+        room(
+            house, "datajdbc", "key", "autoconfigure", "fields", "reencryption", "sql", "internal");
     house =
         room(
             house,
@@ -155,7 +161,8 @@ record ArchitectureRules(String root) {
             "file",
             "vault",
             "fields",
-            "reencryption");
+            "reencryption",
+            "sql");
     house = room(house, "maven", "command");
     house = room(house, "test", "internal", "follow", "key", "secret", "memory", "store");
     return house.ensureAllClassesAreContainedInArchitecture();

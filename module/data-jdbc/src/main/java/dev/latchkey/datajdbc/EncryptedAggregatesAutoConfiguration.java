@@ -1,12 +1,11 @@
 package dev.latchkey.datajdbc;
 
 import dev.latchkey.autoconfigure.key.internal.ChecksAbsentKeysets;
-import dev.latchkey.datajdbc.internal.PostponedKeysets;
 import dev.latchkey.fields.FieldCipherAutoConfiguration;
-import dev.latchkey.fields.check.internal.KnownColumns;
-import dev.latchkey.fields.check.internal.TableProblems;
-import dev.latchkey.fields.internal.WriteChecks;
-import dev.latchkey.fields.value.internal.ColumnCiphers;
+import dev.latchkey.fields.internal.value.ColumnCiphers;
+import dev.latchkey.fields.internal.watch.KnownColumns;
+import dev.latchkey.fields.internal.watch.TableProblems;
+import dev.latchkey.fields.internal.write.WriteChecks;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.reencryption.ReencryptionRegistry;
 import dev.latchkey.reencryption.ReencryptionSource;

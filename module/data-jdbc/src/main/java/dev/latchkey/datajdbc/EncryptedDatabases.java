@@ -1,7 +1,7 @@
 package dev.latchkey.datajdbc;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.fields.check.internal.KnownColumns;
+import dev.latchkey.fields.internal.watch.KnownColumns;
 import dev.latchkey.reencryption.Reencryption;
 import dev.latchkey.reencryption.internal.TenantRoutes;
 import java.util.HashMap;

@@ -4,11 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.annotation.Encrypted;
-import dev.latchkey.fields.convention.internal.Conventions;
-import dev.latchkey.fields.table.internal.DeclaredColumn;
-import dev.latchkey.fields.table.internal.DeclaredColumn.Attribute;
-import dev.latchkey.fields.value.internal.ColumnCiphers;
-import dev.latchkey.fields.value.internal.StoredForm;
+import dev.latchkey.fields.internal.mapping.DeclaredEncryption;
+import dev.latchkey.fields.internal.mapping.DeclaredEncryption.Attribute;
+import dev.latchkey.fields.internal.value.ColumnCiphers;
+import dev.latchkey.fields.internal.value.Conventions;
+import dev.latchkey.fields.internal.value.StoredForm;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,7 +25,7 @@ final class EncryptedProperties {
 
   private final Supplier<@Nullable ColumnCiphers> ciphers;
   private final Placement placement = new Placement();
-  private final Map<AggregatePath, Map<AggregatePath, DeclaredColumn>> rows =
+  private final Map<AggregatePath, Map<AggregatePath, DeclaredEncryption>> rows =
       new ConcurrentHashMap<>();
 
   EncryptedProperties(Supplier<@Nullable ColumnCiphers> ciphers) {
@@ -33,19 +33,19 @@ final class EncryptedProperties {
   }
 
   /** The encrypted attributes in the rows of an entity, and in rows that are joined with them. */
-  Map<AggregatePath, DeclaredColumn> inRow(AggregatePath entity) {
+  Map<AggregatePath, DeclaredEncryption> inRow(AggregatePath entity) {
     return rows.computeIfAbsent(entity, path -> find(path, next -> !next.isMultiValued()));
   }
 
   /** The encrypted attributes in all tables of an aggregate. */
-  Map<AggregatePath, DeclaredColumn> inAggregate(AggregatePath root) {
+  Map<AggregatePath, DeclaredEncryption> inAggregate(AggregatePath root) {
     entities(root).forEach(placement::check);
     return find(root, next -> true);
   }
 
-  private Map<AggregatePath, DeclaredColumn> find(
+  private Map<AggregatePath, DeclaredEncryption> find(
       AggregatePath path, Predicate<AggregatePath> into) {
-    Map<AggregatePath, DeclaredColumn> found = new LinkedHashMap<>();
+    Map<AggregatePath, DeclaredEncryption> found = new LinkedHashMap<>();
     for (RelationalPersistentProperty property : path.getRequiredLeafEntity()) {
       if (property.isAnnotationPresent(Encrypted.class)) {
         AggregatePath next = path.append(property);
@@ -76,7 +76,7 @@ final class EncryptedProperties {
             .noneMatch(step -> !step.isRoot() && step.getRequiredLeafProperty().equals(property));
   }
 
-  private DeclaredColumn column(AggregatePath path) {
+  private DeclaredEncryption column(AggregatePath path) {
     RelationalPersistentProperty property = path.getRequiredLeafProperty();
     Encrypted annotation = property.getRequiredAnnotation(Encrypted.class);
     if (property.getType() != String.class && property.getType() != byte[].class) {
@@ -93,13 +93,13 @@ final class EncryptedProperties {
               .formatted(annotation.value()));
     }
     StoredForm form = property.getType() == String.class ? StoredForm.TEXT : StoredForm.BYTES;
-    DeclaredColumn declared =
-        DeclaredColumn.of(
+    DeclaredEncryption declared =
+        DeclaredEncryption.of(
             new Attribute(name(property), annotation, property.getType(), form, Conventions.JDBC),
             row(path).getRequiredLeafEntity().getTableName().getReference(),
             path.getColumnInfo().name().getReference(),
             available);
-    if (!declared.boundTo().isEmpty() || DeclaredColumn.hasIndex(annotation)) {
+    if (!declared.boundTo().isEmpty() || DeclaredEncryption.hasIndex(annotation)) {
       throw new LatchkeyException(
           "%s has a bindTo or an index, which Spring Data JDBC does not support"
               .formatted(name(property)),

@@ -2,13 +2,13 @@ package dev.latchkey.datajdbc;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.latchkey.fields.check.internal.ColumnChecks;
-import dev.latchkey.fields.check.internal.ColumnGuard;
-import dev.latchkey.fields.check.internal.KnownColumns;
-import dev.latchkey.fields.check.internal.Writer;
-import dev.latchkey.fields.table.internal.DeclaredColumn;
-import dev.latchkey.fields.table.internal.ForeignRows;
-import dev.latchkey.fields.table.internal.MappedColumn;
+import dev.latchkey.fields.internal.mapping.AttributeColumn;
+import dev.latchkey.fields.internal.mapping.DeclaredEncryption;
+import dev.latchkey.fields.internal.watch.ColumnChecks;
+import dev.latchkey.fields.internal.watch.ForeignRows;
+import dev.latchkey.fields.internal.watch.KnownColumns;
+import dev.latchkey.fields.internal.write.ColumnGuard;
+import dev.latchkey.fields.internal.write.Writer;
 import dev.latchkey.reencryption.internal.TenantRoutes;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -40,7 +40,7 @@ final class EncryptedTables {
   private final Dialect dialect;
   private final EncryptedProperties properties;
   private final KnownColumns known;
-  private final Map<String, MappedColumn> columns = new LinkedHashMap<>();
+  private final Map<String, AttributeColumn> columns = new LinkedHashMap<>();
   private final Map<String, ColumnGuard> watched = new ConcurrentHashMap<>();
   private final Set<Class<?>> used = ConcurrentHashMap.newKeySet();
 
@@ -82,18 +82,18 @@ final class EncryptedTables {
   }
 
   private void add(List<AggregatePath> roots) {
-    Map<AggregatePath, DeclaredColumn> declared = new LinkedHashMap<>();
+    Map<AggregatePath, DeclaredEncryption> declared = new LinkedHashMap<>();
     roots.stream()
         .filter(root -> !used.contains(type(root)))
         .forEach(root -> declared.putAll(properties.inAggregate(root)));
     Map<String, List<AggregatePath>> attributes =
         declared.keySet().stream()
             .collect(Collectors.groupingBy(this::name, LinkedHashMap::new, Collectors.toList()));
-    List<MappedColumn> added = new ArrayList<>();
+    List<AttributeColumn> added = new ArrayList<>();
     attributes.forEach(
         (name, paths) -> {
           if (!columns.containsKey(name)) {
-            MappedColumn column = column(paths, requireNonNull(declared.get(paths.get(0))));
+            AttributeColumn column = column(paths, requireNonNull(declared.get(paths.get(0))));
             columns.put(name, column);
             watched.put(name, new ColumnGuard(column, database, known.checks()));
             added.add(column);
@@ -122,16 +122,16 @@ final class EncryptedTables {
     return sql(EncryptedProperties.row(attribute).getRequiredLeafEntity().getQualifiedTableName());
   }
 
-  private MappedColumn column(List<AggregatePath> attributes, DeclaredColumn declared) {
+  private AttributeColumn column(List<AggregatePath> attributes, DeclaredEncryption declared) {
     AggregatePath path = attributes.get(0);
-    return new MappedColumn(
+    return new AttributeColumn(
         declared,
         table(path),
         sql(path.getColumnInfo().name()),
         RowIdentity.of(attributes).stream().map(this::sql).distinct().toList(),
         Map.of(),
         null,
-        MappedColumn.Mapping.PLAIN);
+        AttributeColumn.Mapping.PLAIN);
   }
 
   private String sql(SqlIdentifier name) {
@@ -144,7 +144,7 @@ final class EncryptedTables {
 
   /** Compares the known columns with the database. */
   synchronized void check() {
-    List<MappedColumn> all = List.copyOf(columns.values());
+    List<AttributeColumn> all = List.copyOf(columns.values());
     ColumnChecks.checkDefinitions(
         columns.keySet().stream().map(it -> requireNonNull(watched.get(it))).toList(),
         database,
@@ -153,11 +153,11 @@ final class EncryptedTables {
   }
 
   /** The columns of a table whose written rows must be read back. */
-  List<MappedColumn> toReadBack(SqlIdentifier table) {
+  List<AttributeColumn> toReadBack(SqlIdentifier table) {
     String name = sql(table);
     List<ColumnGuard> candidates =
         watched.values().stream().filter(each -> each.column().table().equals(name)).toList();
-    List<MappedColumn> doubted = new ArrayList<>();
+    List<AttributeColumn> doubted = new ArrayList<>();
     if (!candidates.isEmpty()) {
       check(
           new Writer.Schema(),

@@ -3,10 +3,9 @@ package dev.latchkey.datajdbc;
 import static java.util.Objects.requireNonNull;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.datajdbc.internal.MappingContexts;
 import dev.latchkey.fields.annotation.Encrypted;
-import dev.latchkey.fields.value.internal.AnnotatedMembers;
-import dev.latchkey.fields.value.internal.ValueCipher;
+import dev.latchkey.fields.internal.value.AnnotatedMembers;
+import dev.latchkey.fields.internal.value.ValueCipher;
 import java.lang.reflect.Modifier;
 import java.sql.JDBCType;
 import java.sql.SQLType;

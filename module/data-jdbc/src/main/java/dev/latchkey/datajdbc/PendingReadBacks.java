@@ -1,6 +1,6 @@
 package dev.latchkey.datajdbc;
 
-import dev.latchkey.fields.check.internal.ReadBack;
+import dev.latchkey.fields.internal.write.ReadBack;
 import java.util.IdentityHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

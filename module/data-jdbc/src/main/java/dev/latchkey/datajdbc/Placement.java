@@ -2,7 +2,7 @@ package dev.latchkey.datajdbc;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.annotation.Encrypted;
-import dev.latchkey.fields.value.internal.AnnotatedMembers;
+import dev.latchkey.fields.internal.value.AnnotatedMembers;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;

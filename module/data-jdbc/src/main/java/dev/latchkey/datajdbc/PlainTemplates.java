@@ -1,7 +1,7 @@
 package dev.latchkey.datajdbc;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.fields.value.internal.AnnotatedMembers;
+import dev.latchkey.fields.internal.value.AnnotatedMembers;
 import java.lang.reflect.Member;
 import java.lang.reflect.Modifier;
 import java.util.Collection;

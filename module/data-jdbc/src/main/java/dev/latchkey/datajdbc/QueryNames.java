@@ -1,7 +1,6 @@
 package dev.latchkey.datajdbc;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.datajdbc.internal.MappingContexts;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;

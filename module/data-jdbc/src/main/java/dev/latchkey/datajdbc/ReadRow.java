@@ -1,8 +1,8 @@
 package dev.latchkey.datajdbc;
 
-import dev.latchkey.fields.table.internal.DeclaredColumn;
-import dev.latchkey.fields.table.internal.UnreadableRow;
-import dev.latchkey.fields.value.internal.StoredForm;
+import dev.latchkey.fields.internal.mapping.DeclaredEncryption;
+import dev.latchkey.fields.internal.mapping.UnreadableRow;
+import dev.latchkey.fields.internal.value.StoredForm;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +22,7 @@ record ReadRow(RowDocument row, RelationalPersistentEntity<?> entity) {
         .forEach((path, column) -> decrypt(path.getColumnInfo().alias().getReference(), column));
   }
 
-  private void decrypt(String name, DeclaredColumn column) {
+  private void decrypt(String name, DeclaredEncryption column) {
     Object stored = row.get(name);
     if (stored != null) {
       RelationalPersistentProperty key = entity.getIdProperty();
@@ -32,7 +32,7 @@ record ReadRow(RowDocument row, RelationalPersistentEntity<?> entity) {
     }
   }
 
-  private static Object decrypt(Object stored, DeclaredColumn column) {
+  private static Object decrypt(Object stored, DeclaredEncryption column) {
     return stored instanceof byte[] bytes
         ? column.cipher().read(bytes, StoredForm.of(bytes, column.form()))
         : column.cipher().fromText(stored.toString()); // a driver has its own classes for some text

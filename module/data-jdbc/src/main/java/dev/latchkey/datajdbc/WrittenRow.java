@@ -1,7 +1,7 @@
 package dev.latchkey.datajdbc;
 
-import dev.latchkey.fields.check.internal.Writer;
-import dev.latchkey.fields.table.internal.DeclaredColumn;
+import dev.latchkey.fields.internal.mapping.DeclaredEncryption;
+import dev.latchkey.fields.internal.write.Writer;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
@@ -20,7 +20,7 @@ final class WrittenRow {
   /** A column of the row. */
   record Column(
       AggregatePath attribute,
-      DeclaredColumn declared,
+      DeclaredEncryption declared,
       EncryptedTables tables,
       Writer.Schema schema) {}
 

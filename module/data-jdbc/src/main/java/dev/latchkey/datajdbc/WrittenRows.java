@@ -2,9 +2,8 @@ package dev.latchkey.datajdbc;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.latchkey.datajdbc.internal.RowKeys;
-import dev.latchkey.fields.check.internal.ReadBack;
-import dev.latchkey.fields.table.internal.MappedColumn;
+import dev.latchkey.fields.internal.mapping.AttributeColumn;
+import dev.latchkey.fields.internal.write.ReadBack;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -102,7 +101,7 @@ final class WrittenRows implements BeanPostProcessor {
       MethodInvocation call, DataAccessStrategy strategy, RowKeys rows) throws Throwable {
     Object result = call.proceed();
     EncryptedTables tables = databases.known(strategy); // the write may have added columns
-    List<MappedColumn> columns = tables == null ? List.of() : tables.toReadBack(rows.table());
+    List<AttributeColumn> columns = tables == null ? List.of() : tables.toReadBack(rows.table());
     if (columns.isEmpty()) {
       return result;
     }

@@ -7,7 +7,7 @@ import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import dev.latchkey.fields.FieldCipherAutoConfiguration;
 import dev.latchkey.fields.annotation.Encrypted;
 import dev.latchkey.fields.annotation.Formerly;
-import dev.latchkey.fields.count.internal.KnownRows;
+import dev.latchkey.fields.internal.watch.KnownRows;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.rotation.KeyAction;

@@ -6,7 +6,7 @@ import static java.util.Objects.requireNonNull;
 import com.google.crypto.tink.prf.Prf;
 import com.google.crypto.tink.prf.PrfSet;
 import dev.latchkey.fields.annotation.Normalization;
-import dev.latchkey.fields.internal.FieldCodec;
+import dev.latchkey.fields.internal.codec.FieldCodec;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.reencryption.JdbcColumn;
 import dev.latchkey.reencryption.Reencryption;

@@ -3,10 +3,10 @@ package dev.latchkey.fields;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.latchkey.fields.annotation.Plaintext;
-import dev.latchkey.fields.value.internal.ColumnCiphers;
-import dev.latchkey.fields.value.internal.StoredForm;
-import dev.latchkey.fields.value.internal.StoredValues;
-import dev.latchkey.fields.value.internal.ValueCipher;
+import dev.latchkey.fields.internal.value.ColumnCiphers;
+import dev.latchkey.fields.internal.value.StoredForm;
+import dev.latchkey.fields.internal.value.StoredValues;
+import dev.latchkey.fields.internal.value.ValueCipher;
 import dev.latchkey.reencryption.JdbcColumn;
 import dev.latchkey.reencryption.Reencryption;
 import java.util.List;

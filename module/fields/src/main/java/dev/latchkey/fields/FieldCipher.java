@@ -1,10 +1,10 @@
 package dev.latchkey.fields;
 
 import dev.latchkey.fields.annotation.Plaintext;
-import dev.latchkey.fields.convention.internal.Conventions;
-import dev.latchkey.fields.value.internal.ColumnCiphers;
-import dev.latchkey.fields.value.internal.ColumnKeys;
-import dev.latchkey.fields.value.internal.Context;
+import dev.latchkey.fields.internal.value.ColumnCiphers;
+import dev.latchkey.fields.internal.value.ColumnKeys;
+import dev.latchkey.fields.internal.value.Context;
+import dev.latchkey.fields.internal.value.Conventions;
 import java.util.List;
 import org.springframework.core.ParameterizedTypeReference;
 

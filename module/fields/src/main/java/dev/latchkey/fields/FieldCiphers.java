@@ -1,7 +1,7 @@
 package dev.latchkey.fields;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.fields.value.internal.ColumnCiphers;
+import dev.latchkey.fields.internal.value.ColumnCiphers;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 
 /**

@@ -1,8 +1,8 @@
 package dev.latchkey.fields;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.fields.count.internal.IndexReencryptor;
-import dev.latchkey.fields.value.internal.StoredForm;
+import dev.latchkey.fields.internal.value.IndexReencryptor;
+import dev.latchkey.fields.internal.value.StoredForm;
 import dev.latchkey.key.internal.KeyIds;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import java.security.GeneralSecurityException;

@@ -1,7 +1,7 @@
 package dev.latchkey.fields;
 
+import dev.latchkey.fields.internal.value.NextIndexReencryptor;
 import dev.latchkey.key.KeysetMetadata;
-import dev.latchkey.reencryption.internal.NextIndexReencryptor;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.OptionalLong;

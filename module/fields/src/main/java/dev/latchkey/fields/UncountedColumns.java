@@ -2,7 +2,7 @@ package dev.latchkey.fields;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.autoconfigure.key.internal.EveryBean;
-import dev.latchkey.fields.internal.ColumnUses;
+import dev.latchkey.fields.internal.value.FieldCipherUses;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.rotation.KeyReferences;
 import dev.latchkey.key.rotation.internal.RotationService;
@@ -15,13 +15,13 @@ import org.springframework.beans.factory.ListableBeanFactory;
 final class UncountedColumns implements KeyReferences {
 
   private final ListableBeanFactory beans;
-  private final ColumnUses uses = new ColumnUses(this::guard);
+  private final FieldCipherUses uses = new FieldCipherUses(this::guard);
 
   UncountedColumns(ListableBeanFactory beans) {
     this.beans = beans;
   }
 
-  ColumnUses uses() {
+  FieldCipherUses uses() {
     return uses;
   }
 

@@ -1,7 +1,7 @@
 package dev.latchkey.fields;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.fields.value.internal.AnnotatedMembers;
+import dev.latchkey.fields.internal.value.AnnotatedMembers;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.fields.annotation.BlindIndex;
 import dev.latchkey.fields.annotation.Encrypted;
-import dev.latchkey.fields.count.internal.KnownRows;
+import dev.latchkey.fields.internal.watch.KnownRows;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemSource;
 import dev.latchkey.jpa.Database.Schema;

@@ -6,15 +6,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.fields.annotation.Normalization;
-import dev.latchkey.fields.judge.internal.TableJudge;
-import dev.latchkey.fields.table.internal.MappedColumn;
-import dev.latchkey.fields.value.internal.StoredForm;
-import dev.latchkey.fields.verdict.internal.ColumnNeeds;
-import dev.latchkey.fields.verdict.internal.Step;
+import dev.latchkey.fields.internal.mapping.AttributeColumn;
+import dev.latchkey.fields.internal.schema.ColumnNeeds;
+import dev.latchkey.fields.internal.schema.Step;
+import dev.latchkey.fields.internal.schema.TableJudge;
+import dev.latchkey.fields.internal.value.StoredForm;
 import dev.latchkey.jpa.Database.Schema;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus;
-import dev.latchkey.reencryption.internal.dialect.ddl.Ddl;
+import dev.latchkey.sql.internal.ddl.Ddl;
 import dev.latchkey.test.internal.database.MySqlServer;
 import dev.latchkey.test.internal.process.JavaProcess;
 import java.io.BufferedReader;
@@ -52,7 +52,7 @@ class RolloutIntegrationTests {
               StoredForm.TEXT,
               StoredForm.LEAST_OVERHEAD,
               false,
-              new MappedColumn.Mapping(true, 1020, false),
+              new AttributeColumn.Mapping(true, 1020, false),
               List.of("id"),
               List.of(),
               new ColumnNeeds.Index(

@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 import dev.latchkey.fields.annotation.BlindIndex;
 import dev.latchkey.fields.annotation.Encrypted;
 import dev.latchkey.fields.annotation.Normalization;
-import dev.latchkey.fields.count.internal.KnownRows;
+import dev.latchkey.fields.internal.watch.KnownRows;
 import dev.latchkey.jpa.Database.Schema;
 import dev.latchkey.test.internal.database.MySqlServer;
 import jakarta.persistence.Entity;

@@ -7,11 +7,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.latchkey.fields.annotation.BlindIndex;
 import dev.latchkey.fields.annotation.Encrypted;
-import dev.latchkey.fields.check.internal.TableProblems;
+import dev.latchkey.fields.internal.watch.TableProblems;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.jpa.Database.Schema;
 import dev.latchkey.reencryption.Tenants;
-import dev.latchkey.reencryption.internal.catalog.Queries;
+import dev.latchkey.sql.internal.catalog.Queries;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import java.nio.file.Path;

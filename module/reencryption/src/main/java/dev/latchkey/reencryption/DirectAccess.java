@@ -2,10 +2,10 @@ package dev.latchkey.reencryption;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.reencryption.Ciphertexts.Replacement;
-import dev.latchkey.reencryption.internal.sql.Column;
-import dev.latchkey.reencryption.internal.sql.ColumnWriter;
-import dev.latchkey.reencryption.internal.sql.StoredRow;
-import dev.latchkey.reencryption.internal.sql.StoredRow.Change;
+import dev.latchkey.reencryption.internal.jdbc.Column;
+import dev.latchkey.reencryption.internal.jdbc.ColumnWriter;
+import dev.latchkey.reencryption.internal.jdbc.StoredRow;
+import dev.latchkey.reencryption.internal.jdbc.StoredRow.Change;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;

@@ -1,11 +1,11 @@
 package dev.latchkey.reencryption;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.reencryption.internal.sql.CiphertextEncoding;
-import dev.latchkey.reencryption.internal.sql.Column;
-import dev.latchkey.reencryption.internal.sql.IdColumns;
-import dev.latchkey.reencryption.internal.sql.JdbcColumnSql;
-import dev.latchkey.reencryption.internal.sql.PrefixCounter;
+import dev.latchkey.reencryption.internal.jdbc.CiphertextEncoding;
+import dev.latchkey.reencryption.internal.jdbc.Column;
+import dev.latchkey.reencryption.internal.jdbc.IdColumns;
+import dev.latchkey.reencryption.internal.jdbc.JdbcColumnSql;
+import dev.latchkey.reencryption.internal.jdbc.PrefixCounter;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Arrays;

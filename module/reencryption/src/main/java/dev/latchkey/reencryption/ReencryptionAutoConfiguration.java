@@ -6,7 +6,7 @@ import dev.latchkey.autoconfigure.key.internal.EveryBean;
 import dev.latchkey.follow.internal.Followers;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.reencryption.internal.TenantRoutes;
-import dev.latchkey.reencryption.internal.count.ColumnCounter;
+import dev.latchkey.reencryption.internal.jdbc.ColumnCounter;
 import dev.latchkey.store.Backend;
 import java.util.LinkedHashMap;
 import java.util.List;

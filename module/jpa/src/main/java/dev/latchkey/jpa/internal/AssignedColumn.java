@@ -2,10 +2,10 @@ package dev.latchkey.jpa.internal;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.latchkey.fields.check.internal.ReadBack;
-import dev.latchkey.fields.table.internal.MappedColumn;
-import dev.latchkey.fields.value.internal.StoredForm;
-import dev.latchkey.fields.value.internal.ValueCipher;
+import dev.latchkey.fields.internal.mapping.AttributeColumn;
+import dev.latchkey.fields.internal.value.StoredForm;
+import dev.latchkey.fields.internal.value.ValueCipher;
+import dev.latchkey.fields.internal.write.ReadBack;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param encrypts whether plaintext is replaced; false if other SQL relies on reading it
  */
-record AssignedColumn(MappedColumn column, boolean encrypts) {
+record AssignedColumn(AttributeColumn column, boolean encrypts) {
 
   private static final String NO_TRANSACTION = "25P01";
 
@@ -58,7 +58,7 @@ record AssignedColumn(MappedColumn column, boolean encrypts) {
             + " ciphertext or index. In @SQLDelete, assign null or a short value that differs for each row",
         column.declared().attribute(),
         column.table());
-    MappedColumn.Index index = column.index();
+    AttributeColumn.Index index = column.index();
     if (index != null) { // the erased value must not find the row
       boolean unused = updateUnlessRejected(new LinkedHashMap<>(index.toStore(null)), key, session);
     }
@@ -157,7 +157,7 @@ record AssignedColumn(MappedColumn column, boolean encrypts) {
             column.form() == StoredForm.TEXT ? cipher.toText(value) : cipher.toBytes(value));
       }
     }
-    MappedColumn.Index index = column.index();
+    AttributeColumn.Index index = column.index();
     if (index != null) {
       changes.putAll(index.toStore(value));
     }

@@ -1,9 +1,9 @@
 package dev.latchkey.jpa.internal;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.fields.value.internal.StoredForm;
-import dev.latchkey.reencryption.internal.syntax.Sql;
-import dev.latchkey.reencryption.internal.syntax.Token;
+import dev.latchkey.fields.internal.value.StoredForm;
+import dev.latchkey.sql.internal.syntax.Sql;
+import dev.latchkey.sql.internal.syntax.Token;
 import java.nio.charset.StandardCharsets;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

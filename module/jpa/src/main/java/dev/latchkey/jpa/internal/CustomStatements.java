@@ -1,9 +1,9 @@
 package dev.latchkey.jpa.internal;
 
-import dev.latchkey.fields.table.internal.MappedColumn;
-import dev.latchkey.reencryption.internal.catalog.SqlName;
-import dev.latchkey.reencryption.internal.syntax.Assignments;
-import dev.latchkey.reencryption.internal.syntax.Sql;
+import dev.latchkey.fields.internal.mapping.AttributeColumn;
+import dev.latchkey.sql.internal.catalog.SqlName;
+import dev.latchkey.sql.internal.syntax.Assignments;
+import dev.latchkey.sql.internal.syntax.Sql;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,7 +34,7 @@ final class CustomStatements {
 
   CustomStatements(Metadata metadata, MappedTables tables) {
     for (PersistentClass entity : metadata.getEntityBindings()) {
-      for (MappedColumn column : tables.writtenBy(entity)) {
+      for (AttributeColumn column : tables.writtenBy(entity)) {
         String name = SqlName.of(column.name()).name();
         boolean isIndexed = column.index() != null;
         // other than a delete, these statements can only keep or clear a ciphertext

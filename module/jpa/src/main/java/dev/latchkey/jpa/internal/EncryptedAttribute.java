@@ -9,15 +9,15 @@ import dev.latchkey.fields.BlindIndexes;
 import dev.latchkey.fields.annotation.Encrypted;
 import dev.latchkey.fields.annotation.Formerly;
 import dev.latchkey.fields.annotation.Normalization;
-import dev.latchkey.fields.internal.FieldCodec;
-import dev.latchkey.fields.rule.internal.AttributeRules;
-import dev.latchkey.fields.rule.internal.PlaintextSize;
-import dev.latchkey.fields.table.internal.DeclaredColumn;
-import dev.latchkey.fields.table.internal.DeclaredColumn.Attribute;
-import dev.latchkey.fields.value.internal.ColumnCiphers;
-import dev.latchkey.fields.value.internal.ColumnKeys;
-import dev.latchkey.fields.value.internal.StoredForm;
-import dev.latchkey.fields.value.internal.ValueCipher;
+import dev.latchkey.fields.internal.codec.FieldCodec;
+import dev.latchkey.fields.internal.mapping.AttributeRules;
+import dev.latchkey.fields.internal.mapping.DeclaredEncryption;
+import dev.latchkey.fields.internal.mapping.DeclaredEncryption.Attribute;
+import dev.latchkey.fields.internal.mapping.PlaintextSize;
+import dev.latchkey.fields.internal.value.ColumnCiphers;
+import dev.latchkey.fields.internal.value.ColumnKeys;
+import dev.latchkey.fields.internal.value.StoredForm;
+import dev.latchkey.fields.internal.value.ValueCipher;
 import dev.latchkey.jpa.column.internal.ColumnConverter;
 import dev.latchkey.jpa.column.internal.ColumnOverrides;
 import dev.latchkey.jpa.column.internal.ColumnType;
@@ -81,7 +81,7 @@ public final class EncryptedAttribute implements UserType<Object> {
   private final Map<String, Column> rowColumns = new LinkedHashMap<>();
   private final Set<String> rowWriters = new HashSet<>();
   private boolean isReadBack;
-  private @Nullable DeclaredColumn declared;
+  private @Nullable DeclaredEncryption declared;
   private @Nullable Column indexColumn;
   private List<HiddenIndex> hiddenIndexes = List.of();
   private @Nullable Long length;
@@ -106,12 +106,13 @@ public final class EncryptedAttribute implements UserType<Object> {
             + "."
             + member.resolveAttributeName();
     Encrypted annotation = requireNonNull(member.getDirectAnnotationUsage(Encrypted.class));
-    AttributeRules.refusal(name, mappingAnnotations(member), DeclaredColumn.hasIndex(annotation))
+    AttributeRules.refusal(
+            name, mappingAnnotations(member), DeclaredEncryption.hasIndex(annotation))
         .ifPresent(
             refusal -> {
               throw refusal;
             });
-    ColumnKeys unused = DeclaredColumn.keys(name, annotation.value(), ciphers); // fails early
+    ColumnKeys unused = DeclaredEncryption.keys(name, annotation.value(), ciphers); // fails early
     Type type = type(member.toJavaMember());
     if (!FieldCodec.of(type).isSupported()) {
       throw new LatchkeyException(
@@ -141,7 +142,7 @@ public final class EncryptedAttribute implements UserType<Object> {
           "Remove column, and name it with @Column on %s.".formatted(index.attribute()));
     }
     try {
-      return !DeclaredColumn.hasIndex(annotation)
+      return !DeclaredEncryption.hasIndex(annotation)
           ? null
           : all.of(index.keyset(), index.normalization(), List.of(index.formerly()));
     } catch (LatchkeyException ex) {
@@ -180,7 +181,7 @@ public final class EncryptedAttribute implements UserType<Object> {
               attribute.conventions());
       codec = FieldCodec.of(type);
     }
-    declared = DeclaredColumn.of(attribute, table, name, ciphers);
+    declared = DeclaredEncryption.of(attribute, table, name, ciphers);
   }
 
   void castBy(@Nullable Casts transformer) {
@@ -194,7 +195,7 @@ public final class EncryptedAttribute implements UserType<Object> {
     }
   }
 
-  public DeclaredColumn declared() {
+  public DeclaredEncryption declared() {
     return requireNonNull(declared);
   }
 

@@ -6,10 +6,10 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.BlindIndexes;
 import dev.latchkey.fields.internal.EncryptedType;
 import dev.latchkey.fields.internal.EncryptedTypes;
-import dev.latchkey.fields.rule.internal.AttributeRules;
-import dev.latchkey.fields.rule.internal.Searchable;
-import dev.latchkey.fields.table.internal.MappedColumn;
-import dev.latchkey.fields.value.internal.ColumnCiphers;
+import dev.latchkey.fields.internal.mapping.AttributeColumn;
+import dev.latchkey.fields.internal.mapping.AttributeRules;
+import dev.latchkey.fields.internal.mapping.Searchable;
+import dev.latchkey.fields.internal.value.ColumnCiphers;
 import dev.latchkey.jpa.column.internal.BulkWrites;
 import dev.latchkey.jpa.column.internal.ColumnNames;
 import dev.latchkey.jpa.index.internal.UnindexedRows;
@@ -134,7 +134,7 @@ public final class EncryptedAttributes implements EncryptedTypes {
   }
 
   /** Notes the columns from which entities are read. */
-  void readFrom(List<MappedColumn> readable) {
+  void readFrom(List<AttributeColumn> readable) {
     names = new ColumnNames(readable);
   }
 

@@ -1,7 +1,7 @@
 package dev.latchkey.jpa.internal;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.fields.rule.internal.AttributeRules;
+import dev.latchkey.fields.internal.mapping.AttributeRules;
 import dev.latchkey.jpa.column.internal.Leaves;
 import dev.latchkey.jpa.hibernate.internal.InterceptedAccess;
 import java.util.Collection;
@@ -52,7 +52,7 @@ public final class EncryptedEntities implements Integrator {
               refuseInLocks(entity);
               IndexMapping.followHidden(entity.getProperties(), List.of());
               complete(
-                  entity.getProperties(), null, new RowColumns(metadata, entity), shared, rows);
+                  entity.getProperties(), null, new BindToMapping(metadata, entity), shared, rows);
             });
     new HiddenAnnotations(ignored.open()).register(factory);
     metadata.collectTableMappings().forEach(IndexMapping::moveConstraints);
@@ -184,7 +184,7 @@ public final class EncryptedEntities implements Integrator {
   private static void complete(
       List<Property> properties,
       @Nullable ComponentType embeddable,
-      RowColumns columns,
+      BindToMapping columns,
       SharedColumns shared,
       RowBinding rows) {
     for (Property property : properties) {

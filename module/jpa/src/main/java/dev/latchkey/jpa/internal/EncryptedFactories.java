@@ -1,10 +1,10 @@
 package dev.latchkey.jpa.internal;
 
-import dev.latchkey.fields.check.internal.KnownColumns;
-import dev.latchkey.fields.check.internal.TableProblems;
-import dev.latchkey.fields.count.internal.KnownRows;
-import dev.latchkey.fields.internal.WriteChecks;
-import dev.latchkey.fields.table.internal.MappedColumn;
+import dev.latchkey.fields.internal.mapping.AttributeColumn;
+import dev.latchkey.fields.internal.watch.KnownColumns;
+import dev.latchkey.fields.internal.watch.KnownRows;
+import dev.latchkey.fields.internal.watch.TableProblems;
+import dev.latchkey.fields.internal.write.WriteChecks;
 import dev.latchkey.jpa.index.internal.UnindexedRows;
 import dev.latchkey.reencryption.Reencryption;
 import dev.latchkey.reencryption.internal.TenantRoutes;
@@ -77,7 +77,7 @@ public final class EncryptedFactories {
   }
 
   /** The encrypted columns of the factories that map an entity. */
-  public List<MappedColumn> columnsBeside(Class<?> entity) {
+  public List<AttributeColumn> columnsBeside(Class<?> entity) {
     return factories.stream()
         .filter(each -> each.factory().getMappingMetamodel().findEntityDescriptor(entity) != null)
         .flatMap(each -> each.stored().stream())

@@ -1,10 +1,10 @@
 package dev.latchkey.jpa.internal;
 
-import dev.latchkey.fields.check.internal.ColumnChecks;
-import dev.latchkey.fields.check.internal.ColumnGuard;
-import dev.latchkey.fields.check.internal.TableProblems;
-import dev.latchkey.fields.table.internal.ForeignRows;
-import dev.latchkey.fields.table.internal.MappedColumn;
+import dev.latchkey.fields.internal.mapping.AttributeColumn;
+import dev.latchkey.fields.internal.watch.ColumnChecks;
+import dev.latchkey.fields.internal.watch.ForeignRows;
+import dev.latchkey.fields.internal.watch.TableProblems;
+import dev.latchkey.fields.internal.write.ColumnGuard;
 import dev.latchkey.reencryption.internal.TenantRoutes;
 import java.util.List;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
@@ -20,8 +20,8 @@ import org.hibernate.tool.schema.spi.SchemaManagementToolCoordinator.ActionGroup
  */
 record EncryptedFactory(
     SessionFactoryImplementor factory,
-    List<MappedColumn> stored,
-    List<MappedColumn> readable,
+    List<AttributeColumn> stored,
+    List<AttributeColumn> readable,
     List<ColumnGuard> watched,
     TableProblems problems) {
 
@@ -56,7 +56,7 @@ record EncryptedFactory(
    */
   void evict(String keyset) {
     if (readable.stream()
-        .map(MappedColumn::index)
+        .map(AttributeColumn::index)
         .anyMatch(each -> each != null && each.index().keyset().equals(keyset))) {
       factory.getQueryEngine().getInterpretationCache().close(); // only empties it
     }

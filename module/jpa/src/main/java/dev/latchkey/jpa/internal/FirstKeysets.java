@@ -1,6 +1,6 @@
 package dev.latchkey.jpa.internal;
 
-import dev.latchkey.fields.table.internal.MappedColumn;
+import dev.latchkey.fields.internal.mapping.AttributeColumn;
 import dev.latchkey.jpa.hibernate.internal.NewSessions;
 import dev.latchkey.key.live.internal.AbsentKeysets;
 import java.util.HashSet;
@@ -32,7 +32,7 @@ final class FirstKeysets implements SessionEventListener {
    * @param isChecked whether startup has no further rows to examine
    */
   static void register(
-      SessionFactoryImplementor factory, List<MappedColumn> columns, boolean isChecked) {
+      SessionFactoryImplementor factory, List<AttributeColumn> columns, boolean isChecked) {
     AbsentKeysets absent = columns.get(0).declared().keysets().get(0).registry().absent();
     if (!absent.isEmpty()) {
       FirstKeysets first = new FirstKeysets(absent, isChecked ? keysetsOf(columns) : Set.of());
@@ -46,9 +46,9 @@ final class FirstKeysets implements SessionEventListener {
     }
   }
 
-  private static Set<String> keysetsOf(List<MappedColumn> columns) {
+  private static Set<String> keysetsOf(List<AttributeColumn> columns) {
     Set<String> names = new HashSet<>();
-    for (MappedColumn column : columns) {
+    for (AttributeColumn column : columns) {
       column.declared().keysets().forEach(each -> names.add(each.keyset()));
       Stream.ofNullable(column.index()).forEach(each -> names.add(each.index().keyset()));
     }

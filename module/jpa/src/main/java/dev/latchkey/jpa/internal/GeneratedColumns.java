@@ -1,8 +1,8 @@
 package dev.latchkey.jpa.internal;
 
-import dev.latchkey.fields.table.internal.ColumnDefinition;
+import dev.latchkey.fields.internal.mapping.ColumnDefinition;
 import dev.latchkey.jpa.column.internal.ColumnType;
-import dev.latchkey.reencryption.internal.dialect.Dialects;
+import dev.latchkey.sql.internal.dialect.Dialects;
 import java.util.Collection;
 import java.util.List;
 import org.hibernate.Length;

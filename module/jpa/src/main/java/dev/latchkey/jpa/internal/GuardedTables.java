@@ -2,9 +2,9 @@ package dev.latchkey.jpa.internal;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.latchkey.fields.check.internal.ColumnGuard;
-import dev.latchkey.fields.internal.WriteChecks;
-import dev.latchkey.fields.table.internal.MappedColumn;
+import dev.latchkey.fields.internal.mapping.AttributeColumn;
+import dev.latchkey.fields.internal.write.ColumnGuard;
+import dev.latchkey.fields.internal.write.WriteChecks;
 import java.util.IdentityHashMap;
 import java.util.List;
 import javax.sql.DataSource;
@@ -14,7 +14,7 @@ import org.hibernate.mapping.PersistentClass;
 final class GuardedTables {
 
   private final MappedTables tables;
-  private final IdentityHashMap<MappedColumn, ColumnGuard> columns = new IdentityHashMap<>();
+  private final IdentityHashMap<AttributeColumn, ColumnGuard> columns = new IdentityHashMap<>();
 
   GuardedTables(MappedTables tables, DataSource database, WriteChecks checks) {
     this.tables = tables;
@@ -29,7 +29,7 @@ final class GuardedTables {
     return watched(tables.writtenBy(entity));
   }
 
-  private List<ColumnGuard> watched(List<MappedColumn> mapped) {
+  private List<ColumnGuard> watched(List<AttributeColumn> mapped) {
     return mapped.stream().map(each -> requireNonNull(columns.get(each))).toList();
   }
 }

@@ -1,7 +1,7 @@
 package dev.latchkey.jpa.internal;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.fields.value.internal.AnnotatedMembers;
+import dev.latchkey.fields.internal.value.AnnotatedMembers;
 import jakarta.persistence.Entity;
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;

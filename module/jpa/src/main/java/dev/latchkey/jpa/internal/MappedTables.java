@@ -1,8 +1,8 @@
 package dev.latchkey.jpa.internal;
 
 import dev.latchkey.fields.BlindIndex;
-import dev.latchkey.fields.table.internal.MappedColumn;
-import dev.latchkey.fields.value.internal.StoredForm;
+import dev.latchkey.fields.internal.mapping.AttributeColumn;
+import dev.latchkey.fields.internal.value.StoredForm;
 import dev.latchkey.jpa.index.internal.IndexConstraints;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -23,9 +23,9 @@ import org.hibernate.type.BasicType;
 final class MappedTables {
 
   private final SessionFactoryImplementor factory;
-  private final Map<Table, List<MappedColumn>> stored = new LinkedHashMap<>();
+  private final Map<Table, List<AttributeColumn>> stored = new LinkedHashMap<>();
 
-  private final List<MappedColumn> selected = new ArrayList<>();
+  private final List<AttributeColumn> selected = new ArrayList<>();
 
   MappedTables(Metadata metadata, SessionFactoryImplementor factory) {
     this.factory = factory;
@@ -60,17 +60,17 @@ final class MappedTables {
   }
 
   /** The columns of tables and views. */
-  List<MappedColumn> stored() {
+  List<AttributeColumn> stored() {
     return stored.values().stream().flatMap(List::stream).toList();
   }
 
   /** The stored columns, and the columns of queries that are mapped with {@code @Subselect}. */
-  List<MappedColumn> readable() {
+  List<AttributeColumn> readable() {
     return Stream.concat(stored().stream(), selected.stream()).toList();
   }
 
   /** The columns to which an entity is written, with those of its history. */
-  List<MappedColumn> writtenBy(PersistentClass entity) {
+  List<AttributeColumn> writtenBy(PersistentClass entity) {
     List<Table> tables = new ArrayList<>();
     for (PersistentClass each = entity; each != null; each = each.getSuperclass()) {
       tables.add(each.getTable());
@@ -90,8 +90,8 @@ final class MappedTables {
         .toList();
   }
 
-  private List<MappedColumn> columns(Table table, String name, boolean isWritten) {
-    List<MappedColumn> columns = new ArrayList<>();
+  private List<AttributeColumn> columns(Table table, String name, boolean isWritten) {
+    List<AttributeColumn> columns = new ArrayList<>();
     for (Column column : table.getColumns()) {
       EncryptedAttribute attribute = EncryptedAttributes.find(column.getValue());
       if (attribute != null) {
@@ -101,10 +101,10 @@ final class MappedTables {
     return columns;
   }
 
-  private MappedColumn column(
+  private AttributeColumn column(
       EncryptedAttribute attribute, Table table, String name, Column column, boolean isWritten) {
     List<Column> id = table.hasPrimaryKey() ? table.getPrimaryKey().getColumns() : List.of(column);
-    Map<String, MappedColumn.Row> rows = new LinkedHashMap<>();
+    Map<String, AttributeColumn.Row> rows = new LinkedHashMap<>();
     attribute
         .rowColumns()
         .forEach(
@@ -113,14 +113,14 @@ final class MappedTables {
     Column indexes = attribute.indexColumn();
     Column next = attribute.nextIndexColumn();
     BlindIndex index = attribute.index();
-    return new MappedColumn(
+    return new AttributeColumn(
         attribute.declared(),
         name,
         name(column),
         id.stream().map(this::name).toList(),
         rows,
         index != null && indexes != null && table.getColumn(indexes) != null
-            ? new MappedColumn.Index(
+            ? new AttributeColumn.Index(
                 name(indexes),
                 next == null || table.getColumn(next) == null ? null : name(next),
                 index,
@@ -129,15 +129,15 @@ final class MappedTables {
                     && attribute.declared().form() == StoredForm.TEXT,
                 uniqueKeys(table, indexes))
             : null,
-        new MappedColumn.Mapping(
+        new AttributeColumn.Mapping(
             isWritten,
             GeneratedColumns.plaintextBytes(attribute),
             attribute.columnType().wasLargeObject()));
   }
 
-  private MappedColumn.Row row(Column column, Column ofAttribute) {
+  private AttributeColumn.Row row(Column column, Column ofAttribute) {
     BasicType<?> type = (BasicType<?>) ofAttribute.getValue().getType();
-    return new MappedColumn.Row(
+    return new AttributeColumn.Row(
         name(column),
         (row, position) ->
             type.convertToDomainValue(

@@ -1,6 +1,6 @@
 package dev.latchkey.jpa.internal;
 
-import dev.latchkey.fields.rule.internal.AttributeRules;
+import dev.latchkey.fields.internal.mapping.AttributeRules;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package dev.latchkey.jpa.internal;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.fields.table.internal.UnreadableRow;
-import dev.latchkey.fields.value.internal.StoredForm;
-import dev.latchkey.fields.value.internal.ValueCipher;
+import dev.latchkey.fields.internal.mapping.UnreadableRow;
+import dev.latchkey.fields.internal.value.StoredForm;
+import dev.latchkey.fields.internal.value.ValueCipher;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.latchkey.jpa.internal;
 
-import dev.latchkey.fields.value.internal.ValueCipher;
+import dev.latchkey.fields.internal.value.ValueCipher;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package dev.latchkey.jpa.internal;
 
-import dev.latchkey.fields.check.internal.ReadBack;
-import dev.latchkey.fields.check.internal.Writer;
+import dev.latchkey.fields.internal.write.ReadBack;
+import dev.latchkey.fields.internal.write.Writer;
 import java.sql.SQLException;
 import java.util.Collections;
 import java.util.Map;

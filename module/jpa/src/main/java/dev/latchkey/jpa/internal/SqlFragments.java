@@ -1,13 +1,13 @@
 package dev.latchkey.jpa.internal;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.fields.rule.internal.AttributeRules;
+import dev.latchkey.fields.internal.mapping.AttributeRules;
 import dev.latchkey.jpa.column.internal.Leaves;
-import dev.latchkey.reencryption.internal.syntax.Assignments;
-import dev.latchkey.reencryption.internal.syntax.QueryUse;
-import dev.latchkey.reencryption.internal.syntax.Sql;
-import dev.latchkey.reencryption.internal.syntax.Token;
-import dev.latchkey.reencryption.internal.syntax.Use;
+import dev.latchkey.sql.internal.syntax.Assignments;
+import dev.latchkey.sql.internal.syntax.QueryUse;
+import dev.latchkey.sql.internal.syntax.Sql;
+import dev.latchkey.sql.internal.syntax.Token;
+import dev.latchkey.sql.internal.syntax.Use;
 import java.util.List;
 import java.util.stream.Stream;
 import org.hibernate.annotations.Generated;

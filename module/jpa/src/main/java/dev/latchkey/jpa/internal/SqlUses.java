@@ -1,11 +1,11 @@
 package dev.latchkey.jpa.internal;
 
-import dev.latchkey.reencryption.internal.syntax.Expressions;
-import dev.latchkey.reencryption.internal.syntax.QueryUse;
-import dev.latchkey.reencryption.internal.syntax.Scope;
-import dev.latchkey.reencryption.internal.syntax.Sql;
-import dev.latchkey.reencryption.internal.syntax.Token;
-import dev.latchkey.reencryption.internal.syntax.Use;
+import dev.latchkey.sql.internal.syntax.Expressions;
+import dev.latchkey.sql.internal.syntax.QueryUse;
+import dev.latchkey.sql.internal.syntax.Scope;
+import dev.latchkey.sql.internal.syntax.Sql;
+import dev.latchkey.sql.internal.syntax.Token;
+import dev.latchkey.sql.internal.syntax.Use;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;

@@ -1,8 +1,8 @@
 package dev.latchkey.jpa.internal;
 
-import dev.latchkey.fields.check.internal.ColumnGuard;
-import dev.latchkey.fields.check.internal.Writer;
-import dev.latchkey.fields.table.internal.DeclaredColumn;
+import dev.latchkey.fields.internal.mapping.DeclaredEncryption;
+import dev.latchkey.fields.internal.write.ColumnGuard;
+import dev.latchkey.fields.internal.write.Writer;
 import dev.latchkey.jpa.column.internal.Leaves;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -34,7 +34,7 @@ final class WriteGuard implements PreInsertEventListener, PreUpdateEventListener
   private final transient Map<String, Map<String, List<ColumnGuard>>> byEntity = new HashMap<>();
 
   /** The attributes of embeddables that an insert leaves out, although it has the embeddable. */
-  private final transient Set<DeclaredColumn> notInserted =
+  private final transient Set<DeclaredEncryption> notInserted =
       Collections.newSetFromMap(new IdentityHashMap<>());
 
   private final transient SessionWrites sessions;

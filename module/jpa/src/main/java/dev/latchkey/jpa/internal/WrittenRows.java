@@ -1,9 +1,9 @@
 package dev.latchkey.jpa.internal;
 
-import dev.latchkey.fields.check.internal.ColumnGuard;
-import dev.latchkey.fields.check.internal.ReadBack;
-import dev.latchkey.fields.check.internal.Writer;
-import dev.latchkey.fields.table.internal.MappedColumn;
+import dev.latchkey.fields.internal.mapping.AttributeColumn;
+import dev.latchkey.fields.internal.write.ColumnGuard;
+import dev.latchkey.fields.internal.write.ReadBack;
+import dev.latchkey.fields.internal.write.Writer;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -79,7 +79,7 @@ final class WrittenRows
   }
 
   private void written(AbstractDatabaseOperationEvent event, boolean isUpdate) {
-    List<MappedColumn> columns = toReadBack(event);
+    List<AttributeColumn> columns = toReadBack(event);
     if (columns.isEmpty()) {
       return;
     }
@@ -88,7 +88,7 @@ final class WrittenRows
         rows -> {
           // not the tables of its history
           for (TableDetails table : event.getPersister().getTableMappings()) {
-            for (MappedColumn column : columns) {
+            for (AttributeColumn column : columns) {
               if (table.getTableName().equals(column.table())) {
                 rows.add(column, key(table, event.getId(), event.getSession()), isUpdate);
               }
@@ -97,13 +97,13 @@ final class WrittenRows
         });
   }
 
-  private List<MappedColumn> toReadBack(AbstractDatabaseOperationEvent event) {
+  private List<AttributeColumn> toReadBack(AbstractDatabaseOperationEvent event) {
     List<Written> written = byEntity.getOrDefault(event.getPersister().getEntityName(), List.of());
     if (written.isEmpty()) {
       return List.of();
     }
     Writer writer = sessions.after(event.getSession());
-    List<MappedColumn> columns = new ArrayList<>();
+    List<AttributeColumn> columns = new ArrayList<>();
     try {
       for (Written each : written) {
         if (each.watched.needsReadBack(writer, each.isDoubted)) {

@@ -7,7 +7,7 @@ import static dev.latchkey.jpa.twin.Ledger.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 
-import dev.latchkey.fields.internal.WriteChecks;
+import dev.latchkey.fields.internal.write.WriteChecks;
 import dev.latchkey.jpa.Database;
 import dev.latchkey.jpa.Database.Schema;
 import dev.latchkey.test.internal.database.MySqlServer;

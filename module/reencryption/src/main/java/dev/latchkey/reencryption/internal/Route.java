@@ -1,7 +1,7 @@
 package dev.latchkey.reencryption.internal;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.reencryption.internal.dialect.Dialects;
+import dev.latchkey.sql.internal.dialect.Dialects;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.atomic.AtomicReference;

@@ -4,12 +4,12 @@ import static java.time.ZoneOffset.UTC;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.fields.annotation.Plaintext;
-import dev.latchkey.fields.convention.internal.Conventions;
-import dev.latchkey.fields.value.internal.ColumnCiphers;
-import dev.latchkey.fields.value.internal.Context;
-import dev.latchkey.fields.value.internal.StoredForm;
-import dev.latchkey.fields.value.internal.StoredValues;
-import dev.latchkey.fields.value.internal.ValueCipher;
+import dev.latchkey.fields.internal.value.ColumnCiphers;
+import dev.latchkey.fields.internal.value.Context;
+import dev.latchkey.fields.internal.value.Conventions;
+import dev.latchkey.fields.internal.value.StoredForm;
+import dev.latchkey.fields.internal.value.StoredValues;
+import dev.latchkey.fields.internal.value.ValueCipher;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.URI;

@@ -2,8 +2,8 @@ package dev.latchkey.command.encryptcolumn.internal;
 
 import dev.latchkey.command.encryptcolumn.mapping.internal.EncryptedAttributes.Attribute;
 import dev.latchkey.command.encryptcolumn.mapping.internal.MappingReview;
-import dev.latchkey.fields.verdict.internal.Finding;
-import dev.latchkey.fields.verdict.internal.Finding.Weight;
+import dev.latchkey.fields.internal.schema.Finding;
+import dev.latchkey.fields.internal.schema.Finding.Weight;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -5,11 +5,11 @@ import dev.latchkey.command.encryptcolumn.mapping.internal.EncryptedAttributes.R
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.fields.annotation.Encrypted;
 import dev.latchkey.fields.annotation.Plaintext;
-import dev.latchkey.fields.check.internal.ColumnChecks;
-import dev.latchkey.fields.convention.internal.Conventions;
-import dev.latchkey.fields.table.internal.DeclaredColumn;
-import dev.latchkey.fields.table.internal.MappedColumn;
-import dev.latchkey.fields.value.internal.ColumnCiphers;
+import dev.latchkey.fields.internal.mapping.AttributeColumn;
+import dev.latchkey.fields.internal.mapping.DeclaredEncryption;
+import dev.latchkey.fields.internal.value.ColumnCiphers;
+import dev.latchkey.fields.internal.value.Conventions;
+import dev.latchkey.fields.internal.watch.ColumnChecks;
 import dev.latchkey.reencryption.Progress;
 import dev.latchkey.reencryption.Reencryption;
 import dev.latchkey.reencryption.Reencryption.KeyCounts;
@@ -23,7 +23,7 @@ import org.springframework.core.env.Environment;
 /**
  * Counts, encrypts and decrypts the rows of a column with its keys, as the application's job does.
  */
-record ColumnRun(RowCounter stored, MappedColumn column) {
+record ColumnRun(RowCounter stored, AttributeColumn column) {
 
   /**
    * Prepares a run.
@@ -44,8 +44,8 @@ record ColumnRun(RowCounter stored, MappedColumn column) {
             row == null ? "" : row.attribute(),
             "plaintext",
             mode);
-    DeclaredColumn.Attribute declared =
-        new DeclaredColumn.Attribute(
+    DeclaredEncryption.Attribute declared =
+        new DeclaredEncryption.Attribute(
             attribute.toString(),
             MergedAnnotation.of(Encrypted.class, values).synthesize(),
             attribute.type(),
@@ -53,8 +53,8 @@ record ColumnRun(RowCounter stored, MappedColumn column) {
             conventions(environment));
     return new ColumnRun(
         stored,
-        new MappedColumn(
-            DeclaredColumn.of(declared, attribute.table(), attribute.column(), ciphers),
+        new AttributeColumn(
+            DeclaredEncryption.of(declared, attribute.table(), attribute.column(), ciphers),
             attribute.qualifiedTable(),
             attribute.column(),
             List.of(attribute.id()),
@@ -62,11 +62,11 @@ record ColumnRun(RowCounter stored, MappedColumn column) {
                 ? Map.of()
                 : Map.of(
                     row.attribute(),
-                    new MappedColumn.Row(
+                    new AttributeColumn.Row(
                         row.column(),
                         (result, position) -> result.getObject(position, row.type()))),
             null,
-            new MappedColumn.Mapping(true, 0, attribute.isLarge())));
+            new AttributeColumn.Mapping(true, 0, attribute.isLarge())));
   }
 
   /**

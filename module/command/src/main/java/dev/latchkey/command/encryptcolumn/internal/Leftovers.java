@@ -8,10 +8,10 @@ import dev.latchkey.command.encryptcolumn.mapping.internal.Declaration;
 import dev.latchkey.command.encryptcolumn.mapping.internal.EncryptedAttributes.Attribute;
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.fields.BlindIndexes;
-import dev.latchkey.fields.table.internal.ColumnDefinition;
-import dev.latchkey.fields.table.internal.MappedColumn;
-import dev.latchkey.fields.value.internal.StoredForm;
-import dev.latchkey.fields.verdict.internal.Step;
+import dev.latchkey.fields.internal.mapping.AttributeColumn;
+import dev.latchkey.fields.internal.mapping.ColumnDefinition;
+import dev.latchkey.fields.internal.schema.Step;
+import dev.latchkey.fields.internal.value.StoredForm;
 import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import java.sql.Connection;
@@ -92,11 +92,11 @@ record Leftovers(
     Declaration.Index declared = requireNonNull(attribute.declaration().index());
     String keyset = attribute.declaration().table().indexKeyset();
     boolean isOfText = attribute.type() == String.class;
-    List<MappedColumn.Index> indexes =
+    List<AttributeColumn.Index> indexes =
         Stream.concat(Stream.of(declared.normalization()), declared.formerly().stream())
             .map(
                 each ->
-                    new MappedColumn.Index(
+                    new AttributeColumn.Index(
                         column,
                         null,
                         new BlindIndexes(keys).of(keyset, each),

@@ -2,8 +2,8 @@ package dev.latchkey.command.encryptcolumn.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.encryptcolumn.mapping.internal.EncryptedAttributes.Attribute;
-import dev.latchkey.fields.table.internal.ColumnDefinition;
-import dev.latchkey.fields.value.internal.StoredForm;
+import dev.latchkey.fields.internal.mapping.ColumnDefinition;
+import dev.latchkey.fields.internal.value.StoredForm;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -5,14 +5,14 @@ import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
 
 import dev.latchkey.fields.annotation.Normalization;
-import dev.latchkey.fields.value.internal.StoredForm;
-import dev.latchkey.fields.verdict.internal.ColumnNeeds;
+import dev.latchkey.fields.internal.schema.ColumnNeeds;
+import dev.latchkey.fields.internal.value.StoredForm;
 import dev.latchkey.key.internal.KeyIds;
-import dev.latchkey.reencryption.internal.catalog.ColumnUse;
-import dev.latchkey.reencryption.internal.catalog.Queries;
-import dev.latchkey.reencryption.internal.catalog.SqlName;
-import dev.latchkey.reencryption.internal.catalog.TableIndex;
-import dev.latchkey.reencryption.internal.dialect.Dialects;
+import dev.latchkey.sql.internal.catalog.CatalogExpressions;
+import dev.latchkey.sql.internal.catalog.Queries;
+import dev.latchkey.sql.internal.catalog.SqlName;
+import dev.latchkey.sql.internal.catalog.TableIndex;
+import dev.latchkey.sql.internal.dialect.Dialects;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -94,7 +94,7 @@ record RowScan(Connection connection) {
       String sql = part.expression();
       ColumnNeeds column =
           unfilled.stream()
-              .filter(each -> ColumnUse.reads(sql, indexOf(each)))
+              .filter(each -> CatalogExpressions.reads(sql, indexOf(each)))
               .findFirst()
               .orElse(null);
       if (key.kind() == TableIndex.Kind.EXCLUSION
@@ -105,7 +105,7 @@ record RowScan(Connection connection) {
         stored.add(part.prefix() == 0 ? sql : "left(%s, %s)".formatted(sql, part.prefix()));
       } else {
         values.put(
-            ColumnUse.replaced(sql, indexOf(column), column.name()),
+            CatalogExpressions.replaced(sql, indexOf(column), column.name()),
             requireNonNull(column.index()).normalization());
       }
     }

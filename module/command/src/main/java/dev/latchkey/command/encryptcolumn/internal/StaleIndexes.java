@@ -2,7 +2,7 @@ package dev.latchkey.command.encryptcolumn.internal;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.latchkey.fields.table.internal.MappedColumn;
+import dev.latchkey.fields.internal.mapping.AttributeColumn;
 import dev.latchkey.internal.Printable;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -27,8 +27,8 @@ record StaleIndexes(long count, List<String> ids) {
    * @param sharers other columns from which the same index is computed
    */
   static StaleIndexes find(
-      MappedColumn column,
-      List<MappedColumn.Index> indexes,
+      AttributeColumn column,
+      List<AttributeColumn.Index> indexes,
       List<String> sharers,
       DataSource database)
       throws SQLException {
@@ -60,7 +60,8 @@ record StaleIndexes(long count, List<String> ids) {
   }
 
   private static boolean isStale(
-      MappedColumn column, List<MappedColumn.Index> indexes, ResultSet row) throws SQLException {
+      AttributeColumn column, List<AttributeColumn.Index> indexes, ResultSet row)
+      throws SQLException {
     byte[] stored = column.stored(row);
     if (stored == null) {
       return true;
@@ -71,7 +72,7 @@ record StaleIndexes(long count, List<String> ids) {
     } catch (IllegalStateException | IllegalArgumentException ex) {
       return false; // the value is at fault, not its index
     }
-    for (MappedColumn.Index each : indexes) {
+    for (AttributeColumn.Index each : indexes) {
       if (each.finds(value, row)) {
         return false;
       }

@@ -7,22 +7,22 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.encryptcolumn.mapping.internal.Declaration;
 import dev.latchkey.command.encryptcolumn.mapping.internal.EncryptedAttributes.Attribute;
 import dev.latchkey.command.encryptcolumn.mapping.internal.TableDeclaration;
-import dev.latchkey.fields.judge.internal.TableJudge;
-import dev.latchkey.fields.table.internal.ColumnDefinition;
-import dev.latchkey.fields.table.internal.MappedColumn;
-import dev.latchkey.fields.value.internal.StoredForm;
-import dev.latchkey.fields.verdict.internal.ColumnNeeds;
-import dev.latchkey.fields.verdict.internal.Finding;
-import dev.latchkey.fields.verdict.internal.Finding.Weight;
-import dev.latchkey.fields.verdict.internal.Step;
-import dev.latchkey.fields.verdict.internal.Verdict;
+import dev.latchkey.fields.internal.mapping.AttributeColumn;
+import dev.latchkey.fields.internal.mapping.ColumnDefinition;
+import dev.latchkey.fields.internal.schema.ColumnNeeds;
+import dev.latchkey.fields.internal.schema.Finding;
+import dev.latchkey.fields.internal.schema.Finding.Weight;
+import dev.latchkey.fields.internal.schema.Step;
+import dev.latchkey.fields.internal.schema.TableJudge;
+import dev.latchkey.fields.internal.schema.Verdict;
+import dev.latchkey.fields.internal.value.StoredForm;
 import dev.latchkey.internal.Printable;
-import dev.latchkey.reencryption.internal.catalog.ColumnShape;
-import dev.latchkey.reencryption.internal.catalog.SqlName;
-import dev.latchkey.reencryption.internal.catalog.TableIndex;
-import dev.latchkey.reencryption.internal.dialect.Dialects;
-import dev.latchkey.reencryption.internal.dialect.Questions;
-import dev.latchkey.reencryption.internal.dialect.ddl.Ddl;
+import dev.latchkey.sql.internal.catalog.ColumnShape;
+import dev.latchkey.sql.internal.catalog.SqlName;
+import dev.latchkey.sql.internal.catalog.TableIndex;
+import dev.latchkey.sql.internal.ddl.Ddl;
+import dev.latchkey.sql.internal.dialect.Dialects;
+import dev.latchkey.sql.internal.dialect.Questions;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -319,7 +319,7 @@ final class TableReports {
         attribute.form(),
         overhead.applyAsInt(attribute),
         false,
-        new MappedColumn.Mapping(true, declared.table().plaintextBytes(), attribute.isLarge()),
+        new AttributeColumn.Mapping(true, declared.table().plaintextBytes(), attribute.isLarge()),
         List.of(attribute.id()),
         List.of(),
         index(attribute, Dialects.ddl(connection)),

@@ -13,7 +13,7 @@ import dev.latchkey.command.encryptcolumn.mapping.internal.TableDeclaration;
 import dev.latchkey.fields.FieldCipherAutoConfiguration;
 import dev.latchkey.fields.FieldCiphers;
 import dev.latchkey.fields.annotation.Plaintext;
-import dev.latchkey.fields.value.internal.StoredForm;
+import dev.latchkey.fields.internal.value.StoredForm;
 import dev.latchkey.test.BaoServer;
 import dev.latchkey.test.internal.database.MariaDbServer;
 import dev.latchkey.test.internal.database.PostgresServer;

@@ -3,13 +3,13 @@ package dev.latchkey.command.encryptcolumn.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.fields.annotation.Normalization;
-import dev.latchkey.fields.judge.internal.TableJudge;
-import dev.latchkey.fields.table.internal.MappedColumn;
-import dev.latchkey.fields.value.internal.StoredForm;
-import dev.latchkey.fields.verdict.internal.ColumnNeeds;
-import dev.latchkey.fields.verdict.internal.Finding.Weight;
-import dev.latchkey.fields.verdict.internal.Verdict;
-import dev.latchkey.reencryption.internal.catalog.Queries;
+import dev.latchkey.fields.internal.mapping.AttributeColumn;
+import dev.latchkey.fields.internal.schema.ColumnNeeds;
+import dev.latchkey.fields.internal.schema.Finding.Weight;
+import dev.latchkey.fields.internal.schema.TableJudge;
+import dev.latchkey.fields.internal.schema.Verdict;
+import dev.latchkey.fields.internal.value.StoredForm;
+import dev.latchkey.sql.internal.catalog.Queries;
 import dev.latchkey.test.internal.database.PostgresServer;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -52,7 +52,7 @@ abstract class JudgedTable {
         StoredForm.TEXT,
         StoredForm.LEAST_OVERHEAD,
         false,
-        new MappedColumn.Mapping(true, 1020, false),
+        new AttributeColumn.Mapping(true, 1020, false),
         List.of("id"),
         List.of(),
         index,

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.latchkey.fields.annotation.Normalization;
-import dev.latchkey.fields.judge.internal.TableJudge;
-import dev.latchkey.fields.verdict.internal.ColumnNeeds;
-import dev.latchkey.fields.verdict.internal.Step;
-import dev.latchkey.fields.verdict.internal.Verdict;
-import dev.latchkey.reencryption.internal.catalog.Queries;
+import dev.latchkey.fields.internal.schema.ColumnNeeds;
+import dev.latchkey.fields.internal.schema.Step;
+import dev.latchkey.fields.internal.schema.TableJudge;
+import dev.latchkey.fields.internal.schema.Verdict;
+import dev.latchkey.sql.internal.catalog.Queries;
 import dev.latchkey.test.internal.database.MariaDbServer;
 import dev.latchkey.test.internal.database.MySqlServer;
 import dev.latchkey.test.internal.database.PostgresServer;

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.latchkey.fields.annotation.Normalization;
-import dev.latchkey.fields.verdict.internal.ColumnNeeds;
-import dev.latchkey.fields.verdict.internal.Finding;
-import dev.latchkey.fields.verdict.internal.Step;
-import dev.latchkey.fields.verdict.internal.Verdict;
+import dev.latchkey.fields.internal.schema.ColumnNeeds;
+import dev.latchkey.fields.internal.schema.Finding;
+import dev.latchkey.fields.internal.schema.Step;
+import dev.latchkey.fields.internal.schema.Verdict;
 import dev.latchkey.test.internal.database.MariaDbServer;
 import dev.latchkey.test.internal.database.MySqlServer;
 import java.sql.SQLException;

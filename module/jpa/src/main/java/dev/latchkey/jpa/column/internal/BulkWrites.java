@@ -1,6 +1,6 @@
 package dev.latchkey.jpa.column.internal;
 
-import dev.latchkey.fields.check.internal.ColumnGuard;
+import dev.latchkey.fields.internal.write.ColumnGuard;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.latchkey.jpa.column.internal;
 
-import dev.latchkey.fields.table.internal.UnreadableRow;
-import dev.latchkey.fields.value.internal.StoredForm;
-import dev.latchkey.fields.value.internal.ValueCipher;
+import dev.latchkey.fields.internal.mapping.UnreadableRow;
+import dev.latchkey.fields.internal.value.StoredForm;
+import dev.latchkey.fields.internal.value.ValueCipher;
 import jakarta.persistence.AttributeConverter;
 import java.util.function.Supplier;
 import net.bytebuddy.ByteBuddy;

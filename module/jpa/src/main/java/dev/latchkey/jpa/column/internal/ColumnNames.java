@@ -1,7 +1,7 @@
 package dev.latchkey.jpa.column.internal;
 
-import dev.latchkey.fields.table.internal.MappedColumn;
-import dev.latchkey.reencryption.internal.catalog.SqlName;
+import dev.latchkey.fields.internal.mapping.AttributeColumn;
+import dev.latchkey.sql.internal.catalog.SqlName;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -12,16 +12,16 @@ public final class ColumnNames {
   /** All columns of a table, and not {@code count(*)}. */
   private static final Pattern STAR = Pattern.compile("(?<!\\()\\*");
 
-  private final List<MappedColumn> columns;
+  private final List<AttributeColumn> columns;
 
-  public ColumnNames(List<MappedColumn> columns) {
+  public ColumnNames(List<AttributeColumn> columns) {
     this.columns = columns;
   }
 
   public boolean mayBeUsedBy(String statement) {
     String sql = statement.toLowerCase(Locale.ROOT);
-    for (MappedColumn column : columns) {
-      MappedColumn.Index index = column.index();
+    for (AttributeColumn column : columns) {
+      AttributeColumn.Index index = column.index();
       boolean isQuery = column.table().startsWith("("); // of @Subselect
       if ((isQuery || names(sql, column.table()))
           && (names(sql, column.name())

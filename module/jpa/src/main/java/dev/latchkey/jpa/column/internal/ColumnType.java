@@ -1,6 +1,6 @@
 package dev.latchkey.jpa.column.internal;
 
-import dev.latchkey.fields.value.internal.StoredForm;
+import dev.latchkey.fields.internal.value.StoredForm;
 import jakarta.persistence.Lob;
 import java.lang.reflect.Type;
 import org.hibernate.annotations.JdbcTypeCode;

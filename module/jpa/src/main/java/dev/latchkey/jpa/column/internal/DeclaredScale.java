@@ -1,7 +1,7 @@
 package dev.latchkey.jpa.column.internal;
 
-import dev.latchkey.reencryption.internal.syntax.Sql;
-import dev.latchkey.reencryption.internal.syntax.Token;
+import dev.latchkey.sql.internal.syntax.Sql;
+import dev.latchkey.sql.internal.syntax.Token;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Member;

@@ -1,6 +1,6 @@
 package dev.latchkey.jpa.column.internal;
 
-import dev.latchkey.fields.convention.internal.Conventions;
+import dev.latchkey.fields.internal.value.Conventions;
 import jakarta.persistence.EnumType;
 import jakarta.persistence.Enumerated;
 import java.time.ZoneId;

@@ -2,7 +2,7 @@ package dev.latchkey.jpa.index.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.annotation.BlindIndex;
-import dev.latchkey.fields.value.internal.StoredForm;
+import dev.latchkey.fields.internal.value.StoredForm;
 import java.util.List;
 import org.hibernate.boot.model.relational.Database;
 import org.hibernate.boot.spi.MetadataBuildingContext;

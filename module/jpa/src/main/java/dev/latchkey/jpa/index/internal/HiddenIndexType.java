@@ -1,6 +1,6 @@
 package dev.latchkey.jpa.index.internal;
 
-import dev.latchkey.fields.value.internal.StoredForm;
+import dev.latchkey.fields.internal.value.StoredForm;
 import java.io.Serializable;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

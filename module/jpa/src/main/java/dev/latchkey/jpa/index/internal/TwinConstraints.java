@@ -1,7 +1,7 @@
 package dev.latchkey.jpa.index.internal;
 
 import dev.latchkey.jpa.hibernate.internal.UniqueKeys;
-import dev.latchkey.reencryption.internal.dialect.ddl.Ddl;
+import dev.latchkey.sql.internal.ddl.Ddl;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -3,14 +3,14 @@ package dev.latchkey.jpa.index.internal;
 import static java.util.Objects.requireNonNull;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.fields.count.internal.KnownRows;
-import dev.latchkey.fields.table.internal.DeclaredColumn;
-import dev.latchkey.fields.table.internal.MappedColumn;
+import dev.latchkey.fields.internal.mapping.AttributeColumn;
+import dev.latchkey.fields.internal.mapping.DeclaredEncryption;
+import dev.latchkey.fields.internal.watch.KnownRows;
 import dev.latchkey.reencryption.internal.Route;
-import dev.latchkey.reencryption.internal.sql.CiphertextEncoding;
-import dev.latchkey.reencryption.internal.sql.Column;
-import dev.latchkey.reencryption.internal.sql.IdColumns;
-import dev.latchkey.reencryption.internal.sql.JdbcColumnSql;
+import dev.latchkey.reencryption.internal.jdbc.CiphertextEncoding;
+import dev.latchkey.reencryption.internal.jdbc.Column;
+import dev.latchkey.reencryption.internal.jdbc.IdColumns;
+import dev.latchkey.reencryption.internal.jdbc.JdbcColumnSql;
 import java.util.List;
 import javax.sql.DataSource;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class UnindexedRows {
 
-  private record Indexed(MappedColumn column, String keyset, Column<?> index) {}
+  private record Indexed(AttributeColumn column, String keyset, Column<?> index) {}
 
   private record Tables(List<Indexed> indexed, boolean isPerTenant) {}
 
@@ -41,7 +41,7 @@ public final class UnindexedRows {
    * @param database the one with which they are registered
    * @param isPerTenant whether each tenant has tables of its own
    */
-  public void watch(List<MappedColumn> stored, DataSource database, boolean isPerTenant) {
+  public void watch(List<AttributeColumn> stored, DataSource database, boolean isPerTenant) {
     tables =
         new Tables(
             stored.stream()
@@ -51,8 +51,8 @@ public final class UnindexedRows {
             isPerTenant);
   }
 
-  private static Indexed indexed(MappedColumn column, DataSource database) {
-    MappedColumn.Index index = requireNonNull(column.index());
+  private static Indexed indexed(AttributeColumn column, DataSource database) {
+    AttributeColumn.Index index = requireNonNull(column.index());
     JdbcColumnSql<Object> sql =
         JdbcColumnSql.of(
                 column.table(), IdColumns.of(column.id().get(0), Object.class), index.name())
@@ -64,7 +64,7 @@ public final class UnindexedRows {
   }
 
   /** Fails if a search of an attribute is known to miss more than stray rows. */
-  public void requireNone(DeclaredColumn attribute, SharedSessionContractImplementor session) {
+  public void requireNone(DeclaredEncryption attribute, SharedSessionContractImplementor session) {
     Tables known = tables;
     if (known == null) {
       return;
@@ -79,7 +79,8 @@ public final class UnindexedRows {
   }
 
   /** The rows of a view or a query are in the table whose ciphertexts have the same context. */
-  private static boolean stores(MappedColumn column, DeclaredColumn attribute, Tables known) {
+  private static boolean stores(
+      AttributeColumn column, DeclaredEncryption attribute, Tables known) {
     return isOf(column, attribute)
         || (column.declared().context().equalsIgnoreCase(attribute.context())
             && known.indexed.stream()
@@ -88,11 +89,11 @@ public final class UnindexedRows {
   }
 
   /** Whether a column stores an attribute. Attributes that share a column have the same name. */
-  private static boolean isOf(MappedColumn column, DeclaredColumn attribute) {
+  private static boolean isOf(AttributeColumn column, DeclaredEncryption attribute) {
     return column.declared().cipher().name().equals(attribute.cipher().name());
   }
 
-  private static LatchkeyException refusal(DeclaredColumn attribute, MappedColumn column) {
+  private static LatchkeyException refusal(DeclaredEncryption attribute, AttributeColumn column) {
     return new LatchkeyException(
         "%s cannot be searched: rows of %s have no index yet, or an index of an unknown key"
             .formatted(attribute.attribute(), column),

@@ -5,7 +5,7 @@ import static dev.latchkey.jpa.query.internal.EncryptedPaths.encrypted;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.annotation.Encrypted;
-import dev.latchkey.fields.table.internal.DeclaredColumn;
+import dev.latchkey.fields.internal.mapping.DeclaredEncryption;
 import dev.latchkey.jpa.internal.EncryptedAttribute;
 import dev.latchkey.jpa.internal.EncryptedAttributes;
 import dev.latchkey.jpa.search.internal.Findings;
@@ -45,7 +45,7 @@ record Assignments(List<SqmAssignment<?>> all) {
     if (!isNull && (EncryptedAttribute.isBound(annotation) || !Findings.assignsValue(assignment))) {
       return false;
     }
-    if (DeclaredColumn.hasIndex(annotation)) {
+    if (DeclaredEncryption.hasIndex(annotation)) {
       findings.add(assignment, isNull ? Assigned.INDEXED_NULL : Assigned.INDEXED_VALUE);
       all.stream()
           .filter(each -> isSibling(each.getTargetPath(), annotation.index().attribute(), target))

@@ -1,7 +1,7 @@
 package dev.latchkey.jpa.query.internal;
 
 import dev.latchkey.fields.annotation.Encrypted;
-import dev.latchkey.fields.table.internal.DeclaredColumn;
+import dev.latchkey.fields.internal.mapping.DeclaredEncryption;
 import dev.latchkey.jpa.internal.EncryptedAttribute;
 import dev.latchkey.jpa.internal.EncryptedAttributes;
 import jakarta.persistence.MapKey;
@@ -74,7 +74,8 @@ final class EncryptedPaths {
         && attributes(embeddable)
             .flatMap(EncryptedPaths::leaves)
             .flatMap(each -> annotation(each).stream())
-            .anyMatch(each -> DeclaredColumn.hasIndex(each) && each.index().attribute().isEmpty());
+            .anyMatch(
+                each -> DeclaredEncryption.hasIndex(each) && each.index().attribute().isEmpty());
   }
 
   /**

@@ -7,9 +7,9 @@ import static java.util.Objects.requireNonNull;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.annotation.Encrypted;
-import dev.latchkey.fields.rule.internal.Searchable;
-import dev.latchkey.fields.table.internal.DeclaredColumn;
-import dev.latchkey.fields.value.internal.StoredForm;
+import dev.latchkey.fields.internal.mapping.DeclaredEncryption;
+import dev.latchkey.fields.internal.mapping.Searchable;
+import dev.latchkey.fields.internal.value.StoredForm;
 import dev.latchkey.jpa.internal.EncryptedAttribute;
 import dev.latchkey.jpa.internal.EncryptedAttributes;
 import dev.latchkey.jpa.search.internal.Findings;
@@ -272,7 +272,7 @@ final class QueryGuard extends BaseSemanticQueryWalker {
   private boolean isSearched(SqmPath<?> path, boolean ignoresCase) {
     Attribute<?, ?> attribute = encrypted(path).orElse(null);
     Encrypted annotation = attribute == null ? null : annotation(attribute).orElse(null);
-    if (attribute == null || annotation == null || !DeclaredColumn.hasIndex(annotation)) {
+    if (attribute == null || annotation == null || !DeclaredEncryption.hasIndex(annotation)) {
       return false;
     }
     Searchable.of(path.getResolvedModel().getBindableJavaType(), annotation)
@@ -436,7 +436,7 @@ final class QueryGuard extends BaseSemanticQueryWalker {
               boolean hasIndex =
                   encrypted(path)
                       .flatMap(each -> annotation(each))
-                      .filter(DeclaredColumn::hasIndex)
+                      .filter(DeclaredEncryption::hasIndex)
                       .isPresent();
               throw logged(
                   attribute,

@@ -3,14 +3,14 @@ package dev.latchkey.jpa.query.internal;
 import static java.util.stream.Collectors.joining;
 
 import dev.latchkey.fields.annotation.Encrypted;
-import dev.latchkey.fields.rule.internal.MethodUses;
-import dev.latchkey.fields.rule.internal.Searchable;
-import dev.latchkey.fields.rule.internal.Searchable.Use;
-import dev.latchkey.fields.table.internal.MappedColumn;
+import dev.latchkey.fields.internal.mapping.AttributeColumn;
+import dev.latchkey.fields.internal.mapping.MethodUses;
+import dev.latchkey.fields.internal.mapping.Searchable;
+import dev.latchkey.fields.internal.mapping.Searchable.Use;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemKind;
 import dev.latchkey.internal.problem.ProblemSource;
-import dev.latchkey.reencryption.internal.catalog.SqlName;
+import dev.latchkey.sql.internal.catalog.SqlName;
 import jakarta.persistence.Entity;
 import jakarta.persistence.NamedNativeQuery;
 import jakarta.persistence.Tuple;
@@ -52,7 +52,7 @@ public final class RepositoryMethods
 
   private static final ProblemKind NATIVE_QUERY = ProblemKind.warning("native-query");
 
-  private final Function<Class<?>, List<MappedColumn>> columns;
+  private final Function<Class<?>, List<AttributeColumn>> columns;
   private final Set<Problem> problems = new CopyOnWriteArraySet<>();
 
   /**
@@ -60,7 +60,7 @@ public final class RepositoryMethods
    *
    * @param columns the encrypted columns in the database of an entity
    */
-  public RepositoryMethods(Function<Class<?>, List<MappedColumn>> columns) {
+  public RepositoryMethods(Function<Class<?>, List<AttributeColumn>> columns) {
     this.columns = columns;
   }
 
@@ -117,8 +117,8 @@ public final class RepositoryMethods
   private void checkSql(Method method, RepositoryInformation repository) {
     for (String sql : sql(method, repository.getDomainType())) {
       Class<?> result = repository.getReturnedDomainClass(method);
-      for (MappedColumn column : columns.apply(repository.getDomainType())) {
-        MappedColumn.Index index = column.index();
+      for (AttributeColumn column : columns.apply(repository.getDomainType())) {
+        AttributeColumn.Index index = column.index();
         Set<Use> uses =
             MethodUses.inSql(
                 sql,
@@ -135,8 +135,8 @@ public final class RepositoryMethods
   }
 
   private void checkNextColumn(
-      String sql, MappedColumn column, Class<?> repository, Method method) {
-    MappedColumn.Index index = column.index();
+      String sql, AttributeColumn column, Class<?> repository, Method method) {
+    AttributeColumn.Index index = column.index();
     if (index != null
         && index.next() != null
         && MethodUses.omitsNextColumn(

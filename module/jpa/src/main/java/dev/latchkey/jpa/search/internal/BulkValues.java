@@ -5,8 +5,6 @@ import static java.util.Objects.requireNonNull;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.jpa.internal.EncryptedAttribute;
 import dev.latchkey.jpa.internal.EncryptedAttributes;
-import dev.latchkey.jpa.search.term.internal.Argument;
-import dev.latchkey.jpa.search.term.internal.Term;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.latchkey.jpa.search.internal;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.latchkey.fields.rule.internal.Searchable;
+import dev.latchkey.fields.internal.mapping.Searchable;
 import dev.latchkey.jpa.internal.EncryptedAttribute;
 import dev.latchkey.jpa.internal.EncryptedAttributes;
 import java.util.ArrayList;

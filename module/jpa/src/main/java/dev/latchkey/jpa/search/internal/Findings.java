@@ -1,7 +1,5 @@
 package dev.latchkey.jpa.search.internal;
 
-import dev.latchkey.jpa.search.term.internal.LetterCase;
-import dev.latchkey.jpa.search.term.internal.Term;
 import java.util.Collection;
 import java.util.IdentityHashMap;
 import java.util.function.BiPredicate;

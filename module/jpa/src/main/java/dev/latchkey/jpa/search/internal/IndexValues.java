@@ -5,12 +5,10 @@ import static java.util.stream.Collectors.toSet;
 
 import dev.latchkey.fields.BlindIndex;
 import dev.latchkey.fields.annotation.Normalization;
-import dev.latchkey.fields.rule.internal.Searchable;
-import dev.latchkey.fields.value.internal.StoredForm;
+import dev.latchkey.fields.internal.mapping.Searchable;
+import dev.latchkey.fields.internal.value.StoredForm;
 import dev.latchkey.jpa.internal.EncryptedAttribute;
 import dev.latchkey.jpa.internal.EncryptedAttributes;
-import dev.latchkey.jpa.search.term.internal.Argument;
-import dev.latchkey.jpa.search.term.internal.LetterCase;
 import dev.latchkey.key.internal.KeyIds;
 import java.util.ArrayList;
 import java.util.List;

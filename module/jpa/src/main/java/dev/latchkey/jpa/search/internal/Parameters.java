@@ -2,10 +2,6 @@ package dev.latchkey.jpa.search.internal;
 
 import dev.latchkey.jpa.hibernate.internal.ParameterUses;
 import dev.latchkey.jpa.hibernate.internal.PlainType;
-import dev.latchkey.jpa.search.term.internal.Argument;
-import dev.latchkey.jpa.search.term.internal.LetterCase;
-import dev.latchkey.jpa.search.term.internal.Term;
-import dev.latchkey.jpa.search.term.internal.ValueFunction;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.IdentityHashMap;

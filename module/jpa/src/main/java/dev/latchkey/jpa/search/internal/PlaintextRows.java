@@ -1,12 +1,9 @@
 package dev.latchkey.jpa.search.internal;
 
-import dev.latchkey.fields.rule.internal.Searchable;
-import dev.latchkey.fields.value.internal.PlaintextSpellings;
-import dev.latchkey.fields.value.internal.StoredForm;
+import dev.latchkey.fields.internal.mapping.Searchable;
+import dev.latchkey.fields.internal.value.PlaintextSpellings;
+import dev.latchkey.fields.internal.value.StoredForm;
 import dev.latchkey.jpa.internal.EncryptedAttribute;
-import dev.latchkey.jpa.search.term.internal.Argument;
-import dev.latchkey.jpa.search.term.internal.LetterCase;
-import dev.latchkey.jpa.search.term.internal.TextFunction;
 import java.util.ArrayList;
 import java.util.List;
 import org.hibernate.dialect.MySQLDialect;

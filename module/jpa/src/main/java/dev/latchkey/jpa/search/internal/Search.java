@@ -1,7 +1,5 @@
 package dev.latchkey.jpa.search.internal;
 
-import dev.latchkey.jpa.search.term.internal.LetterCase;
-import dev.latchkey.jpa.search.term.internal.Term;
 import java.util.List;
 import java.util.Optional;
 import org.hibernate.query.sqm.ComparisonOperator;

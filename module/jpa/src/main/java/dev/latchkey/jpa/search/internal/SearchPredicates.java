@@ -1,7 +1,6 @@
 package dev.latchkey.jpa.search.internal;
 
 import dev.latchkey.jpa.internal.EncryptedAttribute;
-import dev.latchkey.jpa.search.term.internal.Argument;
 import java.util.ArrayList;
 import java.util.List;
 import org.hibernate.metamodel.mapping.JdbcMappingContainer;

@@ -6,9 +6,9 @@ import dev.latchkey.command.encryptcolumn.mapping.internal.CompiledClass.Annotat
 import dev.latchkey.command.encryptcolumn.mapping.internal.CompiledClass.Field;
 import dev.latchkey.fields.annotation.Normalization;
 import dev.latchkey.fields.annotation.Plaintext;
-import dev.latchkey.fields.rule.internal.PlaintextSize;
-import dev.latchkey.fields.rule.internal.Searchable;
-import dev.latchkey.fields.value.internal.StoredForm;
+import dev.latchkey.fields.internal.mapping.PlaintextSize;
+import dev.latchkey.fields.internal.mapping.Searchable;
+import dev.latchkey.fields.internal.value.StoredForm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

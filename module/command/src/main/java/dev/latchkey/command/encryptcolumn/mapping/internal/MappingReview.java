@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.encryptcolumn.mapping.internal.CompiledClass.Annotations;
 import dev.latchkey.command.encryptcolumn.mapping.internal.CompiledClass.Field;
-import dev.latchkey.fields.rule.internal.AttributeRules;
+import dev.latchkey.fields.internal.mapping.AttributeRules;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;

@@ -2,9 +2,9 @@ package dev.latchkey.command.encryptcolumn.mapping.internal;
 
 import dev.latchkey.command.encryptcolumn.mapping.internal.CompiledClass.Annotations;
 import dev.latchkey.command.encryptcolumn.mapping.internal.CompiledClass.Method;
-import dev.latchkey.fields.rule.internal.MethodUses;
-import dev.latchkey.fields.rule.internal.Searchable;
-import dev.latchkey.fields.rule.internal.Searchable.Use;
+import dev.latchkey.fields.internal.mapping.MethodUses;
+import dev.latchkey.fields.internal.mapping.Searchable;
+import dev.latchkey.fields.internal.mapping.Searchable.Use;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;

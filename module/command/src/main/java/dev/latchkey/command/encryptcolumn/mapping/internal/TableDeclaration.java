@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.latchkey.command.encryptcolumn.mapping.internal.CompiledClass.Annotations;
 import dev.latchkey.command.encryptcolumn.mapping.internal.CompiledClass.Field;
-import dev.latchkey.fields.rule.internal.PlaintextSize;
-import dev.latchkey.fields.verdict.internal.ColumnNeeds;
+import dev.latchkey.fields.internal.mapping.PlaintextSize;
+import dev.latchkey.fields.internal.schema.ColumnNeeds;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,0 +1,267 @@
+package dev.latchkey.fields.internal.codec;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Type;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.net.URI;
+import java.net.URL;
+import java.sql.Timestamp;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.Arrays;
+import java.util.Calendar;
+import java.util.Currency;
+import java.util.Date;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TimeZone;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.ClassUtils;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.cfg.DateTimeFeature;
+import tools.jackson.databind.cfg.EnumFeature;
+import tools.jackson.databind.exc.InvalidDefinitionException;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
+
+/** Converts values to bytes: text and bytes as they are, everything else as JSON. */
+public record FieldCodec<T>(JavaType type) {
+
+  /**
+   * Reads back exactly what it wrote: offsets, time zones, constants, and fields without getter.
+   */
+  private static final JsonMapper JSON =
+      JsonMapper.builder()
+          .changeDefaultVisibility(visible -> visible.withFieldVisibility(Visibility.ANY))
+          .enable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
+          .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES) // a component was added
+          .addModule(new SimpleModule().addDeserializer(Number.class, new ExactNumbers()))
+          .disable(EnumFeature.WRITE_ENUMS_USING_TO_STRING, EnumFeature.READ_ENUMS_USING_TO_STRING)
+          .enable(DateTimeFeature.WRITE_DATES_WITH_ZONE_ID)
+          .disable(
+              DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE,
+              DateTimeFeature.NORMALIZE_DESERIALIZED_ZONE_ID)
+          .build();
+
+  private static final JsonMapper COMPARABLE = SortedSets.addTo(JSON);
+
+  /**
+   * With the classes of {@code java.time} and enums, the only ones that are known not to change.
+   */
+  private static final Set<Class<?>> IMMUTABLE =
+      Set.of(
+          String.class,
+          BigDecimal.class,
+          BigInteger.class,
+          UUID.class,
+          URI.class,
+          URL.class,
+          Locale.class,
+          Currency.class,
+          ZoneId.class,
+          Class.class);
+
+  private static final int NANOS_PER_MILLI = 1_000_000;
+  private static final Pattern NANOS = Pattern.compile("\".*\\.\\d{4,9}Z\"");
+  private static final Pattern JSON_START = Pattern.compile("\\s*[\"\\[{]");
+
+  /** The codec of a type, which may have type parameters. */
+  public static <T> FieldCodec<T> of(Type type) {
+    return new FieldCodec<>(JSON.constructType(type));
+  }
+
+  public byte[] write(T value) {
+    if (value instanceof byte[] bytes) {
+      return bytes;
+    }
+    if (value instanceof String text) {
+      return text.getBytes(UTF_8);
+    }
+    return value instanceof Timestamp time && time.getNanos() % NANOS_PER_MILLI != 0
+        ? JSON.writeValueAsBytes(time.toInstant()) // Jackson writes milliseconds only
+        : JSON.writeValueAsBytes(value);
+  }
+
+  /**
+   * Writes a value, and proves that what reads back means the same.
+   *
+   * @throws UnfaithfulValueException if it does not
+   */
+  public byte[] writeFaithfully(T value) {
+    return writeFaithfully(value, harmless -> {});
+  }
+
+  /** The same, and passes on where it reads back with a harmless difference. */
+  public byte[] writeFaithfully(T value, Consumer<String> harmless) {
+    if (value instanceof String text && hasLoneSurrogate(text)) {
+      throw new UnfaithfulValueException(
+          "the text contains half of a surrogate pair, which UTF-8 cannot store",
+          "Do not cut text in the middle of a character.");
+    }
+    if (type.hasRawClass(byte[].class) || type.hasRawClass(String.class)) {
+      return write(value);
+    }
+    byte[] bytes;
+    T copy;
+    try {
+      bytes = write(value);
+      copy = read(bytes);
+    } catch (JacksonException ex) { // its message may contain the value
+      throw new UnfaithfulValueException(
+          "Jackson cannot write and read this %s (%s)"
+              .formatted(value.getClass().getSimpleName(), ex.getClass().getSimpleName()),
+          "Use a type such as String, LocalDate or a record, or add Jackson's annotations.");
+    }
+    String difference = loss(value, copy, harmless);
+    if (difference != null) {
+      throw new UnfaithfulValueException(
+          "%s would not read back as it is saved".formatted(difference),
+          "Declare its exact type instead of Object or a supertype, and let Jackson write and read"
+              + " all its fields. Mark a field that need not be stored with @JsonIgnore.");
+    }
+    return bytes;
+  }
+
+  /** Where what is read back means something else; null if nowhere. */
+  private static @Nullable String loss(
+      Object saved, @Nullable Object read, Consumer<String> harmless) {
+    Difference difference = ValueComparison.of(saved, read, JSON);
+    if (difference == null || difference.changesMeaning()) {
+      return difference == null ? null : difference.path();
+    }
+    harmless.accept(difference.path());
+    return null;
+  }
+
+  private static boolean hasLoneSurrogate(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      if (Character.isSurrogate(text.charAt(i))) {
+        return !UTF_8.newEncoder().canEncode(text);
+      }
+    }
+    return false;
+  }
+
+  @SuppressWarnings("unchecked")
+  public T read(byte[] bytes) {
+    if (type.hasRawClass(byte[].class)) {
+      return (T) bytes;
+    }
+    if (type.hasRawClass(String.class)) {
+      return (T) new String(bytes, UTF_8);
+    }
+    boolean hasNanos =
+        (type.hasRawClass(Date.class) || type.hasRawClass(Timestamp.class))
+            && NANOS.matcher(new String(bytes, UTF_8)).matches();
+    T value =
+        hasNanos
+            ? (T) Timestamp.from(JSON.readValue(bytes, Instant.class))
+            : JSON.readValue(bytes, type);
+    if (value instanceof Calendar calendar) {
+      calendar.setTimeZone(TimeZone.getDefault()); // as from a plain column; Jackson's is UTC
+    }
+    return value;
+  }
+
+  /** Whether text that was stored without encryption is JSON, and not the bare text of a value. */
+  public boolean isJson(String text) {
+    return type.isContainerType()
+        || type.isTypeOrSubTypeOf(JsonNode.class)
+        || JSON_START.matcher(text).lookingAt();
+  }
+
+  /** Reads the bare text of a value, such as a UUID; null if the type is not written as text. */
+  public @Nullable T readUnquoted(String text) {
+    try {
+      return text.isBlank() ? null : JSON.convertValue(text.stripTrailing(), type);
+    } catch (JacksonException | IllegalArgumentException ex) {
+      return null;
+    }
+  }
+
+  /** The text in JSON that is one string; null for other JSON. */
+  public @Nullable String unquoted(byte[] json) {
+    return json.length > 0 && json[0] == '"' ? JSON.readValue(json, String.class) : null;
+  }
+
+  /** A value as it would be read back; null if that would mean something else. */
+  public @Nullable T copy(T value) {
+    return copy(value, harmless -> {});
+  }
+
+  /** The same, and passes on where the copy has a harmless difference. */
+  public @Nullable T copy(T value, Consumer<String> harmless) {
+    try {
+      T copy = read(write(value).clone());
+      return loss(value, copy, harmless) == null ? copy : null;
+    } catch (JacksonException ex) {
+      return null;
+    }
+  }
+
+  /** Whether values of the type can be read, as far as that shows without one. */
+  public boolean isSupported() {
+    try {
+      JSON.readValue("{}", type);
+    } catch (InvalidDefinitionException ex) {
+      return false;
+    } catch (JacksonException ex) {
+      return true; // an object is not what the type is written as
+    }
+    return !type.hasRawClass(Object.class);
+  }
+
+  /** Whether values cannot change, as far as their type shows. */
+  public boolean isImmutable() {
+    Class<?> raw = type.getRawClass();
+    return raw.isRecord()
+        ? Stream.of(raw.getRecordComponents()).allMatch(part -> isImmutable(part.getType()))
+        : isImmutable(raw);
+  }
+
+  private static boolean isImmutable(Class<?> raw) {
+    return ClassUtils.isPrimitiveOrWrapper(raw)
+        || raw.isEnum()
+        || IMMUTABLE.contains(raw)
+        || (raw.getName().matches("java\\.time\\.\\w+") && Modifier.isFinal(raw.getModifiers()));
+  }
+
+  /**
+   * Whether saving a value would store the same as an earlier one did. A value that would be
+   * refused is never the same, so that its change is not missed.
+   */
+  public boolean isSame(@Nullable T earlier, @Nullable T value) {
+    if (earlier == null || value == null || value instanceof String) {
+      return Objects.equals(earlier, value);
+    }
+    try {
+      byte[] stored = write(earlier);
+      if (Arrays.equals(stored, write(value))) {
+        return loss(value, earlier, harmless -> {}) == null;
+      }
+      T copy = copy(value);
+      return copy != null && Arrays.equals(comparable(read(stored)), comparable(copy));
+    } catch (JacksonException ex) {
+      return false;
+    }
+  }
+
+  private byte[] comparable(T value) {
+    return value instanceof byte[] || value instanceof Date
+        ? write(value)
+        : COMPARABLE.writeValueAsBytes(value);
+  }
+}

@@ -1,0 +1,30 @@
+package dev.latchkey.fields.internal.mapping;
+
+import org.springframework.beans.BeanUtils;
+
+/** Decides from its type and its declared length how much room an attribute's plaintext needs. */
+public final class PlaintextSize {
+
+  /** Hibernate's length of a column for which none is declared. */
+  public static final int DEFAULT_LENGTH = 255;
+
+  /** The most bytes of UTF-8 for a character. */
+  public static final int BYTES_PER_CHARACTER = 4;
+
+  private PlaintextSize() {}
+
+  /** Whether a type is a number, a time, an enum or the like. */
+  public static boolean isShort(Class<?> type) {
+    return type != String.class
+        && BeanUtils.isSimpleValueType(type)
+        && !type.getPackageName().equals("java.net");
+  }
+
+  /** The bytes that a length allows; 0 for a short value without a declared length. */
+  public static long inBytes(long length, boolean isBinary, boolean isShort) {
+    if (isBinary) {
+      return length;
+    }
+    return isShort && length == DEFAULT_LENGTH ? 0 : length * BYTES_PER_CHARACTER;
+  }
+}

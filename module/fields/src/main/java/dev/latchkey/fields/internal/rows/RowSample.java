@@ -1,0 +1,211 @@
+package dev.latchkey.fields.internal.rows;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.joining;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.fields.internal.mapping.AttributeColumn;
+import dev.latchkey.fields.internal.mapping.DeclaredEncryption;
+import dev.latchkey.fields.internal.value.StoredForm;
+import dev.latchkey.fields.internal.value.ValueCipher;
+import dev.latchkey.key.KeyState;
+import dev.latchkey.key.internal.KeyIds;
+import dev.latchkey.key.live.internal.KeysetRegistry;
+import dev.latchkey.sql.internal.dialect.Dialects;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Opens a few rows of a column, to notice at startup what has changed since they were saved. */
+public final class RowSample {
+
+  private static final Logger logger = LoggerFactory.getLogger(RowSample.class);
+
+  private static final int FEW = 5;
+
+  /** How many rows are read if none of the first few opens. */
+  private static final int MORE = 200;
+
+  /** The timeout of the query. Finding rows that are not null may read the whole table. */
+  private static final int TIMEOUT_SECONDS = 2;
+
+  private final AttributeColumn column;
+  private int read;
+  private int opened;
+  private int unopened;
+  private int unreadable;
+  private int unindexed;
+  private int indexedWithUnknownKeys;
+  private int ofUnknownKeys;
+  private @Nullable String problem;
+
+  private RowSample(AttributeColumn column) {
+    this.column = column;
+  }
+
+  /**
+   * Samples a column.
+   *
+   * @throws LatchkeyException if there are rows whose key is enabled, and none of them opens
+   */
+  public static void check(AttributeColumn column, Connection connection) throws SQLException {
+    String values = column.name() + " is not null";
+    RowSample first = of(column, values, FEW, connection);
+    RowSample sample = first;
+    if (first.opened == 0 && first.read == FEW) {
+      String ciphertexts = Dialects.of(connection).startsWith(column.name(), StoredForm.MARKER);
+      sample =
+          of(column, column.form() == StoredForm.TEXT ? ciphertexts : values, MORE, connection);
+    }
+    if (sample.opened == 0 && sample.unopened > 0) {
+      throw sample.refusal();
+    }
+    if (sample.opened == 0 && sample.ofUnknownKeys > 0) {
+      logger.warn(
+          "Column {} was written with other keys: none of {} sampled rows decrypts, and their"
+              + " writer cannot read what this application saves. If the keys are in another"
+              + " store, stop, and import them with import-from. If this is a test with keys in"
+              + " memory, give it a database of its own",
+          column,
+          sample.ofUnknownKeys);
+    }
+    if (first.problem != null) {
+      logger.warn(
+          "{} of {} sampled rows of {} cannot be read: {}",
+          first.unreadable,
+          first.read,
+          column,
+          first.problem);
+    }
+    AttributeColumn.Index index = column.index();
+    if (index != null && first.indexedWithUnknownKeys > 0) {
+      logger.warn(
+          "{} of {} sampled rows of {} have a blind index of a key that keyset {} does not have. A"
+              + " search cannot find them, and a unique constraint accepts their values again. Run"
+              + " the application with --latchkey.action=reencrypt for that keyset",
+          first.indexedWithUnknownKeys,
+          first.read,
+          column,
+          index.index().keyset());
+    }
+    if (index != null && first.unindexed > 0 && !column.declared().cipher().writesPlaintext()) {
+      logger.warn(
+          "{} of {} sampled rows of {} have no blind index yet, so a unique"
+              + " constraint on the index does not see them. Run the application with"
+              + " --latchkey.action=reencrypt --latchkey.keyset={}",
+          first.unindexed,
+          first.read,
+          column,
+          index.index().keyset());
+    }
+  }
+
+  private static RowSample of(
+      AttributeColumn column, String condition, int rows, Connection connection)
+      throws SQLException {
+    RowSample sample = new RowSample(column);
+    AttributeColumn.Index index = column.index();
+    String selected =
+        Stream.concat(Stream.ofNullable(index).map(AttributeColumn.Index::name), column.columns())
+            .collect(joining(", "));
+    String sql = "select %s from %s where %s".formatted(selected, column.table(), condition);
+    read(
+        sql,
+        rows,
+        TIMEOUT_SECONDS,
+        connection,
+        row -> {
+          if (index != null) {
+            sample.takeIndex(row.getBytes(1), index.index().keyset());
+          }
+          sample.take(requireNonNull(column.stored(row)), column.cipher(row));
+        });
+    return sample;
+  }
+
+  interface Visitor {
+    void visit(ResultSet row) throws SQLException;
+  }
+
+  /** Reads the first rows of a query, for so many seconds at most. */
+  static void read(String sql, int rows, int seconds, Connection connection, Visitor visitor)
+      throws SQLException {
+    try (Statement query = connection.createStatement()) {
+      int timeout = query.getQueryTimeout();
+      query.setMaxRows(rows);
+      query.setQueryTimeout(seconds);
+      try (ResultSet row = query.executeQuery(sql)) {
+        while (row.next()) {
+          visitor.visit(row);
+        }
+      } finally {
+        query.setQueryTimeout(timeout); // a driver may keep it for the session
+      }
+    }
+  }
+
+  private void takeIndex(byte @Nullable [] index, String keyset) {
+    if (index == null) {
+      unindexed++;
+      return;
+    }
+    KeysetRegistry registry = column.declared().keysets().get(0).registry();
+    long key = KeyIds.ofPrefix(index);
+    if (key != KeyIds.NONE
+        && registry.snapshot(keyset).metadata().state(key).orElse(KeyState.DESTROYED)
+            == KeyState.DESTROYED) {
+      indexedWithUnknownKeys++;
+      registry.storedDataFailed(keyset, index);
+    }
+  }
+
+  private void take(byte[] stored, ValueCipher<Object> cipher) {
+    read++;
+    if (cipher.hasEnabledKey(stored, column.form())) {
+      if (cipher.opens(stored, column.form())) {
+        opened++;
+      } else {
+        unopened++;
+      }
+    } else if (cipher.hasUnknownKey(stored, column.form())) {
+      ofUnknownKeys++;
+    }
+    try {
+      Object unused = cipher.read(stored, column.form());
+    } catch (IllegalStateException | IllegalArgumentException ex) {
+      unreadable++;
+      problem = ex.getMessage();
+    }
+  }
+
+  private LatchkeyException refusal() {
+    DeclaredEncryption declared = column.declared();
+    String binding = declared.bindings().get(0);
+    return new LatchkeyException(
+        "%s cannot be read: none of %s sampled rows of %s decrypts"
+            .formatted(declared.attribute(), unopened, column),
+        """
+        Their key is enabled, but they were not encrypted for "%s"%s. Nothing was changed.
+
+        If the table or column was renamed, or this is a view, name the table and column for which \
+        the rows were encrypted:
+
+            @Encrypted(context = "old_table.old_column", ...)
+
+        If bindTo changed, or to move the rows to the new names, name what they were encrypted \
+        with, and request reencrypt:
+
+            @Encrypted(formerly = @Formerly(context = "old_table.old_column"), ...)
+            @Encrypted(formerly = @Formerly(bindTo = Formerly.UNBOUND), ...)"""
+            .formatted(
+                declared.context(),
+                binding.isEmpty()
+                    ? " without bindTo"
+                    : " with bindTo = \"%s\"".formatted(binding)));
+  }
+}

@@ -1,0 +1,95 @@
+package dev.latchkey.fields.internal.schema;
+
+import dev.latchkey.fields.internal.schema.Examination.Column;
+import dev.latchkey.fields.internal.schema.Finding.Weight;
+import dev.latchkey.sql.internal.catalog.SqlName;
+import dev.latchkey.sql.internal.catalog.TableIndex;
+import dev.latchkey.sql.internal.dialect.Dialects;
+import dev.latchkey.sql.internal.dialect.Questions;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Names the texts that are equal for the database, but have different blind indexes. */
+record CollationRules(Examination table) {
+
+  void judge(Column column) throws SQLException {
+    ColumnNeeds needs = column.needs();
+    ColumnNeeds.Index index = needs.index();
+    if (index == null || !index.isOfText() || !column.value().shape().isText()) {
+      return;
+    }
+    List<String> ignored = new ArrayList<>();
+    // the question fails if the character set has no accents
+    if (new Questions(table.connection())
+        .ask("accents", () -> isEqual(needs, "e", "é"))
+        .orElse(false)) {
+      ignored.add("accents");
+    }
+    if (isEqual(needs, "a", "a ")) {
+      ignored.add("trailing spaces");
+    }
+    boolean differsInCase = !index.foldsCase() && judgeCase(column, index);
+    if (!ignored.isEmpty()) {
+      table.add(
+          column,
+          differsInCase ? Weight.CAVEAT : Weight.NOTE,
+          ("Column %s ignores %s, and no blind index does. Searches and unique keys no"
+                  + " longer take such values for equal. If they must, normalize the values in the"
+                  + " application")
+              .formatted(needs, String.join(" and ", ignored)));
+    }
+  }
+
+  /** Whether the database ignores case. A key that does so on purpose weighs more. */
+  private boolean judgeCase(Column column, ColumnNeeds.Index index) throws SQLException {
+    KeyTranslation translation = KeyTranslation.of(table);
+    Optional<TableIndex> key =
+        table.indexes().stream()
+            .filter(each -> each.isUnique() || IndexNames.isOfPlaintext(each))
+            .filter(
+                each ->
+                    translation.applies(
+                        each, column, "lower", "upper", "lcase", "ucase", "casefold", "citext"))
+            .findFirst();
+    if (key.isEmpty() && !isEqual(column.needs(), "a", "A")) {
+      return false;
+    }
+    String text =
+        ("The %s of column %s ignores case, but the index of %s does not: a search for A@x"
+                + " no longer finds a@x, and a unique constraint admits both. %s")
+            .formatted(
+                key.map(each -> "key " + each.name()).orElse("collation"),
+                column.needs(),
+                column.needs().attribute(),
+                toFoldCase(column, index));
+    table.add(
+        key.filter(TableIndex::isUnique).isPresent()
+            ? Finding.obstacle(column.needs(), Weight.PROBLEM, Step.CONSTRAIN, text)
+            : Finding.of(column.needs(), key.isPresent() ? Weight.PROBLEM : Weight.CAVEAT, text));
+    return true;
+  }
+
+  /**
+   * Returns the advice for making an index ignore case. All attributes of an index keyset have the
+   * same normalization.
+   */
+  private static String toFoldCase(Column column, ColumnNeeds.Index index) {
+    return column.index() == null
+        ? ("To keep ignoring case, set normalization = CASE_FOLD in @BlindIndex before you deploy."
+                + " If other attributes use keyset %s without it, give this index a keyset of its own")
+            .formatted(index.keyset())
+        : """
+          To ignore case, set normalization = CASE_FOLD and formerly = %1$s in each @BlindIndex of \
+          keyset %2$s. Once all instances have that, send "reencrypt" to keyset %2$s, and remove \
+          formerly when the run is complete. If a column is unique, pause its writes from the \
+          deployment until then"""
+            .formatted(index.normalization(), index.keyset());
+  }
+
+  private boolean isEqual(ColumnNeeds column, String one, String other) throws SQLException {
+    return Dialects.of(table.connection())
+        .comparesAsEqual(SqlName.of(column.table()), SqlName.of(column.name()), one, other);
+  }
+}

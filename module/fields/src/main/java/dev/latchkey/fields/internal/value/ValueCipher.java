@@ -1,0 +1,367 @@
+package dev.latchkey.fields.internal.value;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import dev.latchkey.fields.internal.codec.FieldCodec;
+import dev.latchkey.fields.internal.codec.UnfaithfulValueException;
+import java.security.GeneralSecurityException;
+import java.time.DateTimeException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+
+/**
+ * Encrypts and decrypts the values of one column, or of one row of it. Every error names the
+ * column, and none contains a value.
+ *
+ * @param name the table and column
+ * @param contexts the one that is written, followed by earlier ones that are only read
+ * @param plaintextReads counts the plaintext that is read; null if plaintext is refused
+ * @param writesPlaintext whether values are written without encryption
+ * @param isUse whether reading counts as a use of a key, or of plaintext
+ */
+public record ValueCipher<T>(
+    String name,
+    FieldCodec<T> codec,
+    List<Context> contexts,
+    PlaintextReader<T> plaintext,
+    @Nullable LongAdder plaintextReads,
+    boolean writesPlaintext,
+    boolean isUse,
+    InexactValues inexact) {
+
+  public ValueCipher<T> in(List<Context> others) {
+    return new ValueCipher<>(
+        name, codec, others, plaintext, plaintextReads, writesPlaintext, isUse, inexact);
+  }
+
+  ValueCipher<T> with(@Nullable LongAdder reads, boolean writes) {
+    return new ValueCipher<>(name, codec, contexts, plaintext, reads, writes, isUse, inexact);
+  }
+
+  /** Returns a cipher for a job or a check, whose reads do not count as uses of a key. */
+  public ValueCipher<T> uncounted() {
+    return new ValueCipher<>(
+        name, codec, contexts, plaintext, plaintextReads, writesPlaintext, false, inexact);
+  }
+
+  /**
+   * Returns a cipher that accepts plaintext, for a value that the application's own SQL has just
+   * stored as plaintext.
+   */
+  public ValueCipher<T> acceptingPlaintext() {
+    return with(new LongAdder(), writesPlaintext);
+  }
+
+  public boolean acceptsPlaintext() {
+    return plaintextReads != null;
+  }
+
+  /** Returns the associated data to which new ciphertexts are bound. */
+  public byte[] associatedData() {
+    return written().associatedData().clone();
+  }
+
+  private Context written() {
+    Context context = contexts.get(0);
+    if (context.flaw() != null) {
+      throw new IllegalArgumentException(
+          ("Cannot encrypt %s: the ID of its row %s, so the value could not be read again. Bind it"
+                  + " to text, a number, a UUID or bytes that are assigned before it is saved")
+              .formatted(name, context.flaw()));
+    }
+    return context;
+  }
+
+  public byte[] toBytes(T value) {
+    return writesPlaintext
+        ? asPlaintext(serialize(value), StoredForm.BYTES)
+        : encrypt(serialize(value));
+  }
+
+  public String toText(T value) {
+    byte[] bytes = serialize(value);
+    return writesPlaintext
+        ? new String(asPlaintext(bytes, StoredForm.TEXT), UTF_8)
+        : StoredForm.text(encrypt(bytes));
+  }
+
+  /**
+   * Checks that bytes can be stored as plaintext. Plaintext that would be read as a ciphertext is
+   * lost, or reveals the value of another row.
+   */
+  private byte[] asPlaintext(byte[] bytes, StoredForm form) {
+    byte[] stored;
+    try {
+      stored = parse(() -> new PlaintextWriter<>(plaintext).convert(bytes, form));
+      if (form == StoredForm.TEXT) {
+        String unused = PlaintextReader.text(stored); // fails for bytes that are not text
+      }
+    } catch (UnfaithfulValueException ex) {
+      throw new IllegalStateException(
+          "Cannot write %s as plaintext: %s. %s".formatted(name, ex.getMessage(), ex.action()));
+    }
+    if (!isPlaintext(stored, form)) {
+      throw new IllegalStateException(
+          ("Cannot write %s as plaintext: the value begins like a ciphertext, for example with"
+                  + " lk:. Change the value, or save it when the column has left Plaintext.WRITE")
+              .formatted(name));
+    }
+    return stored;
+  }
+
+  /** Returns the size of a value in its column. */
+  public long size(T value, StoredForm form) {
+    if (writesPlaintext) {
+      return form == StoredForm.TEXT ? toText(value).codePoints().count() : toBytes(value).length;
+    }
+    long bytes = value instanceof byte[] array ? array.length : serialize(value).length;
+    return form.size(bytes + overhead());
+  }
+
+  /** How many bytes a ciphertext is longer than its plaintext. */
+  public int overhead() {
+    return contexts.get(0).keys().overhead();
+  }
+
+  /** A value as it would be read back; null if it would be refused. */
+  public @Nullable T copy(T value) {
+    return codec.copy(value, path -> inexact.report(name, path));
+  }
+
+  private byte[] serialize(T value) {
+    requireNonNull(value, "value"); // else it is read as the text "null"
+    try {
+      return codec.writeFaithfully(value, path -> inexact.report(name, path));
+    } catch (UnfaithfulValueException ex) {
+      throw new IllegalArgumentException(
+          "Cannot encrypt %s: %s. %s".formatted(name, ex.getMessage(), ex.action()));
+    }
+  }
+
+  private byte[] encrypt(byte[] bytes) {
+    Context context = written();
+    try {
+      return context.keys().aead(isUse).encrypt(bytes, context.associatedData());
+    } catch (GeneralSecurityException ex) {
+      throw new IllegalStateException("Cannot encrypt " + name, ex);
+    }
+  }
+
+  public T fromText(String stored) {
+    return read(stored.getBytes(UTF_8), StoredForm.TEXT);
+  }
+
+  public T read(byte[] stored, StoredForm form) {
+    if (!isPlaintext(stored, form)) {
+      byte[] bytes = openToRead(ciphertext(stored, form)).bytes;
+      return parse(() -> codec.read(bytes));
+    }
+    byte[] bytes = convert(stored, form);
+    if (isUse) {
+      requireNonNull(plaintextReads).increment();
+    }
+    return parse(() -> codec.read(bytes));
+  }
+
+  /**
+   * Re-encrypts a stored value as values are written now, without parsing its bytes. Returns {@code
+   * stored} itself if it is that already, or if it is plaintext and plaintext is written.
+   */
+  byte[] reencrypt(byte[] stored, StoredForm form) {
+    if (isPlaintext(stored, form)) {
+      return writesPlaintext ? stored : replacePlaintext(convert(stored, form), form);
+    }
+    byte[] ciphertext = ciphertext(stored, form);
+    Opened opened = open(ciphertext);
+    return opened.context == contexts.get(0)
+            && !opened.context.keys().ids().needsReencryption(ciphertext)
+        ? stored
+        : form.encode(encrypt(opened.bytes));
+  }
+
+  /**
+   * Converts a stored value to the plaintext that the column should store instead. Returns {@code
+   * stored} itself if it is plaintext.
+   */
+  byte[] decrypt(byte[] stored, StoredForm form) {
+    return isPlaintext(stored, form)
+        ? stored
+        : asPlaintext(open(ciphertext(stored, form)).bytes, form);
+  }
+
+  /** Nothing else will remain of the plaintext, so its replacement is opened and compared. */
+  private byte[] replacePlaintext(byte[] bytes, StoredForm form) {
+    byte[] replacement = form.encode(encrypt(bytes));
+    if (!Arrays.equals(open(ciphertext(replacement, form)).bytes, bytes)) {
+      throw new IllegalStateException("The ciphertext of %s does not read back".formatted(name));
+    }
+    return replacement;
+  }
+
+  /** Whether a stored value is a ciphertext that names a key which decrypts. */
+  public boolean hasEnabledKey(byte[] stored, StoredForm form) {
+    byte[] prefix = form.prefix(stored);
+    return contexts.stream().anyMatch(each -> each.keys().isEnabled(prefix));
+  }
+
+  /** Whether a stored value is a ciphertext that names a key which no keyset ever had. */
+  public boolean hasUnknownKey(byte[] stored, StoredForm form) {
+    return form.isCiphertext(stored) && !namesKey(form.prefix(stored));
+  }
+
+  /** Lets the list of problems show that the application could not read a value. */
+  public void reportFailedRead(byte[] stored, StoredForm form, String message) {
+    if (isUse) {
+      ColumnKeys keys = contexts.get(0).keys();
+      keys.failedReads().add(keys.keyset(), name, stored, whyUnreadable(stored, form), message);
+    }
+  }
+
+  private FailedReads.Cause whyUnreadable(byte[] stored, StoredForm form) {
+    if (isPlaintext(stored, form)) {
+      return acceptsPlaintext() ? FailedReads.Cause.CONTENT : FailedReads.Cause.PLAINTEXT;
+    }
+    return hasEnabledKey(stored, form) ? FailedReads.Cause.CONTENT : FailedReads.Cause.KEY;
+  }
+
+  /** Whether a ciphertext decrypts, whatever its plaintext is. */
+  public boolean opens(byte[] stored, StoredForm form) {
+    try {
+      Opened unused = open(ciphertext(stored, form));
+      return true;
+    } catch (IllegalStateException | IllegalArgumentException ex) {
+      return false;
+    }
+  }
+
+  /**
+   * Whether a stored value is plaintext. A ciphertext that is taken for plaintext would be
+   * encrypted again, and so be lost.
+   */
+  public boolean isPlaintext(byte[] stored, StoredForm form) {
+    return !form.isCiphertext(stored)
+        && !StoredForm.isLaterFormat(stored)
+        && !namesKey(form == StoredForm.TEXT ? StoredForm.prefixWithoutMarker(stored) : stored);
+  }
+
+  private boolean namesKey(byte[] ciphertext) {
+    return contexts.stream().anyMatch(each -> each.keys().ids().keyId(ciphertext).isPresent());
+  }
+
+  private byte[] ciphertext(byte[] stored, StoredForm form) {
+    if (StoredForm.isLaterFormat(stored)) {
+      throw new IllegalArgumentException(
+          "The value of %s has format %c, which this version cannot read: upgrade Latchkey"
+              .formatted(name, (char) stored[2]));
+    }
+    if (form == StoredForm.TEXT && !form.isCiphertext(stored)) {
+      throw new IllegalArgumentException(
+          ("Cannot decrypt %s: the text is a ciphertext of this keyset, but other code wrote it."
+                  + " Decrypt it with that code, and save it with the application")
+              .formatted(name));
+    }
+    try {
+      return form.decode(stored);
+    } catch (IllegalArgumentException ex) {
+      throw new IllegalArgumentException(
+          ("Cannot decrypt %s: the text begins with lk: but is cut off or changed. Restore it from"
+                  + " a backup. If it is plaintext, clear it and save it with the application")
+              .formatted(name));
+    }
+  }
+
+  private static final class Opened {
+    final Context context;
+    final byte[] bytes;
+
+    Opened(Context context, byte[] bytes) {
+      this.context = context;
+      this.bytes = bytes;
+    }
+  }
+
+  private Opened openToRead(byte[] ciphertext) {
+    try {
+      return open(ciphertext);
+    } catch (IllegalStateException ex) {
+      contexts.stream()
+          .filter(each -> mayOpen(each, ciphertext))
+          .findFirst()
+          .ifPresent(each -> each.keys().failedToRead(ciphertext));
+      throw ex;
+    }
+  }
+
+  private Opened open(byte[] ciphertext) {
+    GeneralSecurityException reason = null;
+    for (Context each : contexts) {
+      // a keyset that is asked for a key of another one would read its store again
+      if (contexts.size() == 1 || mayOpen(each, ciphertext)) {
+        try {
+          return new Opened(
+              each, each.keys().aead(isUse).decrypt(ciphertext, each.associatedData()));
+        } catch (GeneralSecurityException ex) {
+          reason = ex;
+        }
+      }
+    }
+    String why =
+        contexts.stream()
+            .flatMap(each -> each.keys().endedKeyOf(ciphertext).stream())
+            .findFirst()
+            .orElse(
+                "encrypted for another column or row, with another keyset, or changed"
+                    + (namesKey(ciphertext)
+                        ? ""
+                        : ". Its key is unknown, as after a change of spring.application.name or of"
+                            + " the store, a restore of the store from an older backup, or a test"
+                            + " that saved it with keys in memory"));
+    throw new IllegalStateException("Cannot decrypt %s: %s".formatted(name, why), reason);
+  }
+
+  private boolean mayOpen(Context context, byte[] ciphertext) {
+    return context.keys().ids().keyId(ciphertext).isPresent() || !namesKey(ciphertext);
+  }
+
+  private byte[] convert(byte[] stored, StoredForm form) {
+    if (plaintextReads == null) {
+      String message =
+          ("The value of %s is not encrypted. To read existing rows, use Plaintext.ACCEPT. For seed"
+                  + " data in tests or development, set %s=true")
+              .formatted(name, PlaintextPolicy.PROPERTY);
+      throw form == StoredForm.TEXT
+          ? new IllegalArgumentException(message)
+          : new IllegalStateException(message);
+    }
+    try {
+      return parse(() -> plaintext.convert(stored));
+    } catch (UnfaithfulValueException ex) {
+      throw new IllegalStateException(
+          "Cannot read the plaintext of %s: %s. %s".formatted(name, ex.getMessage(), ex.action()));
+    }
+  }
+
+  /** The messages of parsers contain the value. */
+  private <R> R parse(Supplier<R> parser) {
+    try {
+      return parser.get();
+    } catch (JacksonException
+        | IllegalArgumentException
+        | ArithmeticException
+        | DateTimeException ex) {
+      throw new IllegalStateException(
+          "The value of %s is not a %s"
+              .formatted(name, codec.type().getRawClass().getSimpleName()));
+    }
+  }
+
+  @Override
+  public String toString() {
+    return name;
+  }
+}

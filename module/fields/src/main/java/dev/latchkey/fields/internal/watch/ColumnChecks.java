@@ -1,0 +1,93 @@
+package dev.latchkey.fields.internal.watch;
+
+import static java.util.stream.Collectors.joining;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.fields.internal.mapping.AttributeColumn;
+import dev.latchkey.fields.internal.rows.RowSample;
+import dev.latchkey.fields.internal.schema.Finding.Weight;
+import dev.latchkey.fields.internal.schema.Step;
+import dev.latchkey.fields.internal.schema.Verdict;
+import dev.latchkey.fields.internal.write.ColumnGuard;
+import dev.latchkey.sql.internal.ddl.Script;
+import java.util.ArrayList;
+import java.util.List;
+import javax.sql.DataSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Compares encrypted columns with their database at startup. Startup fails only if every write
+ * would fail or lose data, or if no row can be read. Everything else is a warning.
+ */
+public final class ColumnChecks {
+
+  private static final Logger logger = LoggerFactory.getLogger(ColumnChecks.class);
+
+  private ColumnChecks() {}
+
+  /**
+   * Lets each table be judged. The columns also keep what they learn for their writes.
+   *
+   * @param problems receives the findings that do not fail startup
+   * @throws LatchkeyException with the statements for all tables that cannot be written
+   */
+  public static void checkDefinitions(
+      List<ColumnGuard> columns, DataSource database, TableProblems problems) {
+    List<Verdict> refused = new ArrayList<>();
+    List<GuardedTable> tables = GuardedTable.of(columns);
+    tables.forEach(table -> problems.add(table, database));
+    each(
+        tables,
+        database,
+        (table, connection) -> {
+          for (ColumnGuard column : table.columns()) {
+            column.learn(connection);
+          }
+          Verdict verdict = table.judge(connection);
+          if (verdict.findings().stream().anyMatch(it -> it.weight() == Weight.FATAL)) {
+            // the statements of step 1 depend on each other, and those of step 3 on them
+            refused.add(
+                verdict.only(it -> it.weight() == Weight.FATAL || it.step() == Step.PREPARE));
+            verdict = verdict.only(it -> !it.belongsToScript());
+          }
+          problems.present(table, verdict, database);
+        });
+    if (!refused.isEmpty()) {
+      throw refusal(refused);
+    }
+  }
+
+  private static LatchkeyException refusal(List<Verdict> verdicts) {
+    Script script = verdicts.stream().map(Verdict::script).reduce(Script.EMPTY, Script::then);
+    return new LatchkeyException(
+        verdicts.stream()
+            .flatMap(it -> it.texts().stream())
+            .collect(joining(System.lineSeparator())),
+        ("A ciphertext is text or bytes, and is longer than its plaintext. SQL cannot compute"
+                + " with it. Alter the table%s:%n%n%s%n%n%sFor a table with rows, `latchkey encrypt-column --migration FILE`"
+                + " saves the statements of each step.")
+            .formatted(
+                verdicts.stream().allMatch(it -> it.largeObjects().isEmpty())
+                    ? ""
+                    : ", which moves its large objects into the column and deletes them",
+                Script.indented(script.statements()),
+                script.effects().stream()
+                    .map(it -> it + System.lineSeparator())
+                    .collect(joining())));
+  }
+
+  /**
+   * Opens a few rows of each column.
+   *
+   * @throws LatchkeyException if none of a column's rows with an enabled key opens
+   */
+  public static void checkRows(List<AttributeColumn> columns, DataSource database) {
+    each(columns, database, RowSample::check);
+  }
+
+  private static <C> void each(List<C> columns, DataSource database, CheckLoop.Check<C> check) {
+    CheckLoop.run(
+        columns, database, check, (text, ex) -> logger.warn("{} ({})", text, CheckLoop.cause(ex)));
+  }
+}

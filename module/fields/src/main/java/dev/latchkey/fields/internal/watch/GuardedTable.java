@@ -1,0 +1,64 @@
+package dev.latchkey.fields.internal.watch;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+
+import dev.latchkey.fields.internal.mapping.AttributeColumn;
+import dev.latchkey.fields.internal.schema.ColumnNeeds;
+import dev.latchkey.fields.internal.schema.TableJudge;
+import dev.latchkey.fields.internal.schema.Verdict;
+import dev.latchkey.fields.internal.write.ColumnGuard;
+import dev.latchkey.reencryption.internal.jdbc.RegisteredColumn;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The encrypted columns that a running application has in one table. */
+record GuardedTable(String name, List<ColumnGuard> columns) implements WatchedTable {
+
+  static List<GuardedTable> of(List<ColumnGuard> columns) {
+    return columns.stream()
+        .collect(groupingBy(each -> each.column().table(), LinkedHashMap::new, Collectors.toList()))
+        .entrySet()
+        .stream()
+        .map(each -> new GuardedTable(each.getKey(), each.getValue()))
+        .toList();
+  }
+
+  /** Judges the columns that the application writes, or whose index it rotates. */
+  @Override
+  public Verdict judge(Connection connection) throws SQLException {
+    return TableJudge.judge(
+        columns.stream()
+            .map(ColumnGuard::column)
+            .filter(each -> each.mapping().isWritten() || nextOf(each) != null)
+            .map(ColumnNeeds::of)
+            .toList(),
+        connection);
+  }
+
+  /** Whether a registered column is the next column of one of its indexes. */
+  boolean has(RegisteredColumn next) {
+    return name.equals(next.direct().sql().table())
+        && columns.stream()
+            .map(each -> each.column().index())
+            .anyMatch(
+                index ->
+                    index != null
+                        && index.index().keyset().equals(next.keyset())
+                        && next.direct().sql().column().equals(index.next()));
+  }
+
+  private static @Nullable String nextOf(AttributeColumn column) {
+    AttributeColumn.Index index = column.index();
+    return index == null ? null : index.next();
+  }
+
+  @Override
+  public String toString() {
+    return columns.stream().map(ColumnGuard::toString).collect(joining(", "));
+  }
+}

@@ -1,0 +1,87 @@
+package dev.latchkey.fields.internal.watch;
+
+import dev.latchkey.fields.internal.rows.RowGroups;
+import dev.latchkey.key.live.Reencryptor;
+import dev.latchkey.reencryption.internal.jdbc.RegisteredColumn;
+import dev.latchkey.reencryption.internal.jdbc.StoredRow;
+import dev.latchkey.sql.internal.syntax.Filter;
+import java.security.GeneralSecurityException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Computes some indexes again in each pass, since only that shows whether an index belongs to its
+ * value. The next pass takes the following rows, or the same rows as long as one of them is wrong.
+ */
+final class IndexSample {
+
+  static final int ROWS = 500;
+
+  private final RegisteredColumn index;
+
+  /** The ID after which the next sample begins, for the rows of each tenant. */
+  private final Map<String, Object> positions = new ConcurrentHashMap<>();
+
+  IndexSample(RegisteredColumn index) {
+    this.index = index;
+  }
+
+  /** The sample of one pass through the rows of one tenant. */
+  final class Draw<I> {
+
+    private final RowGroups<I> rows;
+
+    private final String what;
+
+    private int left = ROWS;
+
+    private @Nullable I last;
+
+    private boolean isClean = true;
+
+    @SuppressWarnings("unchecked") // read from the same column
+    Draw(RowGroups<I> rows, String what) {
+      this.rows = rows;
+      this.what = what;
+      this.last = (I) positions.get(what);
+    }
+
+    /** The sampled rows in a range whose index differs from their value. */
+    SomeRows staleIn(Filter range) {
+      if (left == 0) {
+        return SomeRows.NONE;
+      }
+      List<String> stale = new ArrayList<>();
+      for (StoredRow<I> row : rows.sample(range, last, left, index.associatedData())) {
+        left--;
+        last = row.id();
+        if (isStale(row)) {
+          stale.add(rows.text(row.id()));
+        }
+      }
+      isClean &= stale.isEmpty();
+      return SomeRows.of(stale);
+    }
+
+    void end() {
+      if (isClean) {
+        positions.compute(what, (name, before) -> left == 0 ? last : null);
+      }
+    }
+  }
+
+  /** An index of an older key waits for a run in any case. */
+  private boolean isStale(StoredRow<?> row) {
+    Reencryptor indexes = index.reencryptor();
+    try {
+      return indexes.usesPrimaryKey(row.bytes())
+          && !Arrays.equals(row.bytes(), indexes.reencrypt(row.bytes(), row.associatedData()));
+    } catch (GeneralSecurityException ex) {
+      return false; // its value cannot be read, which is not the fault of the index
+    }
+  }
+}

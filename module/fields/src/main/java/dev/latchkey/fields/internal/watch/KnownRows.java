@@ -1,0 +1,347 @@
+package dev.latchkey.fields.internal.watch;
+
+import dev.latchkey.fields.internal.value.ColumnCiphers;
+import dev.latchkey.fields.internal.value.FailedReads;
+import dev.latchkey.fields.internal.value.IndexReencryptor;
+import dev.latchkey.fields.internal.value.NextIndexReencryptor;
+import dev.latchkey.fields.internal.value.StoredValues;
+import dev.latchkey.fields.internal.value.ValueCipher;
+import dev.latchkey.follow.internal.Followers;
+import dev.latchkey.follow.internal.Following;
+import dev.latchkey.internal.DaemonThreads;
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.ProblemSource;
+import dev.latchkey.internal.process.Inspectable;
+import dev.latchkey.key.live.internal.KeysetRegistry;
+import dev.latchkey.key.rotation.internal.column.ColumnPair;
+import dev.latchkey.key.rotation.internal.column.ColumnStatus;
+import dev.latchkey.key.rotation.internal.column.ColumnStatusSource;
+import dev.latchkey.key.rotation.internal.column.OnePassCount;
+import dev.latchkey.reencryption.internal.jdbc.Column;
+import dev.latchkey.reencryption.internal.jdbc.ColumnCounter;
+import dev.latchkey.reencryption.internal.jdbc.RegisteredColumn;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.SmartLifecycle;
+
+/**
+ * What this instance knows about the rows of all encrypted fields. The list of problems, the page
+ * and searches ask here, and none of them sends a query.
+ */
+public final class KnownRows
+    implements ColumnCounter, ProblemSource, ColumnStatusSource, Inspectable, SmartLifecycle {
+
+  /** How long startup waits for probes and small tables, and shutdown for a statement. */
+  private static final Duration LONGEST_WAIT = Duration.ofSeconds(2);
+
+  private final KeysetRegistry registry;
+
+  private final FailedReads reads;
+
+  private final Followers followers;
+
+  private final Clock clock;
+
+  private final List<WatchedColumn> columns = new CopyOnWriteArrayList<>();
+
+  private final List<IndexCoverage> indexes = new CopyOnWriteArrayList<>();
+
+  private final Map<Column<?>, IndexCoverage> unregistered = new ConcurrentHashMap<>();
+
+  private final Map<IndexPair, Optional<Following>> pairs = new ConcurrentHashMap<>();
+  private final IndexPair.Setting pairing;
+  private final Executor probes = DaemonThreads.executor("latchkey-indexes", 1);
+
+  private final @Nullable CountSchedule schedule;
+
+  private @Nullable Following following;
+
+  private volatile boolean running;
+
+  /**
+   * Creates the counter, initially without columns.
+   *
+   * @param refresh reads a keyset from its store again, and returns whether it is confirmed as
+   *     current
+   * @param interval the least time between two regular counts; zero to count only on request
+   * @param soonest the same while something is wrong
+   */
+  public KnownRows(
+      ColumnCiphers ciphers,
+      Followers followers,
+      Predicate<String> refresh,
+      Supplier<Optional<TwinKeys>> twins,
+      Duration interval,
+      Duration soonest,
+      Clock clock) {
+    this.registry = ciphers.keysets();
+    this.reads = ciphers.failedReads();
+    this.followers = followers;
+    this.clock = clock;
+    this.pairing =
+        new IndexPair.Setting(registry, refresh, twins, soonest, !interval.isZero(), clock);
+    this.schedule =
+        interval.isZero()
+            ? null
+            : new CountSchedule(columns, this::isSuspect, interval, soonest, clock);
+  }
+
+  @Override
+  public Optional<OnePassCount> add(RegisteredColumn column) {
+    WatchedColumn count;
+    if (column.reencryptor() instanceof StoredValues values && values.isOfWrittenKeyset()) {
+      count = WatchedColumn.ofValues(column, values.cipher(), registry, clock);
+    } else if (column.reencryptor() instanceof IndexReencryptor
+        && column.direct().sql().isComputed()) {
+      IndexCoverage coverage =
+          new IndexCoverage(IndexCoverage.Index.of(column), registry, probes, clock);
+      indexes.add(coverage);
+      count = WatchedColumn.ofIndexes(column, coverage, clock);
+    } else if (column.reencryptor() instanceof NextIndexReencryptor
+        && column.direct().sql().isComputed()) {
+      count = WatchedColumn.ofNextIndexes(column, registry, clock);
+    } else {
+      return Optional.empty();
+    }
+    columns.add(count);
+    for (WatchedColumn other : columns) {
+      pair(other.column(), column);
+      pair(column, other.column());
+    }
+    follow();
+    return Optional.of(count);
+  }
+
+  private void pair(RegisteredColumn first, RegisteredColumn next) {
+    if (next.reencryptor() instanceof NextIndexReencryptor indexes
+        && indexes.indexColumn().equalsIgnoreCase(first.direct().sql().column())
+        && first.keyset().equals(next.keyset())
+        && haveSameSource(first.direct(), next.direct())) {
+      IndexPair pair = new IndexPair(first, next, pairing);
+      pairs.put(pair, Optional.empty());
+      registry.guardIndexes(next.keyset(), pair::requireKeys);
+      registry.addListener(next.keyset(), keys -> probeSoon(pair));
+    }
+  }
+
+  private void probeSoon(IndexPair pair) {
+    pairs.getOrDefault(pair, Optional.empty()).ifPresent(Following::wake);
+  }
+
+  @Override
+  public Optional<ColumnPair> pairOf(RegisteredColumn column) {
+    return pairs.keySet().stream()
+        .filter(it -> it.has(column))
+        .findFirst()
+        .map(ColumnPair.class::cast);
+  }
+
+  /** Notes that a run has ended. A run opens every value, and lists those that fail. */
+  @Override
+  public void runEnded(Set<String> rewritten) {
+    unregistered.values().removeIf(it -> !it.gaps().isEmpty()); // the next search probes again
+    for (IndexPair each : pairs.keySet()) {
+      if (rewritten.contains(each.what())) {
+        each.rewritten();
+        probeSoon(each);
+      }
+    }
+    for (WatchedColumn each : columns) {
+      if (rewritten.contains(each.column().what())) {
+        each.rewritten();
+        reads.forget(read -> concerns(read, each));
+      }
+    }
+  }
+
+  /**
+   * Whether ciphertexts of a column are known to lack their index, and are more than strays.
+   *
+   * @param tenant whose own tables are searched; null if that is unknown
+   */
+  public boolean blocksSearches(String keyset, Column<?> index, @Nullable String tenant) {
+    return coverageOf(keyset, index).blocksSearches(Optional.ofNullable(tenant));
+  }
+
+  private @Nullable IndexCoverage registered(Column<?> index) {
+    for (IndexCoverage each : indexes) {
+      if (haveSameSource(each.index().direct(), index)
+          && each.index().direct().sql().column().equals(index.sql().column())) {
+        return each;
+      }
+    }
+    return null;
+  }
+
+  private IndexCoverage coverageOf(String keyset, Column<?> index) {
+    IndexCoverage registered = registered(index);
+    if (registered != null) {
+      return registered;
+    }
+    return unregistered.computeIfAbsent(
+        index,
+        it ->
+            new IndexCoverage(
+                IndexCoverage.Index.unregistered(keyset, it), registry, probes, clock));
+  }
+
+  private static boolean haveSameSource(Column<?> one, Column<?> other) {
+    return one.sql().source().equals(other.sql().source())
+        && one.sql().table().equals(other.sql().table())
+        && one.route().dataSource().equals(other.route().dataSource());
+  }
+
+  @Override
+  public List<Problem> problems() {
+    return Stream.of(
+            columns.stream().flatMap(RowProblems::of),
+            indexes.stream().flatMap(RowProblems::of),
+            unregistered.values().stream()
+                .filter(each -> registered(each.index().direct()) == null)
+                .flatMap(RowProblems::of),
+            pairs.keySet().stream()
+                .sorted(Comparator.comparing(IndexPair::what))
+                .flatMap(RowProblems::ofPair),
+            unexplainedReads().map(RowProblems::of))
+        .flatMap(each -> each)
+        .distinct()
+        .toList();
+  }
+
+  private Stream<FailedReads.Failure> unexplainedReads() {
+    return reads.recent().stream()
+        .filter(
+            read ->
+                columns.stream()
+                    .noneMatch(each -> concerns(read, each) && supersedes(each.known(), read)));
+  }
+
+  /** A count says more than a failed read if it has found such rows, or has looked since. */
+  private static boolean supersedes(Pass.@Nullable Result count, FailedReads.Failure read) {
+    if (count == null || read.cause() == FailedReads.Cause.CONTENT) {
+      return false;
+    }
+    Tally tally = count.tally();
+    return (read.cause() == FailedReads.Cause.KEY ? tally.unusable() : tally.plaintext()).exist()
+        || (count.isComplete() && count.beganAt().isAfter(read.at()));
+  }
+
+  private static boolean concerns(FailedReads.Failure read, WatchedColumn column) {
+    ValueCipher<?> cipher = column.cipher();
+    return cipher != null && cipher.name().equalsIgnoreCase(read.column());
+  }
+
+  private boolean isSuspect(WatchedColumn column) {
+    return column.hasFindings()
+        || unexplainedReads()
+            .anyMatch(read -> read.cause() != FailedReads.Cause.CONTENT && concerns(read, column));
+  }
+
+  @Override
+  public List<ColumnStatus> columns(String keyset) {
+    List<ColumnStatus> status = new ArrayList<>();
+    for (WatchedColumn each : columns) {
+      ValueCipher<?> cipher = each.cipher();
+      if (cipher != null && each.column().keyset().equals(keyset)) {
+        status.add(RolloutStatus.of(each, cipher, indexOf(each.column().direct())));
+      }
+    }
+    return status;
+  }
+
+  private @Nullable WatchedColumn indexOf(Column<?> values) {
+    return columns.stream()
+        .filter(each -> each.cipher() == null && !each.isOfNextIndexes())
+        .filter(each -> haveSameSource(each.column().direct(), values))
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Tries twice, since only the second failure in a row is a problem. */
+  @Override
+  public void inspect() {
+    List<RegisteredColumn> registered = columns.stream().map(WatchedColumn::column).toList();
+    pairing.twins().get().ifPresent(judge -> judge.judgeSkippedTables(registered));
+    pairs.keySet().forEach(IndexPair::step);
+    for (WatchedColumn each : columns) {
+      for (int attempt = 0; attempt < 2 && (each.isOutdated() || each.failures() == 1); attempt++) {
+        Optional<OnePassCount.Totals> ignored = each.countNow();
+      }
+    }
+  }
+
+  /**
+   * Starts counting. This method only waits for other threads, so no database can fail startup or
+   * hold it up for long.
+   */
+  @Override
+  public void start() {
+    running = true;
+    follow();
+    Following.await(
+        LONGEST_WAIT,
+        Stream.of(
+                pairs.values().stream().flatMap(Optional::stream).map(Following::refresh),
+                indexes.stream().map(each -> each.probeOf(Optional.empty()).start(true)),
+                Stream.ofNullable(columns.isEmpty() ? null : schedule)
+                    .map(CountSchedule::smallTablesCounted))
+            .flatMap(each -> each));
+  }
+
+  private synchronized void follow() {
+    if (running && following == null && schedule != null && !columns.isEmpty()) {
+      following = followers.follow(schedule);
+      following.start(Duration.ZERO);
+    }
+    pairs.forEach(
+        (pair, probe) -> {
+          if (running && probe.isEmpty()) {
+            pairs.put(pair, Optional.of(watch(pair)));
+          }
+        });
+  }
+
+  private Following watch(IndexPair pair) {
+    pairing.twins().get().ifPresent(judge -> judge.watch(pair.next()));
+    Following probe = followers.follow(pair);
+    probe.start(pairing.interval());
+    return probe;
+  }
+
+  @Override
+  public synchronized void stop() {
+    running = false;
+    Following.await(
+        LONGEST_WAIT,
+        pairs.values().stream().flatMap(Optional::stream).map(it -> it.stop(() -> {})));
+    pairs.replaceAll((pair, probe) -> Optional.empty());
+    if (following != null) {
+      Following.await(LONGEST_WAIT, Stream.of(following.stop(() -> {})));
+      following = null;
+    }
+  }
+
+  @Override
+  public boolean isRunning() {
+    return running;
+  }
+
+  /** Starts this bean after the keysets exist, and before web servers and listeners search. */
+  @Override
+  public int getPhase() {
+    return -1;
+  }
+}

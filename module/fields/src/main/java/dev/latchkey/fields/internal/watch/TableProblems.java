@@ -1,0 +1,309 @@
+package dev.latchkey.fields.internal.watch;
+
+import static java.util.stream.Collectors.joining;
+
+import dev.latchkey.fields.internal.schema.Finding.Weight;
+import dev.latchkey.fields.internal.schema.Verdict;
+import dev.latchkey.internal.Printable;
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.ProblemKind;
+import dev.latchkey.internal.problem.ProblemSource;
+import dev.latchkey.internal.process.Inspectable;
+import dev.latchkey.reencryption.internal.Route;
+import dev.latchkey.reencryption.internal.jdbc.RegisteredColumn;
+import dev.latchkey.sql.internal.ddl.Script;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
+
+/**
+ * Presents the findings for tables in the log and in the list of problems. A table with a problem
+ * is judged again in the background, so that running its statements needs no restart. A table with
+ * a next column is judged for each tenant.
+ */
+public final class TableProblems implements ProblemSource, TwinKeys, Inspectable, AutoCloseable {
+
+  private static final Logger logger = LoggerFactory.getLogger(TableProblems.class);
+
+  private static final ProblemKind DEFINITION = ProblemKind.warning("table-definition");
+
+  private static final Duration INTERVAL = Duration.ofMinutes(1);
+
+  private static final Duration ROUTINE_INTERVAL = Duration.ofHours(1);
+
+  /** A table of one tenant, or as its data source shows it without a tenant. */
+  private record Place(WatchedTable table, @Nullable String tenant) {}
+
+  private record Judged(Route route, List<Problem> problems) {}
+
+  private final Map<GuardedTable, DataSource> mapped = new ConcurrentHashMap<>();
+  private final Map<GuardedTable, DataSource> skipped = new ConcurrentHashMap<>();
+  private final Map<Place, Judged> tables = new ConcurrentHashMap<>();
+  private final List<RegisteredColumn> watched = new CopyOnWriteArrayList<>();
+  private final Map<RegisteredColumn, UnmappedTable> unmapped = new ConcurrentHashMap<>();
+  private final Object judging = new Object();
+  private final Set<String> logged = ConcurrentHashMap.newKeySet();
+  private @Nullable ScheduledThreadPoolExecutor timer;
+  private boolean isClosed;
+
+  /** Notes a table, which startup may be unable to reach. */
+  void add(GuardedTable table, DataSource database) {
+    mapped.put(table, database);
+    skipped.put(table, database);
+  }
+
+  /** Takes the verdict of startup. */
+  void present(GuardedTable table, Verdict verdict, DataSource database) {
+    skipped.remove(table);
+    Verdict noted = verdict.only(each -> each.weight().isAtLeast(Weight.CAVEAT));
+    noted.only(each -> !each.belongsToScript()).texts().stream()
+        .filter(logged::add)
+        .forEach(logger::warn);
+    Verdict due = noted.only(each -> each.belongsToScript() && each.isDue());
+    Verdict later = noted.only(each -> each.belongsToScript() && !each.isDue());
+    if (!due.findings().isEmpty() && logged.add(message(due))) {
+      logger.warn(message(due));
+    }
+    if (!later.findings().isEmpty() && logged.add(message(later))) {
+      logger.info(
+          "Step 3 for table {}, once all instances are in Plaintext.WRITE and \"reencrypt\""
+              + " is complete: {}",
+          table.name(),
+          message(later));
+    }
+    keep(table, verdict, Route.to(database));
+  }
+
+  @Override
+  public List<String> obstacles(RegisteredColumn next) {
+    List<? extends WatchedTable> candidates = tablesOf(next);
+    List<Route> routes;
+    try {
+      routes = next.parts().get().stream().map(each -> each.column().route()).toList();
+    } catch (RuntimeException ex) {
+      return unknown(next, ex);
+    }
+
+    Set<@Nullable String> tenants = new HashSet<>();
+    List<String> reasons = new ArrayList<>();
+    for (Route route : routes) {
+      tenants.add(route.tenant());
+      for (WatchedTable table : candidates) {
+        unguarded(next, table, route).forEach(each -> reasons.add(tenantOf(route) + each));
+      }
+    }
+    tables
+        .keySet()
+        .removeIf(
+            each ->
+                candidates.contains(each.table)
+                    && each.tenant != null
+                    && !tenants.contains(each.tenant));
+    return reasons.stream().distinct().toList();
+  }
+
+  /**
+   * Returns the tables that may contain a column. Two databases can have a table of one name. A
+   * wrapped data source does not show which it is.
+   */
+  private List<? extends WatchedTable> tablesOf(RegisteredColumn next) {
+    List<GuardedTable> named = mapped.keySet().stream().filter(each -> each.has(next)).toList();
+    if (named.isEmpty()) {
+      return List.of(unmapped.computeIfAbsent(next, it -> new UnmappedTable(it, () -> watched)));
+    }
+    List<GuardedTable> same =
+        named.stream()
+            .filter(each -> next.direct().route().dataSource().equals(mapped.get(each)))
+            .toList();
+    return same.isEmpty() ? named : same;
+  }
+
+  private List<String> unguarded(RegisteredColumn next, WatchedTable table, Route route) {
+    try {
+      return judge(table, route).unguarded().entrySet().stream()
+          .filter(each -> next.direct().sql().column().equals(each.getKey().nextColumn()))
+          .flatMap(each -> each.getValue().stream())
+          .map(
+              reason ->
+                  isListed(reason) ? "the table must be altered for the " + next.what() : reason)
+          .toList();
+    } catch (SQLException | RuntimeException ex) {
+      return unknown(next, ex);
+    }
+  }
+
+  /** Whether a problem of a table has this reason, so that a keyset need not repeat it. */
+  private boolean isListed(String reason) {
+    return tables.values().stream()
+        .flatMap(each -> each.problems.stream())
+        .anyMatch(each -> each.text().contains(reason));
+  }
+
+  private static List<String> unknown(RegisteredColumn next, Exception cause) {
+    String text =
+        "The unique keys for the %s cannot be read (%s)"
+            .formatted(next.what(), CheckLoop.cause(cause));
+    logger.debug(text, cause);
+    return List.of(text);
+  }
+
+  private static String tenantOf(Route route) {
+    String tenant = route.tenant();
+    return tenant == null ? "" : "Tenant %s: ".formatted(Printable.name(tenant));
+  }
+
+  /** Judges one table at a time, so that an earlier verdict never replaces a later verdict. */
+  private Verdict judge(WatchedTable table, Route route) throws SQLException {
+    synchronized (judging) {
+      Verdict verdict = route.read(table::judge);
+      keep(table, verdict, route);
+      return verdict;
+    }
+  }
+
+  private static String message(Verdict verdict) {
+    Script script = verdict.script();
+    return Stream.of(
+            verdict.texts(), script.effects(), List.of(Script.indented(script.statements())))
+        .flatMap(List::stream)
+        .collect(joining(System.lineSeparator()))
+        .stripTrailing();
+  }
+
+  /** The statements of a table depend on each other, so they form one problem. */
+  private void keep(WatchedTable table, Verdict verdict, Route route) {
+    Verdict wrong = verdict.only(each -> each.weight().isAtLeast(Weight.PROBLEM));
+    List<Problem> problems = new ArrayList<>();
+    wrong
+        .only(each -> !each.belongsToScript())
+        .texts()
+        .forEach(text -> problems.add(DEFINITION.problem(text + ".")));
+    Verdict due = wrong.only(each -> each.belongsToScript() && each.isDue());
+    if (!due.findings().isEmpty()) {
+      Script script = due.script();
+      String effects = script.effects().stream().map(each -> " " + each).collect(joining());
+      problems.add(
+          DEFINITION
+              .problem(
+                  String.join(". ", due.texts()) + "." + effects + (script.isEmpty() ? "" : " Run"))
+              .withCommands(script.statements().stream().map(each -> each + ";").toList()));
+    }
+    problems.replaceAll(each -> each.withText(tenantOf(route) + each.text()));
+    Place place = new Place(table, route.tenant());
+    if (problems.isEmpty()) {
+      tables.remove(place);
+    } else {
+      tables.put(place, new Judged(route, problems));
+      startTimer();
+    }
+  }
+
+  @Override
+  public synchronized void watch(RegisteredColumn next) {
+    watched.add(next);
+    startTimer();
+    if (timer != null && !isClosed) {
+      var unused =
+          timer.scheduleWithFixedDelay(
+              () -> obstacles(next), 0, ROUTINE_INTERVAL.toSeconds(), TimeUnit.SECONDS);
+    }
+  }
+
+  private synchronized void startTimer() {
+    if (timer == null && !isClosed) {
+      CustomizableThreadFactory threads = new CustomizableThreadFactory("latchkey-tables-");
+      threads.setDaemon(true);
+      timer = new ScheduledThreadPoolExecutor(1, threads);
+      var unused =
+          timer.scheduleWithFixedDelay(
+              this::judgeAgain, INTERVAL.toSeconds(), INTERVAL.toSeconds(), TimeUnit.SECONDS);
+    }
+  }
+
+  @Override
+  public void inspect() {
+    watched.forEach(this::obstacles);
+  }
+
+  @Override
+  public void judgeSkippedTables(List<RegisteredColumn> columns) {
+    skipped.forEach(
+        (table, database) -> {
+          try {
+            routesTo(table, database, columns).forEach(route -> judgeOrList(table, route));
+          } catch (RuntimeException ex) { // the tenants cannot be listed
+            listUnchecked(table, Route.to(database), ex);
+          }
+        });
+  }
+
+  private static List<Route> routesTo(
+      GuardedTable table, DataSource database, List<RegisteredColumn> columns) {
+    return columns.stream()
+        .filter(each -> table.name().equals(each.direct().sql().table()))
+        .max(Comparator.comparing(each -> database.equals(each.direct().route().dataSource())))
+        .map(each -> each.parts().get().stream().map(part -> part.column().route()).toList())
+        .orElseGet(() -> List.of(Route.to(database)));
+  }
+
+  private void judgeOrList(GuardedTable table, Route route) {
+    try {
+      judge(table, route);
+    } catch (SQLException | RuntimeException ex) {
+      listUnchecked(table, route, ex);
+    }
+  }
+
+  private void listUnchecked(GuardedTable table, Route route, Exception cause) {
+    String text =
+        "%sTable %s is not checked (%s). Check the connection and the privileges of the database user."
+            .formatted(tenantOf(route), table.name(), CheckLoop.cause(cause));
+    logger.debug(text, cause);
+    tables.put(
+        new Place(table, route.tenant()), new Judged(route, List.of(DEFINITION.problem(text))));
+  }
+
+  /** Judges the tables with problems again. A table that cannot be reached keeps its problems. */
+  public void judgeAgain() {
+    tables.forEach(
+        (place, last) -> {
+          try {
+            judge(place.table, last.route);
+          } catch (SQLException | RuntimeException ex) {
+            logger.debug("Encrypted columns {} are not checked", place.table, ex);
+          }
+        });
+  }
+
+  @Override
+  public List<Problem> problems() {
+    return tables.values().stream()
+        .flatMap(each -> each.problems.stream())
+        .distinct()
+        .sorted(Comparator.comparing(Problem::text))
+        .toList();
+  }
+
+  @Override
+  public synchronized void close() {
+    isClosed = true;
+    if (timer != null) {
+      timer.shutdown();
+    }
+  }
+}

@@ -1,0 +1,67 @@
+package dev.latchkey.fields.internal.watch;
+
+import dev.latchkey.fields.internal.rows.RowGroups;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * What a count has found in a column of values or of indexes.
+ *
+ * @param byKey the rows of each key that the column's keysets have
+ * @param sound ciphertexts with a usable key; for an index, all values that have it
+ * @param plaintext values that are not encrypted; for an index, those of them that lack it
+ * @param unusable ciphertexts whose key does not decrypt; for an index, those that lack it
+ * @param stale indexes that differ from their value, or have outlived it
+ */
+record Tally(
+    Map<Long, Long> byKey, long sound, SomeRows plaintext, SomeRows unusable, SomeRows stale) {
+
+  static final Tally EMPTY = new Tally(Map.of(), 0, SomeRows.NONE, SomeRows.NONE, SomeRows.NONE);
+
+  Tally plus(RowGroups.Group rows, UsableKeys keys) {
+    Map<Long, Long> counts =
+        keys.known().contains(rows.key()) ? sum(Map.of(rows.key(), rows.rows())) : byKey;
+    return switch (rows.content()) {
+      case NULL -> new Tally(counts, sound, plaintext, unusable, stale.plus(rows));
+      case PLAINTEXT ->
+          keys.enabled().contains(rows.key())
+              ? new Tally(counts, sound + rows.rows(), plaintext, unusable, stale)
+              : new Tally(counts, sound, plaintext.plus(rows), unusable, stale);
+      case CIPHERTEXT ->
+          keys.mayOpen(rows.key())
+              ? new Tally(counts, sound + rows.rows(), plaintext, unusable, stale)
+              : new Tally(counts, sound, plaintext, unusable.plus(rows), stale);
+    };
+  }
+
+  Tally plus(Tally more) {
+    return new Tally(
+        sum(more.byKey),
+        sound + more.sound,
+        plaintext.plus(more.plaintext),
+        unusable.plus(more.unusable),
+        stale.plus(more.stale));
+  }
+
+  /** The larger finding of each kind. */
+  Tally atLeast(Tally other) {
+    Map<Long, Long> keys = new HashMap<>(byKey);
+    other.byKey.forEach((key, rows) -> keys.merge(key, rows, Math::max));
+    return new Tally(
+        keys,
+        Math.max(sound, other.sound),
+        plaintext.atLeast(other.plaintext),
+        unusable.atLeast(other.unusable),
+        stale.atLeast(other.stale));
+  }
+
+  Tally plusStale(SomeRows more) {
+    return new Tally(byKey, sound, plaintext, unusable, stale.plus(more));
+  }
+
+  private Map<Long, Long> sum(Map<Long, Long> more) {
+    Map<Long, Long> all = new HashMap<>(byKey);
+    more.forEach((key, rows) -> all.merge(key, rows, Long::sum));
+    return all;
+  }
+}

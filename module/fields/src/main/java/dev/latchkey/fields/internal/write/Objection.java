@@ -1,0 +1,19 @@
+package dev.latchkey.fields.internal.write;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+
+/**
+ * Why a write would lose its value.
+ *
+ * @param action the sentences that precede the statements of the fix
+ */
+record Objection(String reason, String action, Fix fix) {
+
+  /** The statements after which the write succeeds. */
+  @FunctionalInterface
+  interface Fix {
+    List<String> statements(Connection connection) throws SQLException;
+  }
+}

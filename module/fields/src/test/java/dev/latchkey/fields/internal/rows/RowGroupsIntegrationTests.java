@@ -1,0 +1,195 @@
+package dev.latchkey.fields.internal.rows;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.latchkey.fields.internal.rows.RowGroups.Content;
+import dev.latchkey.key.internal.KeyIds;
+import dev.latchkey.reencryption.internal.Route;
+import dev.latchkey.reencryption.internal.jdbc.CiphertextEncoding;
+import dev.latchkey.reencryption.internal.jdbc.Column;
+import dev.latchkey.reencryption.internal.jdbc.IdColumns;
+import dev.latchkey.reencryption.internal.jdbc.JdbcColumnSql;
+import dev.latchkey.reencryption.internal.jdbc.Ranges;
+import dev.latchkey.test.internal.database.MariaDbServer;
+import dev.latchkey.test.internal.database.PostgresServer;
+import java.nio.ByteBuffer;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/** The groups that a database forms are those from which the rows were generated. */
+class RowGroupsIntegrationTests {
+
+  private static final RowGroups.Format FORMAT = new RowGroups.Format("lk:", 33);
+
+  private static final List<Long> KEYS = List.of(7L, 8L, 0x8000_0000L, 0xFFFF_FFFFL);
+
+  enum Database {
+    POSTGRESQL,
+    MARIADB,
+    H2;
+
+    String url() {
+      return switch (this) {
+        case POSTGRESQL -> PostgresServer.shared().url() + "?user=postgres";
+        case MARIADB -> MariaDbServer.shared().url() + "?user=root";
+        case H2 -> "jdbc:h2:mem:groups";
+      };
+    }
+
+    String bytes() {
+      return this == POSTGRESQL ? "bytea" : "varbinary(200)";
+    }
+
+    /** A type of text that ignores case, and where it can, accents and trailing spaces. */
+    String lenientText(JdbcTemplate jdbc) {
+      if (this == POSTGRESQL) {
+        jdbc.execute(
+            "create collation if not exists lenient (provider = icu, deterministic = false,"
+                + " locale = '@colStrength=primary;colAlternate=shifted')");
+        return "varchar(200) collate lenient";
+      }
+      return this == H2
+          ? "varchar_ignorecase(200)"
+          : "varchar(200) character set latin1 collate latin1_swedish_ci";
+    }
+  }
+
+  private record Kind(Content content, long key) {}
+
+  private final Random random = new Random(1);
+
+  private final Map<Kind, Set<String>> values = new HashMap<>();
+
+  private final Map<Kind, Set<String>> indexes = new HashMap<>();
+
+  private final HikariDataSource pool = new HikariDataSource();
+
+  @AfterEach
+  void closePool() {
+    pool.close();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "POSTGRESQL,true",
+    "POSTGRESQL,false",
+    "MARIADB,true",
+    "MARIADB,false",
+    "H2,true",
+    "H2,false"
+  })
+  void findsEachRowOnceWithItsContentAndKey(Database database, boolean isText) {
+    pool.setJdbcUrl(database.url());
+    pool.setMaximumPoolSize(1);
+    JdbcTemplate jdbc = new JdbcTemplate(pool);
+    jdbc.execute("drop table if exists grouped");
+    jdbc.execute(
+        "create table grouped (id int primary key, mail %s, hash %s, hex varchar(50))"
+            .formatted(isText ? database.lenientText(jdbc) : database.bytes(), database.bytes()));
+    jdbc.batchUpdate(
+        "insert into grouped values (?, ?, ?, ?)",
+        IntStream.range(0, 120).mapToObj(id -> row(id, isText)).toList());
+    Column<Integer> mail =
+        column(sql("mail"), isText ? CiphertextEncoding.marked("lk:") : CiphertextEncoding.NONE);
+    Column<Integer> hash = column(sql("hash").computedFrom("mail"), CiphertextEncoding.NONE);
+    Column<Integer> readByLatchkey =
+        column(
+            sql("hex").computedFrom("mail"),
+            CiphertextEncoding.text(HexFormat.of()::parseHex, HexFormat.of()::formatHex));
+
+    assertThat(groups(mail)).isEqualTo(values);
+    assertThat(groups(hash)).isEqualTo(indexes);
+    assertThat(groups(readByLatchkey)).isEqualTo(indexes);
+
+    Set<Long> searched = Set.of(7L, 0xFFFF_FFFFL);
+    IndexProbe probe = new IndexProbe(RowGroups.of(hash, FORMAT), searched, 60);
+    assertThat(probe.indexed(120))
+        .containsExactlyInAnyOrderElementsOf(ids(kind -> searched.contains(kind.key)));
+    assertThat(probe.unindexed(120))
+        .containsExactlyInAnyOrderElementsOf(
+            ids(kind -> kind.content == Content.CIPHERTEXT && !searched.contains(kind.key)));
+  }
+
+  private List<String> ids(Predicate<Kind> selected) {
+    return indexes.keySet().stream()
+        .filter(selected)
+        .flatMap(kind -> indexes.get(kind).stream())
+        .toList();
+  }
+
+  private Object[] row(int id, boolean isText) {
+    Content content = List.of(Content.values()).get(random.nextInt(3));
+    long key = content == Content.CIPHERTEXT ? anyKey() : KeyIds.NONE;
+    long indexKey = random.nextInt(3) == 0 ? KeyIds.NONE : anyKey();
+    Object value =
+        switch (content) {
+          case NULL -> null;
+          case PLAINTEXT ->
+              isText ? List.of("", "LK:AQAAAAcA", "é@x", "lk").get(id % 4) : output(7, 16);
+          case CIPHERTEXT ->
+              isText
+                  ? "lk:" + Base64.getEncoder().encodeToString(output(key, 40))
+                  : output(key, 40);
+        };
+    byte[] index = indexKey == KeyIds.NONE ? null : output(indexKey, 21);
+    if (value != null) {
+      add(values, new Kind(content, key), List.of("" + id));
+    }
+    if (value != null || index != null) {
+      add(indexes, new Kind(content, indexKey), List.of("" + id));
+    }
+    return new Object[] {id, value, index, index == null ? null : HexFormat.of().formatHex(index)};
+  }
+
+  private long anyKey() {
+    return KEYS.get(random.nextInt(KEYS.size()));
+  }
+
+  private byte[] output(long key, int size) {
+    byte[] bytes = new byte[size];
+    random.nextBytes(bytes);
+    ByteBuffer.wrap(bytes).put((byte) 1).putInt((int) key);
+    return bytes;
+  }
+
+  private static JdbcColumnSql<Integer> sql(String name) {
+    return JdbcColumnSql.of("grouped", IdColumns.of("id", Integer.class), name);
+  }
+
+  private Column<Integer> column(JdbcColumnSql<Integer> sql, CiphertextEncoding encoding) {
+    return new Column<>(sql, encoding, Route.to(pool));
+  }
+
+  private static Map<Kind, Set<String>> groups(Column<Integer> column) {
+    RowGroups<Integer> groups = RowGroups.of(column, FORMAT);
+    Map<Kind, Set<String>> found = new HashMap<>();
+    for (Ranges<Integer> ranges = Ranges.ofAtMost(50, column); !ranges.hasEnded(); ) {
+      List<RowGroups.Group> range = ranges.next(groups::in).orElseThrow();
+      assertThat(range.stream().mapToLong(RowGroups.Group::rows).sum()).isLessThanOrEqualTo(50);
+      for (RowGroups.Group each : range) {
+        List<String> ids = each.ids().apply(120);
+        assertThat(ids).hasSize((int) each.rows());
+        add(found, new Kind(each.content(), each.key()), ids);
+      }
+    }
+    return found;
+  }
+
+  private static void add(Map<Kind, Set<String>> groups, Kind kind, List<String> ids) {
+    Set<String> group = groups.computeIfAbsent(kind, it -> new HashSet<>());
+    ids.forEach(id -> assertThat(group.add(id)).as("row %s is new", id).isTrue());
+  }
+}

@@ -1,4 +1,0 @@
-package dev.latchkey.reencryption.internal.catalog;
-
-/** A column of a table, view or synonym. Its name has no quotes, and may differ in case. */
-public record Location(Relation table, String name) {}

@@ -1,0 +1,23 @@
+package dev.latchkey.reencryption.internal.jdbc;
+
+import dev.latchkey.key.rotation.internal.column.ColumnPair;
+import dev.latchkey.key.rotation.internal.column.OnePassCount;
+import java.util.Optional;
+import java.util.Set;
+
+/** A bean that counts more than the references in a column, since it knows the column's format. */
+public interface ColumnCounter {
+
+  /** Counts a column from now on. Empty if its format is unknown. */
+  Optional<OnePassCount> add(RegisteredColumn column);
+
+  /** The index with a next column to which a column belongs. Sends no query. */
+  Optional<ColumnPair> pairOf(RegisteredColumn column);
+
+  /**
+   * Called when a run on any instance has ended.
+   *
+   * @param rewritten the data that it has visited, such as {@code rows of customer.iban}
+   */
+  void runEnded(Set<String> rewritten);
+}

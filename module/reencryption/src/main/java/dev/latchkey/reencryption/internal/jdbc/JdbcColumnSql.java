@@ -1,0 +1,279 @@
+package dev.latchkey.reencryption.internal.jdbc;
+
+import static java.util.stream.Collectors.joining;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.sql.internal.catalog.SqlName;
+import dev.latchkey.sql.internal.catalog.Syntax;
+import dev.latchkey.sql.internal.syntax.Filter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The SQL statements for one column. They contain names, which are validated first, and never
+ * values.
+ *
+ * @param source the same column, or the one from which it is computed
+ * @param more further columns to read
+ * @param others columns that are counted as well, of which this may be a view
+ * @param otherSources columns from which it is computed in other rows
+ */
+public record JdbcColumnSql<I>(
+    String table,
+    IdColumns<I> id,
+    String column,
+    String source,
+    List<String> more,
+    List<Other> others,
+    List<String> otherSources) {
+
+  record Other(String table, String column) {}
+
+  private static final Pattern COLUMN = Pattern.compile(SqlName.PART);
+  private static final Pattern TABLE = Pattern.compile(SqlName.QUALIFIED);
+
+  /** Where brackets do not quote a name, their content would be SQL. */
+  private static final Pattern UNSAFE_BRACKETS = Pattern.compile("(^|\\.)\\[[^\\]]*[^\\w \\]]");
+
+  public static <I> JdbcColumnSql<I> of(String table, IdColumns<I> id, String column) {
+    require(TABLE, "table", table);
+    requireNames(id);
+    require(COLUMN, "column", column);
+    return new JdbcColumnSql<>(table, id, column, column, List.of(), List.of(), List.of());
+  }
+
+  public JdbcColumnSql<I> with(String... columns) {
+    for (String each : columns) {
+      require(COLUMN, "column", each);
+    }
+    return new JdbcColumnSql<>(table, id, column, source, List.of(columns), others, otherSources);
+  }
+
+  public JdbcColumnSql<I> computedFrom(String other) {
+    require(COLUMN, "column", other);
+    return new JdbcColumnSql<>(table, id, column, other, more, others, otherSources);
+  }
+
+  public JdbcColumnSql<I> unlessComputedFrom(String other) {
+    require(COLUMN, "column", other);
+    List<String> all = new ArrayList<>(otherSources);
+    all.add(other);
+    return new JdbcColumnSql<>(table, id, column, source, more, others, List.copyOf(all));
+  }
+
+  public <J> JdbcColumnSql<J> identifiedBy(IdColumns<J> other) {
+    requireNames(other);
+    return new JdbcColumnSql<>(table, other, column, source, more, others, otherSources);
+  }
+
+  public JdbcColumnSql<I> unlessViewOf(String otherTable, String otherColumn) {
+    require(TABLE, "table", otherTable);
+    require(COLUMN, "column", otherColumn);
+    List<Other> all = new ArrayList<>(others);
+    all.add(new Other(otherTable, otherColumn));
+    return new JdbcColumnSql<>(table, id, column, source, more, List.copyOf(all), otherSources);
+  }
+
+  /**
+   * Returns the statements for reading the column together with the earlier versions of its rows.
+   */
+  JdbcColumnSql<I> withHistory() {
+    return new JdbcColumnSql<>(
+        table + Syntax.HISTORY, id, column, source, more, others, otherSources);
+  }
+
+  /** The table, whether its history is read or not. */
+  SqlName name() {
+    return SqlName.of(table.replace(Syntax.HISTORY, ""));
+  }
+
+  /** Returns the statements for the column of this name in another table. */
+  JdbcColumnSql<I> in(String otherTable) {
+    require(TABLE, "table", otherTable);
+    return new JdbcColumnSql<>(otherTable, id, column, source, more, others, otherSources);
+  }
+
+  private static void requireNames(IdColumns<?> id) {
+    id.types().keySet().forEach(name -> require(COLUMN, "column", name));
+  }
+
+  private static void require(Pattern pattern, String kind, String name) {
+    if (!pattern.matcher(name).matches() || UNSAFE_BRACKETS.matcher(name).find()) {
+      throw new LatchkeyException(
+          "Invalid %s name '%s'".formatted(kind, name),
+          "Use a name as in an SQL statement: letters, digits and '_', or any name in double"
+              + " quotes.");
+    }
+  }
+
+  public boolean isComputed() {
+    return !source.equals(column);
+  }
+
+  /** Whether the column is part of its own ID, as in a table without a key. Rows may be equal. */
+  boolean isKeyless() {
+    return id.names().contains(column);
+  }
+
+  /** Includes computed values that have outlived their source. */
+  public String hasValue() {
+    String unclaimed =
+        otherSources.stream().map(each -> " and " + each + " is null").collect(joining());
+    return isComputed()
+        ? "(%s is not null or %s is not null%s)".formatted(source, column, unclaimed)
+        : column + " is not null";
+  }
+
+  /** The columns that a page selects after the ID. */
+  private List<String> selected() {
+    List<String> columns = new ArrayList<>(List.of(column));
+    columns.addAll(more);
+    if (!columns.contains(source)) {
+      columns.add(source);
+    }
+    return columns;
+  }
+
+  int sourceIndex() {
+    return id.count() + 1 + selected().indexOf(source);
+  }
+
+  /**
+   * Selects a page of values in the order of their IDs.
+   *
+   * @param conditions further ones, which all must hold
+   * @param order the IDs, or other expressions for them
+   */
+  String page(List<String> conditions, IdColumns<I> order, int size, Syntax syntax) {
+    List<String> all = new ArrayList<>(List.of(hasValue()));
+    all.addAll(conditions);
+    return "select %s, %s from %s where %s order by %s %s"
+        .formatted(
+            id,
+            String.join(", ", selected()),
+            table,
+            String.join(" and ", all),
+            order,
+            syntax.limit(size));
+  }
+
+  /** Selects the ID that follows so many others among some rows. */
+  String idAfter(int skipped, Filter rows, IdColumns<I> order, Syntax syntax) {
+    return "select %s from %s where %s order by %s %s"
+        .formatted(
+            id, table, String.join(" and ", rows.conditions()), order, syntax.rowAfter(skipped));
+  }
+
+  /** Selects all values, in no order. */
+  String values() {
+    return "select %s from %s where %s is not null".formatted(column, table, column);
+  }
+
+  /** Selects ID, column and source of rows, by their IDs. */
+  String current(int rows) {
+    return "select %s from %s where %s".formatted(currentColumns(), table, id.anyOf(rows));
+  }
+
+  /** Returns the query that reads and locks rows; null if only {@link #touch} locks them. */
+  @Nullable String locked(int rows, Syntax syntax) {
+    return syntax.selectForUpdate(currentColumns(), table, id.anyOf(rows));
+  }
+
+  private String currentColumns() {
+    return id + ", " + column + (isComputed() ? ", " + source : "");
+  }
+
+  /** Locks rows by an update that changes nothing. */
+  String touch(int rows) {
+    return "update %s set %s = %s where %s".formatted(table, column, column, id.anyOf(rows));
+  }
+
+  /** Replaces a value. Parameters: the new one, the ID. */
+  String update(List<String> kept) {
+    return "update %s set %s where %s".formatted(table, assignments(kept), id.equal());
+  }
+
+  /** Returns the update for one of several equal rows. */
+  String updateOne(Syntax syntax, List<String> kept) {
+    return syntax.updateOne(table, assignments(kept), id.equal());
+  }
+
+  private String assignments(List<String> kept) {
+    return column + " = ?" + kept.stream().map(it -> ", " + it + " = " + it).collect(joining());
+  }
+
+  /**
+   * Returns the update for a row that is unchanged. Further parameters: the bytes of the old value,
+   * and those of the source if there is one.
+   *
+   * @param kept columns that the database would change unless they are assigned
+   */
+  String updateIfUnchanged(Syntax syntax, boolean isText, boolean isSourceText, List<String> kept) {
+    return "update %s set %s where %s"
+        .formatted(table, assignments(kept), unchanged(syntax, isText, isSourceText));
+  }
+
+  /** Returns the update for one of several equal rows that is unchanged. */
+  String updateOneIfUnchanged(
+      Syntax syntax, boolean isText, boolean isSourceText, List<String> kept) {
+    return syntax.updateOne(table, assignments(kept), unchanged(syntax, isText, isSourceText));
+  }
+
+  private String unchanged(Syntax syntax, boolean isText, boolean isSourceText) {
+    String own = id.equal() + " and " + same(column, "?", isText, syntax);
+    return isComputed() ? own + " and " + same(source, "?", isSourceText, syntax) : own;
+  }
+
+  /** Returns the update for many unchanged rows. Each parameter is an array. */
+  String updateAllIfUnchanged(
+      Syntax syntax, Syntax.ArrayUpdate arrays, boolean isText, boolean isSourceText) {
+    String update =
+        "update %s set %s = lk_new from %s where %s = lk_id and %s"
+            .formatted(table, column, arrays.source(), id, same(column, "lk_old", isText, syntax));
+    return isComputed()
+        ? update + " and " + same(source, "lk_source", isSourceText, syntax)
+        : update;
+  }
+
+  private String same(String name, String expected, boolean isText, Syntax syntax) {
+    String bytes = isText ? syntax.utf8(name) : name;
+    if (!isComputed()) {
+      return bytes + " = " + expected;
+    }
+    return syntax.sameOrBothNull(name, bytes, expected);
+  }
+
+  String rowsWithValue() {
+    return "select 1 from %s where %s".formatted(table, hasValue());
+  }
+
+  String count() {
+    return countWhere(hasValue());
+  }
+
+  String countWithoutId() {
+    return countWhere(id.missing() + " and " + hasValue());
+  }
+
+  String countWithId() {
+    return countWhere(id.equal() + " and " + hasValue());
+  }
+
+  /** Counts the ciphertexts from one (inclusive) to another (exclusive). */
+  String countBetween() {
+    return countWhere("%s >= ? and %s < ?".formatted(column, column));
+  }
+
+  String countWhere(String condition) {
+    return "select count(*) from %s where %s".formatted(table, condition);
+  }
+
+  /** Selects the most frequent beginnings of the texts, and how often each occurs. */
+  String countByHead(String head, Filter rows, int size, Syntax syntax) {
+    return ("select h, count(*) from (select %s as h from %s where %s is not null%s) heads"
+            + " group by h order by 2 desc %s")
+        .formatted(head, table, column, rows.appended(), syntax.limit(size));
+  }
+}

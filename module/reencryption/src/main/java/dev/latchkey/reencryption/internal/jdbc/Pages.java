@@ -1,0 +1,229 @@
+package dev.latchkey.reencryption.internal.jdbc;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.reencryption.internal.Route;
+import dev.latchkey.sql.internal.catalog.Dialect;
+import dev.latchkey.sql.internal.dialect.Dialects;
+import dev.latchkey.sql.internal.syntax.Filter;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLDataException;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the rows of a column by their IDs, each page starting where the previous one ended. */
+public final class Pages<I> implements Iterator<StoredRow<I>> {
+
+  private final byte[] noData = {};
+  private final Column<I> column;
+  private final JdbcColumnSql<I> sql;
+  private final IdColumns<I> id;
+  private final int size;
+  private final @Nullable AssociatedData associatedData;
+  private final Filter filter;
+  private Iterator<StoredRow<I>> page = Collections.emptyIterator();
+  private @Nullable I last;
+  private @Nullable I expected;
+  private IdColumns<I> order;
+  private boolean started;
+  private boolean ended;
+
+  /** Reads the associated data of the current row. */
+  @FunctionalInterface
+  public interface AssociatedData {
+    byte[] of(ResultSet row) throws SQLException;
+  }
+
+  /**
+   * @param associatedData null to count, which reads only what is committed
+   */
+  public Pages(
+      Column<I> column, @Nullable I after, int size, @Nullable AssociatedData associatedData) {
+    this(column, after, size, associatedData, Filter.ALL);
+  }
+
+  public Pages(
+      Column<I> column,
+      @Nullable I after,
+      int size,
+      @Nullable AssociatedData associatedData,
+      Filter filter) {
+    this.column = column;
+    this.sql = column.sql();
+    this.id = sql.id();
+    this.order = id;
+    this.last = after;
+    this.size = size;
+    this.associatedData = associatedData;
+    this.filter = filter;
+  }
+
+  /** Reads only the row with an ID. */
+  public static <I> Pages<I> withId(Column<I> column, I id, AssociatedData associatedData) {
+    IdColumns<I> ids = column.sql().id();
+    return new Pages<>(column, null, 1, associatedData, Filter.of(ids.equal(), ids.values(id)));
+  }
+
+  @Override
+  public boolean hasNext() {
+    if (!page.hasNext() && !ended) {
+      Route route = column.route();
+      try {
+        page = associatedData == null ? route.readCommitted(this::read) : route.read(this::read);
+      } catch (SQLException ex) {
+        throw column.failed("read", ex);
+      }
+      ended = !page.hasNext();
+    }
+    return page.hasNext();
+  }
+
+  @Override
+  public StoredRow<I> next() {
+    if (!hasNext()) {
+      throw new NoSuchElementException();
+    }
+    return page.next();
+  }
+
+  /** Reads the ID of one more row, with which the next page should begin. */
+  private Iterator<StoredRow<I>> read(Connection connection) throws SQLException {
+    column.requirePrimary(connection);
+    if (!started) {
+      requireIds(connection);
+      order = id.as(Dialects.of(connection).sortable(sql.name()));
+      started = true;
+    }
+    List<StoredRow<I>> rows =
+        last == null
+            ? select(Filter.ALL, size + 1, connection)
+            : select(after(last, Dialects.of(connection)), size + 1, connection);
+    I following = rows.size() > size ? rows.get(size).id() : null;
+    if (!sql.isKeyless()) {
+      requireDistinct(rows);
+    }
+    rows.subList(Math.min(size, rows.size()), rows.size()).clear();
+    I end = rows.isEmpty() ? last : rows.get(rows.size() - 1).id();
+    if (!sql.isKeyless()) {
+      requireNoneSkipped(rows, connection);
+    } else if (following != null) {
+      addEquals(requireNonNull(end), rows, connection);
+    }
+    expected = following;
+    last = end;
+    return rows.iterator();
+  }
+
+  private Filter after(I position, Dialect dialect) {
+    return Filter.of(order.after(dialect), id.afterValues(position, dialect));
+  }
+
+  /**
+   * Adds the rows whose ID equals the last ID of a page. The next page begins after all rows that
+   * the database takes for equal to the last one.
+   */
+  private void addEquals(I end, List<StoredRow<I>> rows, Connection connection)
+      throws SQLException {
+    List<StoredRow<I>> equals =
+        select(Filter.of(id.equal(), id.values(end)), Integer.MAX_VALUE, connection);
+    Set<Object> keys = equals.stream().map(this::key).collect(Collectors.toSet());
+    rows.removeIf(each -> keys.contains(key(each)));
+    rows.addAll(equals);
+  }
+
+  private Object key(StoredRow<I> row) {
+    return IdColumns.key(id.values(row.id()));
+  }
+
+  private List<StoredRow<I>> select(Filter range, int limit, Connection connection)
+      throws SQLException {
+    Filter both = filter.and(range);
+
+    List<StoredRow<I>> rows = new ArrayList<>();
+    try (PreparedStatement statement =
+        connection.prepareStatement(
+            sql.page(both.conditions(), order, limit, Dialects.of(connection)))) {
+      IdColumns.set(statement, 1, both.parameters());
+      try (ResultSet row = statement.executeQuery()) {
+        int index = sql.sourceIndex();
+        int type = sql.isComputed() ? row.getMetaData().getColumnType(index) : 0;
+        while (row.next()) {
+          rows.add(row(id.read(row), row, sql.isComputed() ? Values.read(row, index, type) : null));
+        }
+      }
+    }
+    return rows;
+  }
+
+  private void requireDistinct(List<StoredRow<I>> rows) {
+    I previous = last;
+    for (StoredRow<I> each : rows) {
+      if (previous != null && id.isSame(previous, each.id())) {
+        throw sameIds();
+      }
+      previous = each.id();
+    }
+  }
+
+  private StoredRow<I> row(I rowId, ResultSet row, @Nullable Object source) throws SQLException {
+    Object stored = column.encoding().read(row, id.count() + 1);
+    boolean isObsolete = sql.isComputed() && source == null;
+    byte[] data = noData;
+    RuntimeException failure = null;
+    if (associatedData != null && !isObsolete) {
+      try {
+        data = requireNonNull(associatedData.of(row), "associated data");
+      } catch (RuntimeException ex) {
+        failure = ex;
+      } catch (SQLDataException ex) {
+        failure = column.failed("read", ex);
+      }
+    }
+    return new StoredRow<>(
+        rowId, column.encoding().decode(stored), data, stored, source, isObsolete, failure);
+  }
+
+  /** Pages would skip rows without an ID. */
+  private void requireIds(Connection connection) throws SQLException {
+    long withoutId =
+        column.mayLackId(connection)
+            ? Column.count(connection, sql.countWithoutId(), List.of())
+            : 0;
+    if (withoutId > 0) {
+      throw new LatchkeyException(
+          "%s %s have no %s".formatted(withoutId, column.what(), id),
+          "Use a column that is never null, such as the primary key. Nothing was changed.");
+    }
+  }
+
+  /**
+   * Fails if paging would skip a row. Only the database knows whether two IDs are equal, such as
+   * {@code a} and {@code A}.
+   */
+  private void requireNoneSkipped(List<StoredRow<I>> rows, Connection connection)
+      throws SQLException {
+    if (last != null
+        && expected != null
+        && (rows.isEmpty() || !id.isSame(expected, rows.get(0).id()))
+        && Column.count(connection, sql.countWithId(), id.values(last)) > 1) {
+      throw sameIds();
+    }
+  }
+
+  private LatchkeyException sameIds() {
+    return new LatchkeyException(
+        "Two rows of %s have the same %s".formatted(sql.table(), id),
+        "Use a column with unique values, such as the primary key. Nothing of this batch was"
+            + " changed.");
+  }
+}

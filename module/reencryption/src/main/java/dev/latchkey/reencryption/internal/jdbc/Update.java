@@ -1,0 +1,272 @@
+package dev.latchkey.reencryption.internal.jdbc;
+
+import dev.latchkey.reencryption.internal.jdbc.CurrentRows.Current;
+import dev.latchkey.sql.internal.catalog.Dialect;
+import dev.latchkey.sql.internal.catalog.Syntax.ArrayUpdate;
+import dev.latchkey.sql.internal.dialect.Dialects;
+import dev.latchkey.sql.internal.dialect.RowErrors;
+import java.sql.Array;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.IntPredicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Transactions on one connection. Each replaces unchanged values, reads them back, and commits only
+ * if it finds what it wrote. Where the update cannot compare exactly, it locks the rows and
+ * compares them here.
+ */
+final class Update<I> {
+
+  /** A row and the value to store. */
+  record Write<I>(StoredRow<I> row, @Nullable Object value) {}
+
+  enum Outcome {
+    REPLACED,
+    /** Changed or deleted since it was read. */
+    OVERTAKEN,
+    IGNORED,
+    /** In a batch, this may also be a row whose outcome only an update of its own shows. */
+    ALTERED,
+    AMBIGUOUS;
+
+    boolean rollsBack() {
+      return this == ALTERED || this == AMBIGUOUS;
+    }
+  }
+
+  private final Column<I> column;
+  private final JdbcColumnSql<I> sql;
+  private final Connection connection;
+  private final Dialect dialect;
+  private final CurrentRows<I> current;
+  private @Nullable List<String> stamped;
+
+  Update(Column<I> column, Connection connection) throws SQLException {
+    this.column = column;
+    this.sql = column.sql();
+    this.connection = connection;
+    this.dialect = Dialects.of(connection);
+    this.current = new CurrentRows<>(column, connection);
+  }
+
+  /**
+   * Writes rows.
+   *
+   * @throws RowErrors.Refusal if the database refuses one of them
+   */
+  List<Outcome> run(List<Write<I>> writes) throws SQLException {
+    try {
+      return writeAndCommit(writes);
+    } catch (SQLException ex) {
+      throw RowErrors.classified(ex, dialect);
+    }
+  }
+
+  /**
+   * Writes rows, but fails with a {@link RowErrors.Conflict} instead of waiting long for a lock.
+   */
+  List<Outcome> runOrYield(List<Write<I>> writes) throws SQLException {
+    String shortWait = dialect.shortLockWait();
+    if (shortWait != null) {
+      try (Statement statement = connection.createStatement()) {
+        statement.execute(shortWait);
+      }
+    }
+    return run(writes);
+  }
+
+  private List<Outcome> writeAndCommit(List<Write<I>> writes) throws SQLException {
+    boolean compares =
+        dialect.comparesInUpdates()
+            && writes.stream().noneMatch(each -> each.row.source() instanceof Values.Printed);
+    int[] counts = compares ? compareAndSet(writes) : lockAndSet(writes);
+    List<List<Current>> found =
+        dialect.readsFromSnapshot()
+            ? current.lock(idsAfter(writes), dialect)
+            : current.read(idsAfter(writes));
+    List<Outcome> outcomes = new ArrayList<>(writes.size());
+    for (int i = 0; i < writes.size(); i++) {
+      outcomes.add(outcome(writes.get(i), counts[i], found.get(i), writes.size() == 1));
+    }
+    if (outcomes.stream().noneMatch(Outcome::rollsBack)) {
+      connection.commit();
+    }
+    return outcomes;
+  }
+
+  /**
+   * @param count how many rows were updated; negative if the driver does not report it
+   */
+  private static Outcome outcome(Write<?> write, int count, List<Current> found, boolean isAlone) {
+    if (count > 1 || found.size() > 1) {
+      return Outcome.AMBIGUOUS;
+    }
+    if (found.isEmpty()) {
+      return count == 0 && isAlone ? Outcome.OVERTAKEN : Outcome.ALTERED;
+    }
+    Current row = found.get(0);
+    if (row.holds(write.value)) {
+      return count == 0 ? Outcome.OVERTAKEN : Outcome.REPLACED;
+    }
+    if (count != 0) {
+      return Outcome.ALTERED;
+    }
+    return row.isAsRead(write.row) ? Outcome.IGNORED : Outcome.OVERTAKEN;
+  }
+
+  private int[] compareAndSet(List<Write<I>> writes) throws SQLException {
+    boolean isSourceText = isSourceText(writes);
+    ArrayUpdate arrays = dialect.arrayUpdate(writes.get(0).row.id().getClass());
+    if (arrays != null && writes.size() > 1) {
+      return compareAndSetAll(writes, arrays, isSourceText);
+    }
+    boolean hasEquals =
+        sql.isKeyless() && writes.size() == 1 && current.read(ids(writes)).get(0).size() > 1;
+    List<String> kept = stampedColumns();
+    boolean isText = column.encoding().isText();
+    String update =
+        hasEquals
+            ? sql.updateOneIfUnchanged(dialect, isText, isSourceText, kept)
+            : sql.updateIfUnchanged(dialect, isText, isSourceText, kept);
+    return execute(update, writes, true, i -> true);
+  }
+
+  private List<String> stampedColumns() throws SQLException {
+    if (stamped == null) {
+      stamped = dialect.stampedColumns(sql.name());
+    }
+    return stamped;
+  }
+
+  /** Whether the source column holds text. If all sources are null, their type is unknown. */
+  private boolean isSourceText(List<Write<I>> writes) {
+    return writes.stream()
+        .map(each -> each.row.source())
+        .filter(Objects::nonNull)
+        .findFirst()
+        .map(String.class::isInstance)
+        .orElse(dialect.comparesAnyTypeAsText());
+  }
+
+  /** Unlike a batch, one statement counts only the sum. */
+  private int[] compareAndSetAll(List<Write<I>> writes, ArrayUpdate arrays, boolean isSourceText)
+      throws SQLException {
+    boolean isText = column.encoding().isText();
+    Object[] values =
+        writes.stream().map(Write::value).toArray(isText ? String[]::new : byte[][]::new);
+    try (PreparedStatement update =
+        connection.prepareStatement(
+            sql.updateAllIfUnchanged(dialect, arrays, isText, isSourceText))) {
+      update.setArray(
+          1, connection.createArrayOf(isText ? arrays.textType() : arrays.bytesType(), values));
+      update.setArray(
+          2,
+          connection.createArrayOf(
+              arrays.idType(), writes.stream().map(each -> each.row.id()).toArray()));
+      update.setArray(3, bytes(arrays, writes.stream().map(each -> each.row.stored())));
+      update.setArray(4, bytes(arrays, writes.stream().map(each -> each.row.source())));
+      int[] counts = new int[writes.size()];
+      Arrays.fill(counts, update.executeUpdate() == counts.length ? 1 : Statement.SUCCESS_NO_INFO);
+      return counts;
+    }
+  }
+
+  private Array bytes(ArrayUpdate arrays, Stream<@Nullable Object> values) throws SQLException {
+    return connection.createArrayOf(
+        arrays.bytesType(), values.map(Values::bytes).toArray(byte[][]::new));
+  }
+
+  private int[] lockAndSet(List<Write<I>> writes) throws SQLException {
+    List<String> kept = stampedColumns();
+    List<List<Current>> locked = current.lock(ids(writes), dialect);
+    if (sql.isKeyless() && writes.size() == 1 && areEqualRows(locked.get(0), writes.get(0))) {
+      return execute(sql.updateOne(dialect, kept), writes, false, i -> true);
+    }
+    int[] counts =
+        execute(
+            sql.update(kept),
+            writes,
+            false,
+            i -> locked.get(i).size() == 1 && locked.get(i).get(0).isAsRead(writes.get(i).row));
+    Arrays.setAll(counts, i -> locked.get(i).size() > 1 ? locked.get(i).size() : counts[i]);
+    return counts;
+  }
+
+  /**
+   * Whether rows are exactly equal. If only the database takes them for equal, an update could
+   * replace the wrong row.
+   */
+  private static boolean areEqualRows(List<Current> rows, Write<?> write) {
+    return rows.size() > 1 && rows.stream().allMatch(each -> each.isAsRead(write.row));
+  }
+
+  private List<List<?>> ids(List<Write<I>> writes) {
+    return writes.stream().<List<?>>map(each -> sql.id().values(each.row.id())).toList();
+  }
+
+  private int[] execute(String update, List<Write<I>> writes, boolean compares, IntPredicate isDue)
+      throws SQLException {
+    int[] counts = new int[writes.size()];
+    List<Integer> batched = new ArrayList<>(writes.size());
+    try (PreparedStatement statement = connection.prepareStatement(update)) {
+      for (int i = 0; i < writes.size(); i++) {
+        if (isDue.test(i)) {
+          bind(statement, writes.get(i), compares);
+          if (writes.size() == 1) {
+            return new int[] {statement.executeUpdate()}; // unlike a batch, it always counts
+          }
+          statement.addBatch();
+          batched.add(i);
+        }
+      }
+      int[] results = batched.isEmpty() ? new int[0] : statement.executeBatch();
+      for (int i = 0; i < batched.size(); i++) {
+        counts[batched.get(i)] = results[i];
+      }
+    }
+    return counts;
+  }
+
+  private void bind(PreparedStatement statement, Write<I> write, boolean compares)
+      throws SQLException {
+    if (column.encoding().isText()) {
+      statement.setString(1, (String) write.value);
+    } else {
+      statement.setBytes(1, (byte[]) write.value);
+    }
+    int next = IdColumns.set(statement, 2, sql.id().values(write.row.id()));
+    if (compares) {
+      statement.setBytes(next, Values.bytes(write.row.stored()));
+      if (sql.isComputed()) {
+        statement.setBytes(next + 1, Values.bytes(write.row.source()));
+      }
+    }
+  }
+
+  /**
+   * Returns the IDs that rows have after their update. In a table without a key, the column itself
+   * may be part of the ID.
+   */
+  private List<List<?>> idsAfter(List<Write<I>> writes) {
+    int own = sql.id().names().indexOf(sql.column());
+    List<List<?>> ids = new ArrayList<>(writes.size());
+    for (Write<I> write : writes) {
+      List<?> values = sql.id().values(write.row.id());
+      if (own >= 0 && write.value != null) {
+        List<Object> changed = new ArrayList<>(values);
+        changed.set(own, write.value);
+        values = changed;
+      }
+      ids.add(values);
+    }
+    return ids;
+  }
+}

@@ -1,5 +1,0 @@
-/** Reads, counts and replaces the values of one column. */
-@NullMarked
-package dev.latchkey.reencryption.internal.sql;
-
-import org.jspecify.annotations.NullMarked;
