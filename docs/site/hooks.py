@@ -16,17 +16,14 @@ LINK = re.compile(r"\[([^]]*)]\(([^)#:]+)(#[^)]*)?\)")
 
 
 def on_config(config):
-    """Makes the index the navigation: headings, groups and links of README.md."""
+    """Makes the index the navigation: headings and links of README.md."""
     with open(os.path.join(config.docs_dir, "README.md"), encoding="utf-8") as index:
         lines = index.read().splitlines()
     pages = config.nav = [{"Home": "README.md"}]
     for line in lines:
         if line.startswith("## "):
-            section = pages = []
-            config.nav.append({line[3:]: section})
-        elif line.endswith(":"):
             pages = []
-            section.append({line[:-1]: pages})
+            config.nav.append({line[3:]: pages})
         elif line.startswith("| ["):
             title, path, _ = LINK.search(line).groups()
             pages.append({title: path})

@@ -12,7 +12,7 @@
 
   <artifactId>latchkey-proof-manual</artifactId>
   <name>Latchkey Proof: Manual</name>
-  <description>Follows the tutorial, and starts the first example of every how-to page</description>
+  <description>Follows the tutorial, and starts the first example of every topic</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>

@@ -79,13 +79,8 @@ class DocumentationTests {
   @Test
   void jobRunsOnceWithDocumentedOptions() throws IOException {
     Map<String, String> job =
-        yaml(
-            Page.of("docs/how-to/run-an-action.md")
-                .snippets("yaml")
-                .findFirst()
-                .orElseThrow()
-                .text());
-    String options = Page.of("docs/reference/actions.md").text();
+        yaml(Page.of("docs/operate/actions.md").snippets("yaml").findFirst().orElseThrow().text());
+    String options = Page.of("docs/operate/actions.md").text();
 
     assertThat(job)
         .containsEntry("spec.backoffLimit", "0")
@@ -237,6 +232,16 @@ class DocumentationTests {
         .containsAll(Page.documentation().map(Page::path).skip(1).toList());
   }
 
+  /** Messages and samples of earlier releases name these pages. */
+  @ParameterizedTest
+  @ValueSource(strings = {"rotate-a-unique-index", "use-aws-kms", "upgrade"})
+  void formerAddressLeadsToItsPage(String name) {
+    Page former = Page.of("docs/how-to/" + name + ".md");
+
+    assertThat(former.links()).hasSize(1);
+    everyLinkHasATarget(former);
+  }
+
   @Test
   void documentationHasNoPageOutsideItsGroups() throws IOException {
     try (Stream<Path> files = Files.list(Page.DOCS)) {
@@ -266,10 +271,7 @@ class DocumentationTests {
   @ParameterizedTest
   @ValueSource(strings = {"postgresql", "mariadb", "mysql", "oracle", "sqlserver"})
   void scriptOnThePageIsTheOneOfTheDatabase(String database) throws IOException {
-    assertThat(
-            Stream.of("docs/how-to/use-your-database.md", "docs/reference/stores.md")
-                .flatMap(page -> Page.of(page).snippets("sql"))
-                .map(Snippet::text))
+    assertThat(Page.of("docs/stores/database.md").snippets("sql").map(Snippet::text))
         .contains(
             new ClassPathResource("dev/latchkey/jdbc/schema-%s.sql".formatted(database))
                 .getContentAsString(StandardCharsets.UTF_8));

@@ -46,10 +46,6 @@ class EndpointPageTests {
 
   private static final Page METERS = Page.of("docs/reference/meters.md");
 
-  private static final Page EVENTS = Page.of("docs/reference/events.md");
-
-  private static final Page SECURING = Page.of("docs/how-to/secure-the-endpoint.md");
-
   @Test
   void showsTheFieldsOfTheOverview() {
     JsonNode shown = json(PAGE.snippets("json").findFirst().orElseThrow().text());
@@ -74,7 +70,7 @@ class EndpointPageTests {
 
   @Test
   void showsTheFieldsOfASecret() {
-    JsonNode shown = json(PAGE.snippets("json").skip(2).findFirst().orElseThrow().text());
+    JsonNode shown = json(PAGE.snippets("json").skip(3).findFirst().orElseThrow().text());
     assertThat(
             paths(
                 JsonMapper.shared()
@@ -84,7 +80,7 @@ class EndpointPageTests {
 
   @Test
   void showsTheFieldsOfACertificate() {
-    JsonNode shown = json(PAGE.snippets("json").skip(3).findFirst().orElseThrow().text());
+    JsonNode shown = json(PAGE.snippets("json").skip(4).findFirst().orElseThrow().text());
     assertThat(shown.propertyNames())
         .containsExactlyElementsOf(fields(CertificateDescriptor.class));
   }
@@ -139,7 +135,7 @@ class EndpointPageTests {
   void pageShowsTheTestedSecurityConfiguration(String name) throws IOException {
     String source = Files.readString(Path.of("src/test/java/dev/latchkey/docs", name + ".java"));
 
-    assertThat(SECURING.text()).contains(source.substring(source.indexOf("@Configuration")));
+    assertThat(PAGE.text()).contains(source.substring(source.indexOf("@Configuration")));
   }
 
   @Test
@@ -170,7 +166,7 @@ class EndpointPageTests {
     assertThat(events.getPermittedSubclasses())
         .filteredOn(each -> !each.isAnnotationPresent(Deprecated.class))
         .isNotEmpty()
-        .allSatisfy(each -> assertThat(EVENTS.text()).contains("`" + each.getSimpleName() + "`"));
+        .allSatisfy(each -> assertThat(METERS.text()).contains("`" + each.getSimpleName() + "`"));
   }
 
   private static JsonNode json(String text) {

@@ -39,7 +39,7 @@ class KeysetSizeTests {
     int none = documentSize("AES256_GCM");
     SoftAssertions sizes = new SoftAssertions();
     int rows = 0;
-    for (var row : ROW.matcher(Page.of("docs/reference/keysets.md").text()).results().toList()) {
+    for (var row : ROW.matcher(Page.of("docs/reference/limits.md").text()).results().toList()) {
       double shown = Double.parseDouble(row.group(2).replace(",", ""));
       sizes
           .assertThat((double) documentSize("AES256_GCM", row.group(1)) - none)

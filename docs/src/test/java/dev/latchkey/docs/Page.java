@@ -21,7 +21,8 @@ record Page(Path path, String text) {
   static final Path DOCS = ROOT.resolve("docs");
 
   /** The groups of pages, each a directory. */
-  static final List<String> GROUPS = List.of("tutorial", "how-to", "reference", "explanation");
+  static final List<String> GROUPS =
+      List.of("start", "secrets", "keys", "fields", "stores", "operate", "reference", "internals");
 
   /** A fenced block, which is indented if it belongs to an item of a list. */
   private static final Pattern FENCE = Pattern.compile("(?ms)^( *)```(\\w*)\n(.*?)^\\1```$");

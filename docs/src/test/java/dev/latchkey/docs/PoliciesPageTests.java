@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class PoliciesPageTests {
 
-  private static final Page PAGE = Page.of("docs/reference/policies.md");
+  private static final Page PAGE = Page.of("docs/stores/policies.md");
 
   @Test
   void showsTheRenderedPolicies() {

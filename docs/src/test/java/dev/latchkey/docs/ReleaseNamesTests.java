@@ -23,7 +23,7 @@ class ReleaseNamesTests {
   private static final Pattern ADDRESS = Pattern.compile("]\\([^)]*\\)|<a id=\"[^\"]*\">");
 
   private final List<MatchResult> releases =
-      ROW.matcher(Page.of("docs/reference/compatibility.md").text()).results().toList();
+      ROW.matcher(Page.of("docs/reference/upgrade.md").text()).results().toList();
 
   @Test
   void everyRecordedReleaseHasAName() throws IOException {
@@ -46,7 +46,7 @@ class ReleaseNamesTests {
                             .matcher(ROW.matcher(page.text()).replaceAll(""))
                             .replaceAll("")
                             .lines())
-                    .as("%s: use the name in docs/reference/compatibility.md", page)
+                    .as("%s: use the name in docs/reference/upgrade.md", page)
                     .noneMatch(line -> Stream.of(commits).anyMatch(line::contains)));
   }
 
@@ -57,7 +57,7 @@ class ReleaseNamesTests {
         .allSatisfy(
             row -> {
               assertThat(Page.of("CHANGELOG.md").text()).contains("\n## " + row.group(1) + "\n");
-              assertThat(Page.of("docs/how-to/upgrade.md").text())
+              assertThat(Page.of("docs/reference/upgrade.md").text())
                   .contains("\n## From " + row.group(1) + "\n");
             });
   }

@@ -85,7 +85,7 @@ class ResourceServerTests {
   @Test
   void pageShowsTheTestedSecurityConfiguration() throws Exception {
     String source = Files.readString(Path.of("src/test/java/dev/latchkey/docs/JwksSecurity.java"));
-    assertThat(Page.of("docs/how-to/serve-a-jwk-set.md").text())
+    assertThat(Page.of("docs/keys/tokens.md").text())
         .contains(source.substring(source.indexOf("@Configuration")));
   }
 

@@ -13,7 +13,7 @@ class SearchTests {
   @ParameterizedTest
   @CsvSource({
     "when may a spare be promoted,              RotationPlanner.java",
-    "denied lease renewal,                      use-rotating-secrets.md",
+    "denied lease renewal,                      rotation.md",
     "which properties are masked,               SecretProperties.java",
     "JWK set cache header,                      ServletJwkSetConfiguration.java",
     "who retires pool connections,              RotatingPool.java",

@@ -157,10 +157,10 @@ class ArchitectureTests {
 
     @Test
     void securityModelListsExactlyTheMarkedClasses() throws IOException {
-      String page = Files.readString(Path.of("../docs/explanation/security-model.md"));
+      String page = Files.readString(Path.of("../docs/internals/security-review.md"));
 
       assertThat(LINKED_CLASS.matcher(page).results().map(link -> link.group(1).replace('/', '.')))
-          .as("the links in docs/explanation/security-model.md")
+          .as("the links in docs/internals/security-review.md")
           .containsExactlyInAnyOrderElementsOf(
               PRODUCTION.stream()
                   .filter(type -> type.isAnnotatedWith(AccessesKeyMaterial.class))

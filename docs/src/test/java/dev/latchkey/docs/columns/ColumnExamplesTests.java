@@ -220,7 +220,7 @@ class ColumnExamplesTests {
     String source =
         Files.readString(
             Path.of("src/test/java/dev/latchkey/docs/columns/%s.java".formatted(name)));
-    assertThat(Files.readString(Path.of("how-to/encrypt-columns.md")))
+    assertThat(Files.readString(Path.of("fields/without-jpa.md")))
         .contains(source.substring(source.indexOf("\n@") + 1));
   }
 

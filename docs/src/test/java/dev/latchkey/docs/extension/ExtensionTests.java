@@ -124,9 +124,7 @@ class ExtensionTests {
     String source =
         Files.readString(
             Path.of("src/test/java/dev/latchkey/docs/extension/%s.java".formatted(name)));
-    assertThat(
-            Files.readString(Path.of("how-to/add-a-store-or-a-kms.md"))
-                + Files.readString(Path.of("how-to/add-a-secret-source.md")))
+    assertThat(Files.readString(Path.of("internals/extend.md")))
         .contains(source.substring(source.indexOf("import")));
   }
 }

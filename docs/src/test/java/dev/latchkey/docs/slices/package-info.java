@@ -1,4 +1,4 @@
-/** An application that is tested in slices, as documented in {@code test-applications.md}. */
+/** An application that is tested in slices, as documented in {@code reference/testing.md}. */
 @NullMarked
 package dev.latchkey.docs.slices;
 

@@ -153,7 +153,7 @@ class CheckCommandIntegrationTests {
     login(policy().replaceAll(".*(decrypt/latchkey).*\\n", ""), "");
 
     DocumentedOutput.assertIn(
-        "check-the-server.md",
+        "stores/policies.md",
         Run.in(project, "check")
             .out()
             .replace(SERVER.uri().toString(), "https://vault.example.org:8200")

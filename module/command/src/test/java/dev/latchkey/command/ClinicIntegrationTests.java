@@ -68,7 +68,7 @@ class ClinicIntegrationTests {
   }
 
   private void moveSecrets(BaoServer vault) throws Exception {
-    Page page = Page.of("move-plaintext-secrets.md");
+    Page page = Page.of("secrets/migrate.md");
     append(page.properties().replace("https://vault.example.org:8200", vault.uri().toString()));
 
     assertThat(type(page.next(), ofOperator).out()).contains("Nothing was changed");
@@ -87,11 +87,11 @@ class ClinicIntegrationTests {
   }
 
   private void encryptColumns(JdbcClient database) throws Exception {
-    append(Page.of("encrypt-fields.md").properties().lines().findFirst().orElseThrow());
+    append(Page.of("fields/encrypt.md").properties().lines().findFirst().orElseThrow());
     clinic.edit(OWNER, "import jakarta", "import dev.latchkey.fields.annotation.*;\n$0");
     clinic.edit(OWNER, "String (homeAddress|phone);", "@Encrypted(value = \"customers\") $0");
     clinic.compile();
-    Page page = Page.of("encrypt-existing-rows.md");
+    Page page = Page.of("fields/existing-rows.md");
 
     Run counted = execute(page.next(), ofOperator);
     assertThat(counted.code()).as("as the page says, until the columns are ready").isEqualTo(1);
@@ -126,7 +126,7 @@ class ClinicIntegrationTests {
         .project()
         .file(
             "src/test/resources/config/application.properties",
-            page.properties() + Page.of("test-applications.md").properties());
+            page.properties() + Page.of("reference/testing.md").properties());
     clinic.compile();
 
     assertThat(page.commands()).isEmpty();
@@ -168,7 +168,8 @@ class ClinicIntegrationTests {
 
     static Page of(String name) throws IOException {
       String text =
-          Files.readString(Path.of("../../docs/how-to", name))
+          Files.readString(Path.of("../../docs", name))
+              .replaceFirst("(?s)\n## From another library\n.*", "")
               .replaceAll("\\bshop\\b", "clinic")
               .replaceAll("\\bprod\\b", "postgres");
       return new Page(

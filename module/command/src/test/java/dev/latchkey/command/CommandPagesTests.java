@@ -42,7 +42,7 @@ class CommandPagesTests {
         "src/main/java/shop/Payments.java",
         "class Payments {\n  @Value(\"${payments.api-key:s4mple-9f21c7}\") String apiKey;\n}\n");
 
-    DocumentedOutput.assertIn("find-plaintext-secrets.md", run("audit"));
+    DocumentedOutput.assertIn("secrets/audit.md", run("audit"));
   }
 
   @Test
@@ -64,7 +64,7 @@ class CommandPagesTests {
     Path password = Files.writeString(directory.resolve("password"), "m4ster");
 
     DocumentedOutput.assertIn(
-        "move-from-another-library.md#jasypt",
+        "secrets/migrate.md#jasypt",
         run("migrate", "--jasypt-password-file", password.toString())
             .replace(password.toString(), "jasypt-password"));
   }
@@ -87,7 +87,7 @@ class CommandPagesTests {
         "pom.xml",
         dependency("org.springframework.cloud", "spring-cloud-starter-vault-config", ""));
 
-    DocumentedOutput.assertIn("move-from-another-library.md#Spring Cloud Vault", run("migrate"));
+    DocumentedOutput.assertIn("secrets/migrate.md#Spring Cloud Vault", run("migrate"));
   }
 
   @Test
@@ -97,7 +97,7 @@ class CommandPagesTests {
     write("application-prod.yml", "spring.datasource.password: correct-horse-1\n");
     write("orders.yml", "payments.api-key: s4mple-9f21c7\n");
 
-    DocumentedOutput.assertIn("move-from-another-library.md#Spring Cloud Config", run("migrate"));
+    DocumentedOutput.assertIn("secrets/migrate.md#Spring Cloud Config", run("migrate"));
   }
 
   private static String dependency(String group, String artifact, String rest) {

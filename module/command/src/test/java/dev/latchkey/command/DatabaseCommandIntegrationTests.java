@@ -120,7 +120,7 @@ class DatabaseCommandIntegrationTests {
   @Test
   void documentationShowsTheOutput() throws IOException {
     DocumentedOutput.assertIn(
-        "use-dynamic-database-users.md", print("postgres").out(), print("mysql").out());
+        "secrets/databases.md", print("postgres").out(), print("mysql").out());
   }
 
   @ParameterizedTest

@@ -20,7 +20,7 @@ public final class DocumentedOutput {
   /** Compares the blocks of a page, or with {@code page.md#Heading} those of one section. */
   public static void assertIn(String page, String... outputs) throws IOException {
     String[] parts = page.split("#", 2);
-    Path file = Path.of("../../docs/how-to", parts[0]);
+    Path file = Path.of("../../docs", parts[0]);
     String whole = Files.readString(file);
     String text = parts.length == 1 ? whole : section(whole, parts[1]);
     assertThat(BLOCK.matcher(text).results()).hasSameSizeAs(outputs);

@@ -161,7 +161,7 @@ class MigrateCommandIntegrationTests {
     String changes = inShell(vault.rootToken(), "", "migrate").out();
 
     DocumentedOutput.assertIn(
-        "move-plaintext-secrets.md#Move the secrets",
+        "secrets/migrate.md#Move the secrets",
         forReaders(changes),
         forReaders(inShell(vault.rootToken(), "", "migrate", "--apply").out()));
   }

@@ -101,7 +101,7 @@ class PolicyCommandTests {
         "{spring.application.name: shop, latchkey.keysets.orders.template: AES256_GCM}");
     String nextKeyset = "path \"secret/data/latchkey/shop/receipts\"";
 
-    assertThat(Files.readString(Path.of("../../docs/reference/policies.md")))
+    assertThat(Files.readString(Path.of("../../docs/stores/policies.md")))
         .contains("```hcl\n" + Run.of("policy", "--project", project).out() + nextKeyset);
   }
 

@@ -135,7 +135,7 @@ class SecretCommandIntegrationTests {
 
   /** Who moves without it loses the secrets that other systems know. */
   private static String[] documentedMove() throws IOException {
-    String page = Files.readString(Path.of("../../docs/how-to/move-to-another-store.md"));
+    String page = Files.readString(Path.of("../../docs/stores/moving.md"));
     Matcher command = Pattern.compile("`latchkey (secret copy .*?)`").matcher(page);
     assertThat(command.find()).isTrue();
     return command.group(1).split(" ");
@@ -166,7 +166,7 @@ class SecretCommandIntegrationTests {
     }
 
     DocumentedOutput.assertIn(
-        "read-and-write-secrets.md", session.toString().strip().replace(mount, "secret") + "\n");
+        "secrets/lookups.md", session.toString().strip().replace(mount, "secret") + "\n");
   }
 
   @Test

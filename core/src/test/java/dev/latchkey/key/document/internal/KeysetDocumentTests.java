@@ -63,7 +63,7 @@ class KeysetDocumentTests {
         .isEqualTo("text".getBytes(UTF_8));
   }
 
-  /** Other programs follow docs/reference/wrapped-keysets.md. */
+  /** Other programs follow docs/internals/formats.md. */
   @Test
   void hasTheFormatOfTheReference() throws GeneralSecurityException {
     ByteBuffer bytes = ByteBuffer.wrap(Base64.getDecoder().decode(sealed));

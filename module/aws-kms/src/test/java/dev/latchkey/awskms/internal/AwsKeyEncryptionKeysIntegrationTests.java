@@ -288,7 +288,7 @@ class AwsKeyEncryptionKeysIntegrationTests extends KeyEncryptionKeysContract {
 
   @Test
   void documentationShowsThePolicy() throws IOException {
-    assertThat(Path.of("../../docs/how-to/use-aws-kms.md"))
+    assertThat(Path.of("../../docs/stores/aws-kms.md"))
         .content()
         .contains(
             new IamPolicy(new KmsKeyName("alias/latchkey/{owner}/{keyset}"), "eu-central-1")

@@ -14,7 +14,7 @@ record Refusals(List<String> messages) {
   private static final Pattern MESSAGE = Pattern.compile("(?m)^\\| `([^`]+)` \\|");
 
   static Refusals fromTheReference() throws IOException {
-    String page = Files.readString(Path.of("../../docs/reference/encrypted-entities.md"));
+    String page = Files.readString(Path.of("../../docs/fields/limits.md"));
     return new Refusals(MESSAGE.matcher(page).results().map(row -> row.group(1)).toList());
   }
 

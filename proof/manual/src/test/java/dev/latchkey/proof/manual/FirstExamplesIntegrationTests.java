@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -33,13 +34,16 @@ import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /**
- * The first example of every how-to page starts as it is shown, with other addresses only. The
- * tests of the command run the pages that have commands only.
+ * The first example of every topic starts as it is shown, with other addresses only. The tests of
+ * the command run the pages that have commands only.
  */
 @TestInstance(Lifecycle.PER_CLASS)
 class FirstExamplesIntegrationTests {
 
   private static final Pattern KEYSET = Pattern.compile("latchkey\\.keysets\\.([\\w-]+)\\.");
+
+  /** The first needs Google's credentials, and the second a keyset that exists. */
+  private static final Set<String> NOT_STARTED = Set.of("stores/other-kms", "stores/policies");
 
   private final Servers servers = new Servers();
 
@@ -50,17 +54,38 @@ class FirstExamplesIntegrationTests {
     servers.close();
   }
 
-  static Stream<Page> pages() throws IOException {
+  static Stream<Page> pages() {
     return withExamples().filter(page -> !needsAnEmulator(page));
   }
 
-  static Stream<Page> pagesWithEmulators() throws IOException {
+  static Stream<Page> pagesWithEmulators() {
     return withExamples().filter(FirstExamplesIntegrationTests::needsAnEmulator);
   }
 
-  private static Stream<Page> withExamples() throws IOException {
-    return Stream.concat(Stream.of(Page.of("../README.md")), Page.howTo().stream())
+  private static Stream<Page> withExamples() {
+    return Stream.of(
+            Stream.of("../README.md", "start/production.md", "reference/testing.md").map(Page::of),
+            Stream.of("secrets", "keys", "fields", "stores", "operate").flatMap(Page::in),
+            sections("secrets/aws.md", "Parameter Store"),
+            sections("secrets/rotation.md", "Properties that follow their secrets"),
+            sections("secrets/databases.md", "R2DBC", "MongoDB"),
+            sections("secrets/clients.md", "Redis", "RabbitMQ", "Kafka", "Mail", "OAuth2 clients"),
+            sections("keys/keysets.md", "Import a Tink keyset"),
+            sections("keys/tokens.md", "Serve a JWK set"),
+            sections("stores/vault.md", "AppRole"),
+            sections("operate/re-encrypt.md", "Tenants", "From your own code"),
+            sections("operate/destroy.md", "Count other data"),
+            sections("reference/endpoint.md", "Secure the endpoint"),
+            sections("reference/performance.md", "Start faster with an AOT cache"),
+            sections("internals/extend.md", "Stores and KMSs", "A source of secrets", "A client"))
+        .flatMap(pages -> pages)
+        .filter(page -> !NOT_STARTED.contains(page.name()))
         .filter(page -> !Example.firstOf(page).text().isEmpty());
+  }
+
+  /** Further topics of a page, each with an example of its own. */
+  private static Stream<Page> sections(String page, String... headings) {
+    return Stream.of(headings).map(Page.of(page)::section);
   }
 
   private static boolean needsAnEmulator(Page page) {
@@ -112,7 +137,7 @@ class FirstExamplesIntegrationTests {
       throws Exception {
     Path files = directory.resolve("secrets");
     switch (page) {
-      case "authenticate-to-vault" -> {
+      case "stores/vault#AppRole" -> {
         servers.vault.post("sys/auth/approle", Map.of("type", "approle"));
         String role = "auth/approle/role/shop";
         servers.vault.post(
@@ -126,7 +151,7 @@ class FirstExamplesIntegrationTests {
         defaults.put("app.password", "${vault@secret/login#password}");
         servers.writeSecrets("vault@secret/login", files);
       }
-      case "import-a-tink-keyset" -> {
+      case "keys/keysets#Import a Tink keyset" -> {
         AeadConfig.register();
         Servers.write(
             files,
@@ -137,7 +162,7 @@ class FirstExamplesIntegrationTests {
                 RegistryConfiguration.get(),
                 InsecureSecretKeyAccess.get()));
       }
-      case "move-to-another-store" -> {
+      case "stores/moving" -> {
         String old = directory.resolve("old").toString().replace('\\', '/');
         startBefore(
             "latchkey.keysets.orders.template=AES256_GCM\nlatchkey.store.type=file\n"
@@ -147,7 +172,7 @@ class FirstExamplesIntegrationTests {
             defaults);
         return example.replace(":.latchkey", ":" + old);
       }
-      case "renew-certificates" -> {
+      case "keys/certificates" -> {
         servers.vault.post("sys/mounts/pki", Map.of("type", "pki"));
         servers.vault.post(
             "pki/root/generate/internal", Map.of("common_name", "Example", "key_type", "ec"));
@@ -159,17 +184,20 @@ class FirstExamplesIntegrationTests {
                 "key_type", "ec",
                 "ttl", "24h"));
       }
-      case "share-a-keyset" ->
+      case "keys/sharing" ->
           startBefore(
               "spring.application.name=billing\nlatchkey.keysets.invoices.template=ED25519",
               directory,
               defaults);
-      case "take-over-a-token-key" -> defaults.put("app.jwt.secret", "c2VjcmV0".repeat(11));
-      case "use-an-hsm" -> {
+      case "keys/takeover" -> defaults.put("app.jwt.secret", "c2VjcmV0".repeat(11));
+      case "stores/embedded" -> {
+        return example.replace("/var/lib", directory.toString().replace('\\', '/'));
+      }
+      case "stores/hsm" -> {
         Servers.write(files, "hsm-pin", SoftHsm.PIN);
         return example.replaceAll("/usr/lib/\\S+", SoftHsm.shared().library().toString());
       }
-      case "use-aws-kms" -> servers.createKmsKey("alias/latchkey/shop/orders");
+      case "stores/aws-kms" -> servers.createKmsKey("alias/latchkey/shop/orders");
       default -> {}
     }
     return example;

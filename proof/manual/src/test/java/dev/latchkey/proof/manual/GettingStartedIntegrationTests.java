@@ -47,7 +47,7 @@ class GettingStartedIntegrationTests {
       database.sql("create table customer (id bigint primary key, name text, iban text)").update();
       database.sql("insert into customer values (1, 'Alice', 'DE02120300000000202051')").update();
 
-      List<Block> blocks = Page.of("tutorial/getting-started.md").blocks();
+      List<Block> blocks = Page.of("start/getting-started.md").blocks();
       for (int i = 0; i < blocks.size(); i++) {
         Block block = blocks.get(i);
         switch (block.language()) {

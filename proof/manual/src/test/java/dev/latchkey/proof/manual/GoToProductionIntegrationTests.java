@@ -34,8 +34,8 @@ class GoToProductionIntegrationTests {
   private static final String ALICE = "alice@example.org";
   private static final String TEST_PROPERTIES = "src/test/resources/config/application.properties";
 
-  private final Page guide = Page.of("how-to/go-to-production.md");
-  private final Page rollout = Page.of("how-to/encrypt-existing-rows.md");
+  private final Page guide = Page.of("start/production.md");
+  private final Page rollout = Page.of("fields/existing-rows.md");
   private final PostgresServer postgres = PostgresServer.shared();
   private final DriverManagerDataSource database =
       new DriverManagerDataSource(postgres.url(), "production", ExistingProject.PASSWORD);
@@ -89,8 +89,7 @@ class GoToProductionIntegrationTests {
     project.create(
         postgres.url() + (postgres.url().contains("?") ? "&" : "?") + "autosave=conservative");
     project.append(ExistingProject.RESOURCES + "vault-ca.pem", Files.readString(vault.authority()));
-    Sources.write(
-        laptop.directory, "LoginTokens", Page.of("how-to/take-over-a-token-key.md").first("java"));
+    Sources.write(laptop.directory, "LoginTokens", Page.of("keys/takeover.md").first("java"));
     Map.of("production", ExistingProject.PASSWORD, "developer", "local")
         .forEach(
             (user, password) -> {

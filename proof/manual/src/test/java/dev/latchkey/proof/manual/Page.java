@@ -19,16 +19,28 @@ record Page(String name, String text) {
   static Page of(String path) {
     Path file = DOCS.resolve(path);
     try {
-      return new Page(file.getFileName().toString().replace(".md", ""), Files.readString(file));
+      return new Page(path.replace(".md", ""), Files.readString(file));
     } catch (IOException ex) {
       throw new UncheckedIOException(ex);
     }
   }
 
-  static List<Page> howTo() throws IOException {
-    try (Stream<Path> files = Files.list(DOCS.resolve("how-to"))) {
-      return files.sorted().map(file -> of("how-to/" + file.getFileName())).toList();
+  /** The pages in one directory of the manual. */
+  static Stream<Page> in(String part) {
+    try (Stream<Path> files = Files.list(DOCS.resolve(part))) {
+      return files.sorted().map(file -> of(part + "/" + file.getFileName())).toList().stream();
+    } catch (IOException ex) {
+      throw new UncheckedIOException(ex);
     }
+  }
+
+  /** The text from a subheading to the next one. */
+  Page section(String heading) {
+    return Stream.of(text.split("(?m)^(?=##+ )", -1))
+        .filter(section -> section.replaceFirst("^#+ ", "").startsWith(heading + "\n"))
+        .map(section -> new Page(name + "#" + heading, section))
+        .findFirst()
+        .orElseThrow(() -> new IllegalArgumentException(name + " has no section " + heading));
   }
 
   List<Block> blocks() {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 class TenMinutesIntegrationTests {
 
-  private static final Path PAGE = Path.of("../../docs/tutorial/ten-minutes.md");
+  private static final Path PAGE = Path.of("../../docs/start/sample.md");
 
   /** A command, and the output that the page shows for it. */
   private static final Pattern COMMAND =

@@ -30,7 +30,7 @@ final class Uniqueness {
           + " The run waits until all instances have followed, and checks the rows again";
 
   private static final String NEXT_COLUMN =
-      "To rotate without a pause, give each unique @BlindIndex of the keyset a nextColumn, and follow `latchkey encrypt-column`. That also works after a compromise: see Latchkey's docs/how-to/rotate-a-unique-index.md.";
+      "To rotate without a pause, give each unique @BlindIndex of the keyset a nextColumn, and follow `latchkey encrypt-column`. That also works after a compromise: see Latchkey's docs/fields/unique-indexes.md.";
 
   private static final String FORCE =
       "To rotate anyway, pause writes to the indexed columns, rotate with \"force\": true, and "

@@ -67,7 +67,7 @@ class ColumnReportIntegrationTests {
 
     assertThat(report).contains("The trigger history fires for each row that a run");
     DocumentedOutput.assertIn(
-        "../reference/encrypted-fields.md#The command `encrypt-column`",
+        "fields/columns.md#The command `encrypt-column`",
         report
             .replaceFirst("Store: .*\\R", "")
             .replaceAll("(?m)^  Members\\.(?!findAll).*\\R", "")
