@@ -1,7 +1,7 @@
 package dev.latchkey.autoconfigure;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.autoconfigure.internal.LibraryVersion;
+import dev.latchkey.check.internal.LibraryVersion;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URL;

@@ -1,7 +1,7 @@
 package dev.latchkey.autoconfigure;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.autoconfigure.internal.check.RequiredLibrary;
+import dev.latchkey.check.internal.RequiredLibrary;
 import dev.latchkey.env.internal.raw.RawProperties;
 import java.util.List;
 import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;

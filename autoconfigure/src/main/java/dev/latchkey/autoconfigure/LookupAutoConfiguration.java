@@ -1,10 +1,10 @@
 package dev.latchkey.autoconfigure;
 
 import dev.latchkey.autoconfigure.internal.StandaloneLookups;
-import dev.latchkey.autoconfigure.internal.UnknownProperties;
+import dev.latchkey.check.internal.UnknownProperties;
 import dev.latchkey.env.internal.PropertyLookups;
-import dev.latchkey.env.internal.masking.SecretBindHandler;
-import dev.latchkey.env.internal.masking.SecretProperties;
+import dev.latchkey.env.internal.raw.SecretBindHandler;
+import dev.latchkey.env.internal.raw.SecretProperties;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.endpoint.SanitizingFunction;
 import org.springframework.boot.autoconfigure.AutoConfiguration;

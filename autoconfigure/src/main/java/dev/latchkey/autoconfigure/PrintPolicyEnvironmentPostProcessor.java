@@ -1,7 +1,7 @@
 package dev.latchkey.autoconfigure;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.autoconfigure.internal.ConfiguredPolicies;
+import dev.latchkey.check.internal.ConfiguredPolicies;
 import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;
 import org.springframework.core.env.ConfigurableEnvironment;

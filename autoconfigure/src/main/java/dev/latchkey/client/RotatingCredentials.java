@@ -1,6 +1,6 @@
 package dev.latchkey.client;
 
-import dev.latchkey.internal.failure.Causes;
+import dev.latchkey.internal.Causes;
 import dev.latchkey.secret.RotatingSecret;
 import dev.latchkey.secret.SecretValue;
 import dev.latchkey.secret.internal.SecretNeeds;

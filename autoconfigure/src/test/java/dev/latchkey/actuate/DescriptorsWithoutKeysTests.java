@@ -4,7 +4,7 @@ import dev.latchkey.actuate.internal.ReadinessWhenStale;
 import dev.latchkey.actuate.internal.RotationHealthIndicator;
 import dev.latchkey.actuate.internal.RotationMetrics;
 import dev.latchkey.actuate.internal.SecretMetrics;
-import dev.latchkey.autoconfigure.internal.StartupSummary;
+import dev.latchkey.actuate.internal.StartupSummary;
 import dev.latchkey.test.internal.KeyMaterial;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.autoconfigure.internal.LibraryVersion;
+import dev.latchkey.check.internal.LibraryVersion;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;

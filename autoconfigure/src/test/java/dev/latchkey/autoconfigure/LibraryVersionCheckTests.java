@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.autoconfigure.internal.check.RequiredLibrary;
+import dev.latchkey.check.internal.RequiredLibrary;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;

@@ -59,7 +59,20 @@ record ArchitectureRules(String root) {
     house = room(house, "env", "secret", "internal", "property");
     house = room(house, "annotation", "key", "secret", "internal", "property");
     house = room(house, "client", "annotation", "secret", "internal", "property");
-    house = room(house, "actuate", "internal", "key", "secret");
+    house = room(house, "actuate", "annotation", "internal", "key", "secret");
+    house = room(house, "action", "actuate", "key", "store", "internal", "property");
+    house =
+        room(
+            house,
+            "check",
+            "annotation",
+            "env",
+            "imports",
+            "key",
+            "secret",
+            "store",
+            "internal",
+            "property");
     house =
         room(
             house,
@@ -75,10 +88,21 @@ record ArchitectureRules(String root) {
             "env",
             "annotation",
             "client",
+            "check",
             "actuate");
     house = room(house, "file", "key", "secret", "store", "autoconfigure", "internal", "property");
     house = room(house, "directory", "secret", "store", "internal");
-    house = room(house, "vault", "key", "secret", "store", "autoconfigure", "internal", "property");
+    house =
+        room(
+            house,
+            "vault",
+            "check",
+            "key",
+            "secret",
+            "store",
+            "autoconfigure",
+            "internal",
+            "property");
     house = room(house, "jdbc", "key", "store", "internal");
     house = room(house, "aws", "store", "internal", "property");
     house = room(house, "awskms", "key", "store", "aws", "internal", "property");
@@ -86,7 +110,8 @@ record ArchitectureRules(String root) {
     house = room(house, "awssecretsmanager", "secret", "store", "aws", "internal", "property");
     house = room(house, "pkcs11", "key", "store", "internal", "property");
     for (String client : CLIENTS) {
-      house = room(house, client, "client", "secret", "autoconfigure", "internal", "property");
+      house =
+          room(house, client, "client", "check", "secret", "autoconfigure", "internal", "property");
     }
     house = room(house, "keyset", "key");
     house = room(house, "rotation", "key", "keyset");
@@ -109,6 +134,7 @@ record ArchitectureRules(String root) {
         room(
             house,
             "certificates",
+            "check",
             "key",
             "follow",
             "store",
@@ -124,6 +150,7 @@ record ArchitectureRules(String root) {
         room(
             house,
             "fields",
+            "property",
             "follow",
             "key",
             "autoconfigure",
@@ -149,6 +176,7 @@ record ArchitectureRules(String root) {
         room(
             house,
             "command",
+            "check",
             "internal",
             "property",
             "key",

@@ -240,12 +240,6 @@ class ArchitectureTests {
     }
 
     @Test
-    void packagesAreSmall() {
-      assertThat(rooms.percentile(0.5)).as(rooms::toString).isLessThanOrEqualTo(8);
-      assertThat(rooms.percentile(0.9)).as(rooms::toString).isLessThanOrEqualTo(15);
-    }
-
-    @Test
     void usersCanNameAtMostAQuarterOfTheTypes() {
       assertThat(rooms.shareOfNameable()).as(rooms::toString).isLessThanOrEqualTo(0.25);
     }

@@ -1,6 +1,6 @@
 package dev.latchkey.actuate.internal;
 
-import dev.latchkey.secret.following.internal.Holder;
+import dev.latchkey.secret.rotating.internal.Holder;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;

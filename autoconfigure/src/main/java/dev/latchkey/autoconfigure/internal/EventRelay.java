@@ -1,5 +1,6 @@
 package dev.latchkey.autoconfigure.internal;
 
+import dev.latchkey.property.internal.ActionLifecycle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

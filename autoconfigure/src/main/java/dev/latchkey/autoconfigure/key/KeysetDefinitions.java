@@ -1,10 +1,10 @@
 package dev.latchkey.autoconfigure.key;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.autoconfigure.internal.ServedJwkSets;
 import dev.latchkey.autoconfigure.key.KeysetProperties.WhenCompromised;
-import dev.latchkey.autoconfigure.key.internal.ServedJwkSets;
 import dev.latchkey.imports.internal.ImportFrom;
-import dev.latchkey.imports.internal.jwt.KeyOptions;
+import dev.latchkey.imports.internal.format.KeyOptions;
 import dev.latchkey.internal.DurationText;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetTemplate;

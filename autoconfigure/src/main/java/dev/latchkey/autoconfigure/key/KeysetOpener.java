@@ -3,7 +3,7 @@ package dev.latchkey.autoconfigure.key;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.ApplicationTime;
 import dev.latchkey.internal.Parallel;
-import dev.latchkey.internal.process.Purpose;
+import dev.latchkey.internal.Purpose;
 import dev.latchkey.key.KeysetAccess;
 import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.document.KeysetStore;

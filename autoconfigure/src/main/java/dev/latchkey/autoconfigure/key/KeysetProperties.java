@@ -1,10 +1,10 @@
 package dev.latchkey.autoconfigure.key;
 
-import dev.latchkey.autoconfigure.key.internal.ServedJwkSet;
-import dev.latchkey.autoconfigure.key.internal.ServedJwkSets;
+import dev.latchkey.autoconfigure.internal.ServedJwkSet;
+import dev.latchkey.autoconfigure.internal.ServedJwkSets;
+import dev.latchkey.imports.internal.format.SecretEncoding;
 import dev.latchkey.internal.Durations;
 import dev.latchkey.key.KeysetAccess;
-import dev.latchkey.key.internal.SecretEncoding;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package dev.latchkey.autoconfigure.key;
 
+import dev.latchkey.autoconfigure.internal.ChecksAbsentKeysets;
 import dev.latchkey.autoconfigure.internal.EventRelay;
+import dev.latchkey.autoconfigure.internal.EveryBean;
 import dev.latchkey.autoconfigure.internal.RefreshProperties;
-import dev.latchkey.autoconfigure.key.internal.ChecksAbsentKeysets;
-import dev.latchkey.autoconfigure.key.internal.EveryBean;
-import dev.latchkey.autoconfigure.key.internal.ServedJwkSets;
+import dev.latchkey.autoconfigure.internal.ServedJwkSets;
 import dev.latchkey.follow.internal.Followers;
 import dev.latchkey.imports.internal.ImportFrom;
 import dev.latchkey.imports.internal.KeysetImports;

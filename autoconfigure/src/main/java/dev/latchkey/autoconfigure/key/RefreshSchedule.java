@@ -1,6 +1,5 @@
 package dev.latchkey.autoconfigure.key;
 
-import dev.latchkey.autoconfigure.internal.ActionLifecycle;
 import dev.latchkey.autoconfigure.internal.EventRelay;
 import dev.latchkey.follow.internal.Followed;
 import dev.latchkey.follow.internal.Followers;
@@ -12,6 +11,7 @@ import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.key.rotation.internal.Rotator;
 import dev.latchkey.key.rotation.internal.SharedUsage;
+import dev.latchkey.property.internal.ActionLifecycle;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;

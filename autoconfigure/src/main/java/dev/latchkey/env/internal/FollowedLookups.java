@@ -1,10 +1,10 @@
 package dev.latchkey.env.internal;
 
 import dev.latchkey.env.internal.follow.BeanRefresh;
+import dev.latchkey.env.internal.follow.BetweenRefreshes;
 import dev.latchkey.env.internal.follow.OutdatedHolders;
 import dev.latchkey.env.internal.follow.SpringCloudRefresh;
 import dev.latchkey.env.internal.imports.SecretConfigDataResource;
-import dev.latchkey.env.internal.lifecycle.BetweenRefreshes;
 import dev.latchkey.env.internal.text.SecretTexts;
 import dev.latchkey.internal.DaemonThreads;
 import dev.latchkey.internal.Parallel;
@@ -14,9 +14,9 @@ import dev.latchkey.secret.AbsentSecretException;
 import dev.latchkey.secret.LookupStatus;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretValue;
-import dev.latchkey.secret.following.internal.FollowedPath;
-import dev.latchkey.secret.following.internal.Holder;
-import dev.latchkey.secret.following.internal.Polling;
+import dev.latchkey.secret.rotating.internal.FollowedPath;
+import dev.latchkey.secret.rotating.internal.Holder;
+import dev.latchkey.secret.rotating.internal.Polling;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -4,7 +4,7 @@ import dev.latchkey.env.internal.text.SecretSafeConversionService;
 import dev.latchkey.env.internal.text.SecretSafeExpressionResolver;
 import dev.latchkey.env.internal.text.SecretSafeTypeConverter;
 import dev.latchkey.env.internal.text.SecretTexts;
-import dev.latchkey.secret.following.internal.Polling;
+import dev.latchkey.secret.rotating.internal.Polling;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.springframework.beans.factory.config.BeanExpressionResolver;

@@ -18,7 +18,7 @@ import dev.latchkey.secret.AbsentSecretException;
 import dev.latchkey.secret.LookupStatus;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretSource;
-import dev.latchkey.secret.following.internal.Polling;
+import dev.latchkey.secret.rotating.internal.Polling;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

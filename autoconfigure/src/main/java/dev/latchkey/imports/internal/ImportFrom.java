@@ -1,7 +1,7 @@
 package dev.latchkey.imports.internal;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.imports.internal.jwt.KeyOptions;
+import dev.latchkey.imports.internal.format.KeyOptions;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;

@@ -1,6 +1,6 @@
 package dev.latchkey.property.internal;
 
-import dev.latchkey.internal.process.Purpose;
+import dev.latchkey.internal.Purpose;
 import java.util.Map;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;

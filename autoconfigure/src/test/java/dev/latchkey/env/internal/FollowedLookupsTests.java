@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.latchkey.StoreUnavailableException;
-import dev.latchkey.autoconfigure.internal.ConfiguredPolicies;
+import dev.latchkey.check.internal.ConfiguredPolicies;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.secret.Lease;
 import dev.latchkey.secret.LookupStatus;

@@ -2,7 +2,7 @@ package dev.latchkey.env.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.latchkey.env.internal.masking.SecretProperties;
+import dev.latchkey.env.internal.raw.SecretProperties;
 import dev.latchkey.test.internal.RecordingSecretSource;
 import java.util.List;
 import java.util.Map;

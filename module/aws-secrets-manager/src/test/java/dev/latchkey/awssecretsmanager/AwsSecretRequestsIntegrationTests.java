@@ -2,7 +2,7 @@ package dev.latchkey.awssecretsmanager;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.latchkey.autoconfigure.internal.ConfiguredPolicies;
+import dev.latchkey.check.internal.ConfiguredPolicies;
 import dev.latchkey.secret.RotatingSecret;
 import dev.latchkey.test.MotoServer;
 import java.time.Duration;

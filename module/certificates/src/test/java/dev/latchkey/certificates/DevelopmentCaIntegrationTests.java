@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.latchkey.file.internal.FileStore;
 import dev.latchkey.file.internal.Host;
+import dev.latchkey.internal.Purpose;
 import dev.latchkey.internal.Shell;
-import dev.latchkey.internal.process.Purpose;
 import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
 import dev.latchkey.memory.internal.MemoryKeysetStore;
 import dev.latchkey.memory.internal.MemorySecretSource;

@@ -6,12 +6,12 @@ import static org.awaitility.Awaitility.await;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.actuate.CertificateDescriptor;
-import dev.latchkey.autoconfigure.internal.ConfiguredPolicies;
 import dev.latchkey.certificates.CertificateEvent.CertificateRenewalFailed;
 import dev.latchkey.certificates.CertificateEvent.CertificateRenewed;
 import dev.latchkey.certificates.CertificateEvent.TrustChanged;
 import dev.latchkey.certificates.CertificateEvent.TrustRefreshFailed;
 import dev.latchkey.certificates.internal.issuing.X509;
+import dev.latchkey.check.internal.ConfiguredPolicies;
 import dev.latchkey.test.BaoServer;
 import dev.latchkey.test.TcpProxy;
 import dev.latchkey.test.internal.RecordingProxy;

@@ -1,16 +1,12 @@
 package dev.latchkey.command;
 
 import dev.latchkey.command.audit.AuditCommand;
-import dev.latchkey.command.check.internal.CheckCommand;
-import dev.latchkey.command.database.internal.DatabaseCommand;
 import dev.latchkey.command.encryptcolumn.internal.EncryptColumnCommand;
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.Invocation;
 import dev.latchkey.command.internal.Launcher;
 import dev.latchkey.command.internal.Version;
 import dev.latchkey.command.migrate.MigrateCommand;
-import dev.latchkey.command.policy.internal.PolicyCommand;
-import dev.latchkey.command.secret.internal.SecretCommand;
 import java.io.PrintWriter;
 import picocli.AutoComplete;
 import picocli.CommandLine;

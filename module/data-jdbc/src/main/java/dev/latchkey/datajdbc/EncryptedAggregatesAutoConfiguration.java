@@ -1,6 +1,6 @@
 package dev.latchkey.datajdbc;
 
-import dev.latchkey.autoconfigure.key.internal.ChecksAbsentKeysets;
+import dev.latchkey.autoconfigure.internal.ChecksAbsentKeysets;
 import dev.latchkey.fields.FieldCipherAutoConfiguration;
 import dev.latchkey.fields.internal.value.ColumnCiphers;
 import dev.latchkey.fields.internal.watch.KnownColumns;

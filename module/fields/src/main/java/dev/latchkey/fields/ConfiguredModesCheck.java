@@ -1,7 +1,7 @@
 package dev.latchkey.fields;
 
-import dev.latchkey.autoconfigure.internal.ActionLifecycle;
 import dev.latchkey.fields.internal.value.PlaintextPolicy;
+import dev.latchkey.property.internal.ActionLifecycle;
 
 /**
  * Fails startup if a property sets the mode of an unknown column. It runs when all mappings are

@@ -1,7 +1,7 @@
 package dev.latchkey.fields;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.autoconfigure.key.internal.EveryBean;
+import dev.latchkey.autoconfigure.internal.EveryBean;
 import dev.latchkey.fields.internal.value.FieldCipherUses;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.rotation.KeyReferences;

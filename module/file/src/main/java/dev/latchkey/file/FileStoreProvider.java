@@ -6,7 +6,7 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.file.internal.FileStore;
 import dev.latchkey.file.internal.Host;
 import dev.latchkey.file.internal.StoreInUseException;
-import dev.latchkey.internal.process.Purpose;
+import dev.latchkey.internal.Purpose;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.property.internal.ProcessPurpose;
 import dev.latchkey.secret.SecretSource;

@@ -8,6 +8,7 @@ import com.google.crypto.tink.RegistryConfiguration;
 import com.google.crypto.tink.TinkJsonProtoKeysetFormat;
 import com.google.crypto.tink.aead.AeadConfig;
 import com.google.crypto.tink.aead.PredefinedAeadParameters;
+import dev.latchkey.imports.internal.format.SecretEncoding;
 import dev.latchkey.test.internal.RecordingClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,10 +24,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** What only an import needs is loaded only while there is something to import. */
 class ImportClassesTests {
 
+  /** The encoding is the type of a property, so the binder loads it. */
   private static final Predicate<String> IMPORTS =
       name ->
           name.startsWith("dev.latchkey.imports.internal.")
-              || name.startsWith("dev.latchkey.key.internal.tink.");
+              && !name.equals(SecretEncoding.class.getName());
 
   @TempDir Path directory;
 

@@ -3,7 +3,7 @@ package dev.latchkey.jjwt;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import dev.latchkey.key.internal.SecretEncoding;
+import dev.latchkey.imports.internal.format.SecretEncoding;
 import io.jsonwebtoken.io.Decoders;
 import java.util.List;
 import java.util.Random;

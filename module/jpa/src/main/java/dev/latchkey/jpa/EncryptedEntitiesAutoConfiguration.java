@@ -1,6 +1,6 @@
 package dev.latchkey.jpa;
 
-import dev.latchkey.autoconfigure.key.internal.ChecksAbsentKeysets;
+import dev.latchkey.autoconfigure.internal.ChecksAbsentKeysets;
 import dev.latchkey.fields.BlindIndexes;
 import dev.latchkey.fields.FieldCipherAutoConfiguration;
 import dev.latchkey.fields.FieldCiphers;

@@ -1,7 +1,7 @@
 package dev.latchkey.jwks;
 
-import dev.latchkey.autoconfigure.key.internal.ServedJwkSet;
-import dev.latchkey.autoconfigure.key.internal.ServedJwkSets;
+import dev.latchkey.autoconfigure.internal.ServedJwkSet;
+import dev.latchkey.autoconfigure.internal.ServedJwkSets;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;

@@ -7,7 +7,7 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.verify;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.autoconfigure.internal.LibraryVersion;
+import dev.latchkey.check.internal.LibraryVersion;
 import dev.latchkey.client.RotatingCredentials;
 import dev.latchkey.kafka.internal.KafkaLogins;
 import dev.latchkey.secret.RotatingSecret;

@@ -1,7 +1,7 @@
 package dev.latchkey.rabbitmq;
 
 import com.rabbitmq.client.ConnectionFactory;
-import dev.latchkey.autoconfigure.internal.LibraryVersion;
+import dev.latchkey.check.internal.LibraryVersion;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.function.Consumer;

@@ -3,7 +3,7 @@ package dev.latchkey.rabbitmq;
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.AuthenticationFailureException;
 import com.rabbitmq.client.ShutdownSignalException;
-import dev.latchkey.internal.failure.Causes;
+import dev.latchkey.internal.Causes;
 import java.util.regex.Pattern;
 import org.springframework.amqp.AmqpAuthenticationException;
 

@@ -1,8 +1,8 @@
 package dev.latchkey.reencryption;
 
+import dev.latchkey.autoconfigure.internal.EveryBean;
 import dev.latchkey.autoconfigure.internal.RefreshProperties;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
-import dev.latchkey.autoconfigure.key.internal.EveryBean;
 import dev.latchkey.follow.internal.Followers;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.reencryption.internal.TenantRoutes;

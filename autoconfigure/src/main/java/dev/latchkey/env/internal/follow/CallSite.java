@@ -1,9 +1,9 @@
 package dev.latchkey.env.internal.follow;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.env.internal.masking.SecretProperties;
 import dev.latchkey.env.internal.raw.RawProperties;
 import dev.latchkey.env.internal.raw.ReferenceUses;
+import dev.latchkey.env.internal.raw.SecretProperties;
 import dev.latchkey.property.internal.EffectiveProperty;
 import java.lang.StackWalker.StackFrame;
 import java.util.Optional;

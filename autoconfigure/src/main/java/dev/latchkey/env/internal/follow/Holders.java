@@ -1,7 +1,7 @@
 package dev.latchkey.env.internal.follow;
 
 import dev.latchkey.secret.SecretReference;
-import dev.latchkey.secret.following.internal.Holder;
+import dev.latchkey.secret.rotating.internal.Holder;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

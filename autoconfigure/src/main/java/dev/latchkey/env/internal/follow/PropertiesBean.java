@@ -1,6 +1,5 @@
 package dev.latchkey.env.internal.follow;
 
-import dev.latchkey.env.internal.lifecycle.NamedCallbacks;
 import java.util.Collection;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -2,7 +2,7 @@ package dev.latchkey.key.live.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
-import dev.latchkey.internal.failure.UnsignableMessageException;
+import dev.latchkey.internal.UnsignableMessageException;
 import dev.latchkey.key.internal.RemoteKey;
 import java.security.GeneralSecurityException;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package dev.latchkey.secret.rotating.internal;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.follow.internal.Followers;
 import dev.latchkey.follow.internal.Following;
-import dev.latchkey.internal.process.Purpose;
+import dev.latchkey.internal.Purpose;
 import dev.latchkey.secret.Lease;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretSource;

@@ -9,7 +9,7 @@ import ch.qos.logback.core.read.ListAppender;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.follow.internal.Followers;
-import dev.latchkey.internal.process.Purpose;
+import dev.latchkey.internal.Purpose;
 import dev.latchkey.secret.Lease;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.test.MutableClock;

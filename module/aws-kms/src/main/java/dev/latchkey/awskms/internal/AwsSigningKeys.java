@@ -1,6 +1,5 @@
 package dev.latchkey.awskms.internal;
 
-import dev.latchkey.awskms.internal.naming.SigningKeyNames;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.SigningAlgorithm;
 import dev.latchkey.key.SigningKey;

@@ -6,7 +6,6 @@ import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
 
 import dev.latchkey.aws.internal.IamDocument;
-import dev.latchkey.awskms.internal.naming.SigningPolicy;
 import dev.latchkey.key.KeysetId;
 import java.util.Collection;
 import java.util.LinkedHashMap;

@@ -1,6 +1,5 @@
 package dev.latchkey.awskms.internal;
 
-import dev.latchkey.awskms.internal.naming.SigningKeyNames;
 import dev.latchkey.internal.Durations;
 import dev.latchkey.key.SigningAlgorithm;
 import dev.latchkey.key.SigningKey;

@@ -1,8 +1,6 @@
 package dev.latchkey.awskms.internal;
 
 import dev.latchkey.StoreUnavailableException;
-import dev.latchkey.awskms.internal.naming.SigningKeyNames;
-import dev.latchkey.awskms.internal.naming.SigningPolicy;
 import dev.latchkey.internal.Durations;
 import dev.latchkey.internal.Outage;
 import dev.latchkey.key.SigningAlgorithm;

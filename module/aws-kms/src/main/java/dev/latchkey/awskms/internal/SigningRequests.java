@@ -3,7 +3,6 @@ package dev.latchkey.awskms.internal;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.aws.internal.AwsErrors;
-import dev.latchkey.awskms.internal.naming.SigningPolicy;
 import dev.latchkey.internal.Durations;
 import dev.latchkey.internal.Shell;
 import dev.latchkey.key.KeysetId;

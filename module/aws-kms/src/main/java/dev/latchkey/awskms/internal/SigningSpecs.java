@@ -1,6 +1,6 @@
 package dev.latchkey.awskms.internal;
 
-import dev.latchkey.internal.failure.UnsignableMessageException;
+import dev.latchkey.internal.UnsignableMessageException;
 import dev.latchkey.key.SigningAlgorithm;
 import dev.latchkey.key.SigningKey;
 import software.amazon.awssdk.core.SdkBytes;

@@ -1,13 +1,13 @@
 package dev.latchkey.certificates.autoconfigure;
 
-import dev.latchkey.autoconfigure.internal.check.ModuleChecks;
 import dev.latchkey.certificates.internal.issuing.CertificateRequest;
 import dev.latchkey.certificates.internal.issuing.PkiEngine;
 import dev.latchkey.certificates.internal.renewal.CertificateDefinition;
 import dev.latchkey.certificates.internal.renewal.MountIssuers;
+import dev.latchkey.check.internal.ModuleChecks;
 import dev.latchkey.store.Backend;
 import dev.latchkey.vault.internal.client.PolicyLine;
-import dev.latchkey.vault.internal.engine.VaultEngine;
+import dev.latchkey.vault.internal.client.VaultEngine;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;

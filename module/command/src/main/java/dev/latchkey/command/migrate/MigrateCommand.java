@@ -1,7 +1,7 @@
 package dev.latchkey.command.migrate;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.autoconfigure.internal.LibraryVersion;
+import dev.latchkey.check.internal.LibraryVersion;
 import dev.latchkey.command.audit.internal.TokenSecrets;
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.OperatorStore;
@@ -12,13 +12,13 @@ import dev.latchkey.command.internal.rule.SecretRules;
 import dev.latchkey.command.internal.scan.GitHistory;
 import dev.latchkey.command.internal.scan.Hit;
 import dev.latchkey.command.internal.scan.Scan;
+import dev.latchkey.command.migrate.internal.BootVersions;
 import dev.latchkey.command.migrate.internal.Deployments;
+import dev.latchkey.command.migrate.internal.Jasypt;
 import dev.latchkey.command.migrate.internal.Migration;
 import dev.latchkey.command.migrate.internal.NewPolicies;
 import dev.latchkey.command.migrate.internal.Plan;
 import dev.latchkey.command.migrate.internal.StoreName;
-import dev.latchkey.command.migrate.internal.boot.BootVersions;
-import dev.latchkey.command.migrate.internal.jasypt.Jasypt;
 import dev.latchkey.internal.TextFiles;
 import dev.latchkey.secret.SecretReference;
 import java.io.IOException;

@@ -3,7 +3,6 @@ package dev.latchkey.pkcs11.internal;
 import dev.latchkey.internal.Backoff;
 import dev.latchkey.internal.Durations;
 import dev.latchkey.key.internal.AccessesKeyMaterial;
-import dev.latchkey.pkcs11.internal.jdk.Ckr;
 import java.io.IOException;
 import java.security.AuthProvider;
 import java.security.GeneralSecurityException;

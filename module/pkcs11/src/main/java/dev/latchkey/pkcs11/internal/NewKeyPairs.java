@@ -7,7 +7,6 @@ import dev.latchkey.key.SigningAlgorithm;
 import dev.latchkey.key.SigningKey;
 import dev.latchkey.key.document.SigningKeys.Listed;
 import dev.latchkey.pkcs11.internal.TokenKeyPairs.Generated;
-import dev.latchkey.pkcs11.internal.jdk.Ckr;
 import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;

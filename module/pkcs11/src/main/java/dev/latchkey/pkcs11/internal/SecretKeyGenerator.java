@@ -3,7 +3,6 @@ package dev.latchkey.pkcs11.internal;
 import com.google.crypto.tink.subtle.Hex;
 import com.google.crypto.tink.subtle.Random;
 import dev.latchkey.key.internal.AccessesKeyMaterial;
-import dev.latchkey.pkcs11.internal.jdk.Ckr;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;

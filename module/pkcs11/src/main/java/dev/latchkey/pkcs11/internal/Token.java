@@ -6,7 +6,6 @@ import dev.latchkey.internal.Backoff;
 import dev.latchkey.internal.Outage;
 import dev.latchkey.key.internal.AccessesKeyMaterial;
 import dev.latchkey.pkcs11.internal.Logins.Login;
-import dev.latchkey.pkcs11.internal.jdk.Ckr;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.security.GeneralSecurityException;

@@ -3,8 +3,6 @@ package dev.latchkey.pkcs11.internal;
 import dev.latchkey.key.SigningAlgorithm;
 import dev.latchkey.key.document.SigningKeys.Listed;
 import dev.latchkey.key.internal.AccessesKeyMaterial;
-import dev.latchkey.pkcs11.internal.jdk.Ckr;
-import dev.latchkey.pkcs11.internal.jdk.PlaceholderCertificate;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;

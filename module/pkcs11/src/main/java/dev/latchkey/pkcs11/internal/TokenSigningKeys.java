@@ -13,7 +13,6 @@ import dev.latchkey.key.SigningKey;
 import dev.latchkey.key.document.Erased;
 import dev.latchkey.key.document.OperatorNeededException;
 import dev.latchkey.key.document.SigningKeys;
-import dev.latchkey.pkcs11.internal.jdk.Ckr;
 import java.security.PublicKey;
 import java.security.interfaces.ECPublicKey;
 import java.security.interfaces.RSAPublicKey;

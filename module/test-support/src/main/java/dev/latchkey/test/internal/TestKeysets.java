@@ -1,7 +1,7 @@
 package dev.latchkey.test.internal;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.internal.process.Purpose;
+import dev.latchkey.internal.Purpose;
 import dev.latchkey.key.KeysetAccess;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetTemplate;

@@ -2,7 +2,7 @@ package dev.latchkey.vault.autoconfigure;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.latchkey.autoconfigure.internal.ConfiguredPolicies;
+import dev.latchkey.check.internal.ConfiguredPolicies;
 import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.property.internal.EffectiveProperty;
@@ -14,9 +14,9 @@ import dev.latchkey.store.StorePolicies;
 import dev.latchkey.vault.LoginFactory;
 import dev.latchkey.vault.internal.client.PolicyLine;
 import dev.latchkey.vault.internal.client.VaultConnection;
+import dev.latchkey.vault.internal.client.VaultEngine;
+import dev.latchkey.vault.internal.client.VaultServer;
 import dev.latchkey.vault.internal.client.VaultSettings;
-import dev.latchkey.vault.internal.engine.VaultEngine;
-import dev.latchkey.vault.internal.engine.VaultServer;
 import dev.latchkey.vault.internal.keyset.TransitKeyEncryptionKeys;
 import dev.latchkey.vault.internal.keyset.VaultKeysetStore;
 import dev.latchkey.vault.internal.kv.Mount;

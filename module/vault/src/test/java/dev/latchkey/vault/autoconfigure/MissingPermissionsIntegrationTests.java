@@ -3,7 +3,7 @@ package dev.latchkey.vault.autoconfigure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 
-import dev.latchkey.autoconfigure.internal.ConfiguredPolicies;
+import dev.latchkey.check.internal.ConfiguredPolicies;
 import dev.latchkey.env.internal.text.SecretLookupException;
 import dev.latchkey.test.BaoServer;
 import dev.latchkey.test.internal.database.DatabaseSecrets;

@@ -10,7 +10,7 @@ import dev.latchkey.command.internal.rule.SecretRules;
 import dev.latchkey.command.internal.scan.Finding;
 import dev.latchkey.command.internal.scan.Hit;
 import dev.latchkey.command.internal.scan.Scan;
-import dev.latchkey.command.migrate.internal.jasypt.Jasypt;
+import dev.latchkey.command.migrate.internal.Jasypt;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,13 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.imports.internal.jwt.ImportedJwtKeys;
-import dev.latchkey.imports.internal.jwt.KeyOptions;
-import dev.latchkey.imports.internal.jwt.KeySource;
+import dev.latchkey.imports.internal.format.ExistingKeys;
+import dev.latchkey.imports.internal.format.ImportedJwtKeys;
+import dev.latchkey.imports.internal.format.KeyOptions;
+import dev.latchkey.imports.internal.format.KeySource;
+import dev.latchkey.imports.internal.format.SecretEncoding;
 import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.internal.KeysetDraft;
-import dev.latchkey.key.internal.SecretEncoding;
-import dev.latchkey.key.internal.tink.ExistingKeys;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

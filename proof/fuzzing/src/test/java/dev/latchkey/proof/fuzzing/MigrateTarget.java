@@ -4,14 +4,14 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.autoconfigure.internal.LibraryVersion;
+import dev.latchkey.check.internal.LibraryVersion;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.rule.PropertyMetadata;
 import dev.latchkey.command.internal.rule.SecretRules;
 import dev.latchkey.command.internal.scan.Scan;
+import dev.latchkey.command.migrate.internal.BootVersions;
 import dev.latchkey.command.migrate.internal.Migration;
 import dev.latchkey.command.migrate.internal.Plan;
-import dev.latchkey.command.migrate.internal.boot.BootVersions;
 import dev.latchkey.memory.internal.MemorySecretSource;
 import dev.latchkey.secret.SecretSource;
 import java.io.IOException;

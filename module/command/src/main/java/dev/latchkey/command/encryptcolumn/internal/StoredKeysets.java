@@ -2,7 +2,7 @@ package dev.latchkey.command.encryptcolumn.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.annotation.internal.MissingKeyset;
-import dev.latchkey.autoconfigure.internal.ConfiguredPolicies;
+import dev.latchkey.check.internal.ConfiguredPolicies;
 import dev.latchkey.command.internal.OperatorStore;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.PrimitiveFamily;

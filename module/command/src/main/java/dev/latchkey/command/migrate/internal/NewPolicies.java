@@ -1,6 +1,6 @@
 package dev.latchkey.command.migrate.internal;
 
-import dev.latchkey.autoconfigure.internal.ConfiguredPolicies;
+import dev.latchkey.check.internal.ConfiguredPolicies;
 import dev.latchkey.command.internal.Advice;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.Selection;

@@ -4,7 +4,6 @@ import dev.latchkey.command.internal.Advice;
 import dev.latchkey.command.internal.file.Setting.Form;
 import dev.latchkey.command.internal.scan.Hit;
 import dev.latchkey.command.internal.scan.Scan;
-import dev.latchkey.command.migrate.internal.source.PropertySourceFiles;
 import dev.latchkey.secret.SecretReference;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -4,11 +4,11 @@ import static java.util.stream.Collectors.joining;
 
 import dev.latchkey.fields.internal.schema.Finding.Weight;
 import dev.latchkey.fields.internal.schema.Verdict;
+import dev.latchkey.internal.Inspectable;
 import dev.latchkey.internal.Printable;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemKind;
 import dev.latchkey.internal.problem.ProblemSource;
-import dev.latchkey.internal.process.Inspectable;
 import dev.latchkey.reencryption.internal.Route;
 import dev.latchkey.reencryption.internal.jdbc.RegisteredColumn;
 import dev.latchkey.sql.internal.ddl.Script;

@@ -2,7 +2,7 @@ package dev.latchkey.vault.internal.client;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
-import dev.latchkey.internal.failure.Causes;
+import dev.latchkey.internal.Causes;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;

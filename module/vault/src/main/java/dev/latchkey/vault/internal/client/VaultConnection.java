@@ -1,7 +1,7 @@
 package dev.latchkey.vault.internal.client;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.internal.failure.AccessRefusedException;
+import dev.latchkey.internal.AccessRefusedException;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;

@@ -3,8 +3,8 @@ package dev.latchkey.vault.internal.client;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.ValueTooLargeException;
+import dev.latchkey.internal.AccessRefusedException;
 import dev.latchkey.internal.Outage;
-import dev.latchkey.internal.failure.AccessRefusedException;
 
 /**
  * Turns an unexpected response into an error that names the fix.

@@ -1,8 +1,8 @@
 package dev.latchkey.vault.internal.kv;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.AccessRefusedException;
 import dev.latchkey.internal.PercentEncoding;
-import dev.latchkey.internal.failure.AccessRefusedException;
 import dev.latchkey.vault.internal.client.PolicyLine;
 import dev.latchkey.vault.internal.client.VaultAnswer;
 import dev.latchkey.vault.internal.client.VaultConnection;

@@ -1,0 +1,298 @@
+package dev.latchkey.action.internal;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.actuate.CertificateDescriptor;
+import dev.latchkey.actuate.RotationDescriptor;
+import dev.latchkey.actuate.RotationDescriptor.Keyset;
+import dev.latchkey.actuate.RotationDescriptor.Performed;
+import dev.latchkey.actuate.RotationOperations;
+import dev.latchkey.actuate.SecretDescriptor;
+import dev.latchkey.actuate.internal.text.ActionRequest;
+import dev.latchkey.actuate.internal.text.InvalidRequestException;
+import dev.latchkey.actuate.internal.text.JarCommands;
+import dev.latchkey.actuate.internal.text.Outcome;
+import dev.latchkey.actuate.internal.text.PageText;
+import dev.latchkey.internal.ApplicationTime;
+import dev.latchkey.internal.AttendedRun;
+import dev.latchkey.internal.Inspectable;
+import dev.latchkey.internal.Parallel;
+import dev.latchkey.internal.Printable;
+import dev.latchkey.internal.Purpose;
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.ProblemList;
+import dev.latchkey.internal.problem.ProblemLog;
+import dev.latchkey.key.KeyState;
+import dev.latchkey.key.rotation.KeyAction;
+import dev.latchkey.key.rotation.KeysetStatus;
+import dev.latchkey.key.rotation.internal.KeysetOwner;
+import dev.latchkey.key.rotation.internal.RotationService;
+import dev.latchkey.property.internal.ActionLifecycle;
+import dev.latchkey.store.Backend;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/** Performs the action of a command line, in an application whose beans exist. */
+final class Action {
+
+  private static final Logger logger = LoggerFactory.getLogger(Action.class);
+
+  private static final String ONLY_HERE =
+      " This concerns only this process: each running instance refreshes its own.";
+
+  private final Arguments arguments;
+  private final ConfigurableApplicationContext context;
+  private final ActionProcess process;
+  private final RotationOperations operations;
+  private final RotationService rotation;
+  private final ProblemList problems;
+  private final JarCommands commands;
+
+  Action(Arguments arguments, ConfigurableApplicationContext context, ActionProcess process) {
+    this.arguments = arguments;
+    this.context = context;
+    this.process = process;
+    this.operations = context.getBean(RotationOperations.class);
+    this.rotation = context.getBean(RotationService.class);
+    this.problems = context.getBean(ProblemList.class);
+    this.commands = JarCommands.in(context.getEnvironment());
+  }
+
+  Report perform() {
+    try {
+      start();
+      if (arguments.isStatus()) {
+        return status();
+      }
+      return arguments.action().equals(Option.DESTRUCTION_STEPS)
+          ? destructionSteps(arguments.name().orElseThrow())
+          : act(arguments.request());
+    } catch (InvalidRequestException ex) {
+      return Report.invalid(ex);
+    } catch (LatchkeyException ex) {
+      return Report.of(ex, this::advice);
+    } catch (InterruptedException ex) {
+      return Report.interrupted();
+    }
+  }
+
+  /** Brings this process up to what an instance knows after its first refresh. */
+  private void start() {
+    context.getBeansOfType(ActionLifecycle.class).values().stream()
+        .filter(each -> arguments.purpose() == Purpose.ACTION || !each.writes())
+        .sorted(Comparator.comparingInt(ActionLifecycle::getPhase))
+        .forEach(
+            each -> {
+              process.beforeExit(each::stop);
+              each.start();
+            });
+    Parallel.withThreads(rotation::completeReferences);
+    owners().forEach(each -> each.data().countWith(() -> {})); // the exit would cut a count short
+    rotation.refresh();
+    owners().flatMap(each -> each.data().attendedRun().stream()).forEach(Action::tryToLook);
+  }
+
+  /** A compromise must not fail because of the last run. The status reports such a failure. */
+  private static void tryToLook(AttendedRun run) {
+    try {
+      run.look();
+    } catch (LatchkeyException ex) {
+      logger.warn("The progress of the last re-encryption is unknown: {}", ex.getMessage());
+    }
+  }
+
+  private Stream<KeysetOwner> owners() {
+    return arguments.name().map(Set::of).orElseGet(rotation.registry()::names).stream()
+        .flatMap(name -> rotation.owned(name).stream());
+  }
+
+  /** Counts and checks now what an instance does in the background. */
+  private void inspect() {
+    logger.info("Counting the encrypted data");
+    List<Problem> unknown = owners().flatMap(each -> each.inspect().stream()).toList();
+    problems.add(() -> unknown);
+    context.getBeansOfType(Inspectable.class).values().forEach(Inspectable::inspect);
+  }
+
+  private Report status() {
+    String name = arguments.name().orElse(null);
+    if (name != null && operations.named(name) == null) {
+      return unknown(name);
+    }
+    inspect();
+    String application = context.getEnvironment().getProperty("spring.application.name");
+    RotationDescriptor status = operations.status(application);
+    List<Problem> open = openProblems();
+    if (name != null && arguments.get(Option.FORMAT).equals(Optional.of("json"))) {
+      new ProblemLog(logger).update(open); // the JSON for one name has no list of problems
+    }
+    String text =
+        statusText().of(status, it -> name == null || name.equals(it), open)
+            + arguments.get(Option.PAGE).map(file -> savePage(file, application)).orElse("");
+    return new Report(
+        open.isEmpty() ? ExitCode.DONE : ExitCode.ATTENTION,
+        text,
+        name == null ? status : Objects.requireNonNull(operations.named(name)));
+  }
+
+  private String savePage(String file, @Nullable String application) {
+    try {
+      Files.writeString(Path.of(file), operations.page(application, pageText()));
+      return "\nThe page is saved as %s.".formatted(file);
+    } catch (IOException | InvalidPathException ex) {
+      throw new LatchkeyException(
+          "The page cannot be saved as %s: %s".formatted(file, ex.getClass().getSimpleName()),
+          "Set --latchkey.page to a file in a directory that exists and is writable.",
+          ex);
+    }
+  }
+
+  private Report destructionSteps(String name) {
+    if (operations.named(name) == null) {
+      return unknown(name);
+    }
+    String steps =
+        operations
+            .destruction(name, commands)
+            .orElseThrow(
+                () ->
+                    new InvalidRequestException(
+                        "The application does not own a keyset with this name."));
+    return new Report(ExitCode.DONE, steps, Map.of("steps", steps));
+  }
+
+  private Report act(ActionRequest request) throws InterruptedException {
+    String name = request.name();
+    if (arguments.get(Option.KEYSET).isEmpty() && rotation.find(name).isPresent()) {
+      throw new InvalidRequestException(
+          "'%s' is a keyset. To act on it, use --latchkey.keyset.".formatted(name));
+    }
+    Optional<AttendedRun> run = rotation.owned(name).flatMap(it -> it.data().attendedRun());
+    run.ifPresent(it -> process.beforeExit(it::leave));
+    logger.info(
+        "Performing {} on {} (requested by {})",
+        request.action(),
+        Printable.name(name),
+        request.by());
+    Object result = operations.perform(request);
+    if (result instanceof SecretDescriptor.Performed secret) {
+      String message = secret.message() + ONLY_HERE;
+      return new Report(
+          ExitCode.DONE,
+          message,
+          new SecretDescriptor.Performed(secret.action(), secret.secret(), message));
+    }
+    if (result instanceof CertificateDescriptor.Performed bundle) {
+      String message = bundle.message() + ONLY_HERE;
+      return new Report(
+          ExitCode.DONE,
+          message,
+          new CertificateDescriptor.Performed(bundle.action(), bundle.certificate(), message));
+    }
+    if (!(result instanceof Performed performed)) {
+      return unknown(name);
+    }
+    KeyAction action = request.keyAction();
+    if (action == KeyAction.REENCRYPT || action == KeyAction.DECRYPT) {
+      RunWatch.End end =
+          new RunWatch(rotation.owned(name).orElseThrow(), run.orElseThrow()).await();
+      if (end.code() != ExitCode.FAILED) {
+        inspect();
+      }
+      return report(name, performed, end.code(), end.message());
+    }
+    if (action == KeyAction.COMPROMISE
+        && new ReplacementWatch(
+                rotation.owned(name).orElseThrow(),
+                context.getBean(Backend.class).keysets(),
+                clock())
+            .attempt(request.by())) {
+      KeysetStatus now = rotation.keyset(name).orElseThrow();
+      return report(
+          name,
+          performed,
+          now.metadata().active().compromised() ? ExitCode.ATTENTION : ExitCode.DONE,
+          Outcome.of(action, request.key(), now.metadata(), now));
+    }
+    if (action.needsKey()
+        && performed.keyset().keys().stream().anyMatch(it -> it.state() == KeyState.COMPROMISED)) {
+      inspect(); // without a count, the other compromised keys seem to have data
+    }
+    boolean runFollows =
+        action == KeyAction.ROTATE
+            && owners().anyMatch(it -> it.definition().reencryptsAfterRotation());
+    boolean isOpen =
+        RotationOperations.isOpen(performed, request.key())
+            || (action == KeyAction.COUNT && isPartlyCounted(performed.keyset()))
+            || (action == KeyAction.COMPROMISE && owners().anyMatch(Action::keepsCompromisedKey));
+    return report(
+        name,
+        performed,
+        isOpen ? ExitCode.ATTENTION : ExitCode.DONE,
+        performed.message() + (runFollows ? " A running instance re-encrypts its data." : ""));
+  }
+
+  /** Whether the compromised key stays active until an operator replaces it. */
+  private static boolean keepsCompromisedKey(KeysetOwner keyset) {
+    return keyset.data().metadata().active().compromised()
+        && !keyset.data().rotatesInSteps()
+        && !Outcome.isReplacedAutomatically(keyset.status());
+  }
+
+  private static boolean isPartlyCounted(Keyset keyset) {
+    return keyset.keys().stream()
+        .anyMatch(it -> it.references() != null && !it.references().complete());
+  }
+
+  private Report report(String name, Performed performed, ExitCode code, String message) {
+    Keyset keyset = (Keyset) Objects.requireNonNull(operations.named(name));
+    String risk = performed.risk() == null ? null : advice(performed.risk());
+    Performed now = new Performed(performed.action(), keyset, risk, message);
+    return new Report(code, statusText().of(name, now, openProblems()), now);
+  }
+
+  private Report unknown(String name) {
+    LatchkeyException unknown = operations.unknown(name);
+    return Report.error(
+        ExitCode.INVALID, String.valueOf(unknown.getMessage()), advice(unknown.action()));
+  }
+
+  /** The problems of the action's subject, and those of the application as a whole. */
+  private List<Problem> openProblems() {
+    return problems.current().stream()
+        .filter(
+            it ->
+                it.name() == null
+                    || arguments.name().map(name -> name.equals(it.name())).orElse(true))
+        .toList();
+  }
+
+  private String advice(String text) {
+    return commands.advice(arguments.name().orElse("KEYSET"), text);
+  }
+
+  private StatusText statusText() {
+    return new StatusText(operations, pageText());
+  }
+
+  private PageText pageText() {
+    return new PageText(clock().instant(), commands);
+  }
+
+  private Clock clock() {
+    return context.getBean(ApplicationTime.class).clock();
+  }
+}

@@ -1,0 +1,212 @@
+package dev.latchkey.action.internal;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.actuate.RotationOperations;
+import dev.latchkey.actuate.internal.text.InvalidRequestException;
+import dev.latchkey.internal.Causes;
+import dev.latchkey.key.rotation.KeyAction;
+import dev.latchkey.property.internal.ProcessPurpose;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.Banner;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.SpringBootExceptionReporter;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.LifecycleProcessor;
+import org.springframework.context.support.AbstractApplicationContext;
+import org.springframework.core.env.CommandLinePropertySource;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.PropertySource;
+import org.springframework.core.env.SimpleCommandLinePropertySource;
+import org.springframework.core.io.support.SpringFactoriesLoader;
+import org.springframework.core.io.support.SpringFactoriesLoader.ArgumentResolver;
+
+/**
+ * Lets an application create its beans, and then performs the action instead of starting them.
+ *
+ * <p>This class replaces the context's lifecycle processor. So no lifecycle of any phase starts,
+ * such as a web server, a message listener or a scheduler. The refresh never completes, so that no
+ * listener of it and no runner is called.
+ */
+final class ActionLaunch {
+
+  private static final String NO_PROFILE =
+      "No profile is active. If the deployed application has one, add --spring.profiles.active.";
+
+  private final SpringApplication application;
+  private final Arguments arguments;
+  private final ActionProcess process;
+
+  private ActionLaunch(SpringApplication application, Arguments arguments, ActionProcess process) {
+    this.application = application;
+    this.arguments = arguments;
+    this.process = process;
+  }
+
+  /**
+   * Takes over the process, or stops it if the command line is invalid.
+   *
+   * @param passed the arguments that {@code main} has passed to Spring Boot
+   */
+  static ActionLaunch begin(
+      SpringApplication application, List<String> commandLine, List<String> passed, Jvm jvm) {
+    ActionProcess process = new ActionProcess(jvm, commandLine.contains(Option.FORMAT.example()));
+    Arguments arguments;
+    try {
+      arguments = Arguments.of(commandLine);
+    } catch (InvalidRequestException ex) {
+      throw process.exit(Report.invalid(ex));
+    }
+    if (!passed.containsAll(arguments.others())) {
+      throw process.exit(
+          Report.error(
+              ExitCode.INVALID,
+              "The main method does not pass its arguments to Spring Boot, so some options would be ignored",
+              "Call SpringApplication.run(Application.class, args). Until then, pass only the options of the action, and set properties with environment variables."));
+    }
+    if (arguments.action().equals(KeyAction.RESTORE.text())) {
+      throw process.exit(
+          Report.error(
+              ExitCode.REFUSED,
+              "\"restore\" needs the keys in the memory of a running instance, and a new process has only those in the store",
+              "DO NOT RESTART the instances. Send {\"action\": \"restore\"} to the rotation endpoint of one that holds the newest keys, over HTTP or JMX. If its endpoint is read-only, restore a newer backup of the store."));
+    }
+    process.begin(arguments.purpose());
+    return new ActionLaunch(application, arguments, process);
+  }
+
+  /** Marks the environment, and keeps the options from becoming properties. */
+  void prepare(ConfigurableEnvironment environment) {
+    ProcessPurpose.set(arguments.purpose(), environment);
+    application.setBannerMode(Banner.Mode.OFF);
+    String name = CommandLinePropertySource.COMMAND_LINE_PROPERTY_SOURCE_NAME;
+    PropertySource<?> all = environment.getPropertySources().get(name);
+    if (all != null && all.containsProperty(Option.ACTION.property())) {
+      environment
+          .getPropertySources()
+          .replace(
+              name, new SimpleCommandLinePropertySource(arguments.others().toArray(String[]::new)));
+    }
+  }
+
+  /** Destroys the beans as a failed startup does: a listener of a close would expect a start. */
+  void prepare(ConfigurableApplicationContext context) {
+    application.setRegisterShutdownHook(false);
+    SharedResources.protect(context);
+    QuartzSchedules.protect(context);
+    process.beforeExit(() -> closeParents(context));
+    process.beforeExit(context.getBeanFactory()::destroySingletons);
+    context.addBeanFactoryPostProcessor(
+        beans -> {
+          if (!hasLatchkey(context) && !isParent()) {
+            throw new LatchkeyException(
+                "Latchkey is not enabled in this application, so it cannot perform an action",
+                "Use the profiles of the deployed application. Check latchkey.enabled, and that Latchkey's auto-configuration is not excluded.");
+          }
+          beans.registerSingleton(
+              AbstractApplicationContext.LIFECYCLE_PROCESSOR_BEAN_NAME,
+              new InsteadOfStarting(context));
+        });
+  }
+
+  /** A parent may hold leases too, and Spring Cloud's bootstrap context has no shutdown hook. */
+  private static void closeParents(ConfigurableApplicationContext context) {
+    if (context.getParent() instanceof ConfigurableApplicationContext parent) {
+      parent.close();
+      closeParents(parent);
+    }
+  }
+
+  private static boolean hasLatchkey(ConfigurableApplicationContext context) {
+    return context
+            .getBeanFactory()
+            .getBeanNamesForType(
+                RotationOperations.class,
+                /* includeNonSingletons= */ true,
+                /* allowEagerInit= */ false)
+            .length
+        > 0;
+  }
+
+  /**
+   * A builder runs its parent from its own {@code run}. Nothing else shows that a child follows.
+   */
+  private static boolean isParent() {
+    return StackWalker.getInstance()
+            .walk(
+                frames ->
+                    frames
+                        .filter(
+                            it ->
+                                it.getClassName().equals(SpringApplicationBuilder.class.getName())
+                                    && it.getMethodName().equals("run"))
+                        .count())
+        > 1;
+  }
+
+  /** Called when a parent context without Latchkey has started. */
+  void leaveToChild() {
+    process.withdraw();
+  }
+
+  /** Reports as Spring Boot does, and exits: the application's threads could keep the JVM alive. */
+  void failed(@Nullable ConfigurableApplicationContext context, Throwable failure) {
+    if (!process.hasEnded()
+        && SpringFactoriesLoader.forDefaultResourceLocation(application.getClassLoader())
+            .load(
+                SpringBootExceptionReporter.class,
+                ArgumentResolver.from(
+                    type -> type == ConfigurableApplicationContext.class ? context : null))
+            .stream()
+            .noneMatch(it -> it.reportException(failure))) {
+      LoggerFactory.getLogger(ActionLaunch.class).error("The action failed", failure);
+    }
+    boolean lacksProfile =
+        context != null && context.getEnvironment().getActiveProfiles().length == 0;
+    throw process.exit(
+        Causes.of(failure)
+            .filter(LatchkeyException.class::isInstance)
+            .findFirst()
+            .map(it -> Report.of((LatchkeyException) it, UnaryOperator.identity()))
+            .map(it -> lacksProfile ? it.withNote(NO_PROFILE) : it)
+            .orElseGet(
+                () ->
+                    Report.error(
+                        ExitCode.FAILED,
+                        "The application failed with " + failure.getClass().getName(),
+                        "See the log for the cause. An action needs the same configuration and servers as the deployed application.")));
+  }
+
+  private final class InsteadOfStarting implements LifecycleProcessor {
+
+    private final ConfigurableApplicationContext context;
+
+    InsteadOfStarting(ConfigurableApplicationContext context) {
+      this.context = context;
+    }
+
+    @Override
+    public void onRefresh() {
+      if (hasLatchkey(context)) {
+        throw process.exit(
+            process.hasEnded()
+                ? Report.interrupted()
+                : new Action(arguments, context, process).perform());
+      }
+    }
+
+    @Override
+    public void start() {}
+
+    @Override
+    public void stop() {}
+
+    @Override
+    public boolean isRunning() {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,180 @@
+package dev.latchkey.action.internal;
+
+import dev.latchkey.actuate.internal.text.ActionRequest;
+import dev.latchkey.actuate.internal.text.InvalidRequestException;
+import dev.latchkey.internal.NearestName;
+import dev.latchkey.internal.Printable;
+import dev.latchkey.internal.Purpose;
+import dev.latchkey.key.rotation.KeyAction;
+import dev.latchkey.key.rotation.internal.data.InstanceName;
+import java.io.File;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/** The options of an action, as the command line has them. */
+final class Arguments {
+
+  /** Ignoring one of these could widen an action, as from one compromised key to all. */
+  private static final Set<String> WITHOUT_PREFIX =
+      Set.of("--key", "--key-id", "--keyset", "--force", "--dry-run");
+
+  private static final List<Option> SUBJECTS =
+      List.of(Option.KEYSET, Option.SECRET, Option.CERTIFICATE);
+
+  private final Map<Option, String> options = new EnumMap<>(Option.class);
+  private final List<String> others = new ArrayList<>();
+
+  private Arguments() {}
+
+  /** Whether an operator intends an action, so that the application must not start. */
+  static boolean intendAction(List<String> arguments) {
+    return arguments.stream()
+        .anyMatch(
+            each ->
+                Option.resembling(each)
+                    .filter(
+                        it ->
+                            it.flag().equals(Option.nameOf(each))
+                                || (it == Option.ACTION && !isFile(each)))
+                    .isPresent());
+  }
+
+  /**
+   * An application's own argument, such as {@code latchkey-actions}, has neither dash nor value.
+   */
+  private static boolean isFile(String argument) {
+    return !argument.startsWith("-") && !argument.contains("=");
+  }
+
+  /**
+   * Reads the options, and leaves all other arguments to the application.
+   *
+   * @throws InvalidRequestException if the options do not describe exactly one action
+   */
+  static Arguments of(List<String> arguments) {
+    Arguments parsed = new Arguments();
+    arguments.forEach(parsed::add);
+    parsed.checkAction();
+    parsed.checkParameters();
+    return parsed;
+  }
+
+  private void add(String argument) {
+    String name = Option.nameOf(argument);
+    Option option = Option.resembling(argument).orElse(null);
+    if (option == null) {
+      require(!WITHOUT_PREFIX.contains(name), "There is no option " + name + ".");
+      others.add(argument);
+      return;
+    }
+    require(
+        name.equals(option.flag()),
+        "There is no option %s. Did you mean %s?".formatted(name, option.flag()));
+    String value = argument.startsWith(name + "=") ? argument.substring(name.length() + 1) : "";
+    require(!value.isBlank(), "%s has no value. Write %s.".formatted(name, option.example()));
+    require(options.put(option, value) == null, name + " is given twice.");
+  }
+
+  private void checkAction() {
+    require(options.containsKey(Option.ACTION), Option.ACTION.flag() + " is missing.");
+    require(
+        Option.actions().contains(action()),
+        "There is no action '%s'.%s"
+            .formatted(
+                action(),
+                NearestName.of(action(), Option.actions())
+                    .map(" Did you mean '%s'?"::formatted)
+                    .orElse("")));
+    long subjects = SUBJECTS.stream().filter(options::containsKey).count();
+    require(subjects < 2, "An action takes only one keyset, secret or certificate.");
+    require(
+        subjects == 1 || isStatus(),
+        "\"%s\" requires %s.".formatted(action(), Option.KEYSET.example()));
+  }
+
+  private void checkParameters() {
+    requireOneOf(Option.FORCE, "true", "false");
+    requireOneOf(Option.FORMAT, "text", "json");
+    if (!isStatus()) {
+      refuse(Option.PAGE);
+    }
+    get(Option.PAGE).ifPresent(Arguments::requireWritable); // before a count that may take long
+    if (KeyAction.find(action()).isPresent()) {
+      Long ignored = request().keyId(); // fails before the application loads
+    } else {
+      List.of(Option.KEY, Option.DATA, Option.FORCE).forEach(this::refuse);
+    }
+  }
+
+  private static void requireWritable(String page) {
+    File directory = new File(page).getAbsoluteFile().getParentFile();
+    require(
+        new File(page).canWrite() || (directory != null && directory.canWrite()),
+        "The page %s is not in a writable directory.".formatted(page));
+  }
+
+  private void requireOneOf(Option option, String one, String other) {
+    String value = options.getOrDefault(option, one);
+    require(
+        value.equals(one) || value.equals(other),
+        "Invalid %s '%s': expected %s or %s.".formatted(option.flag(), value, one, other));
+  }
+
+  private void refuse(Option option) {
+    require(
+        !options.containsKey(option),
+        "\"%s\" does not accept %s.".formatted(action(), option.flag()));
+  }
+
+  private static void require(boolean condition, String otherwise) {
+    if (!condition) {
+      throw new InvalidRequestException(otherwise);
+    }
+  }
+
+  String action() {
+    return Objects.requireNonNull(options.get(Option.ACTION));
+  }
+
+  boolean isStatus() {
+    return action().equals(Option.STATUS);
+  }
+
+  Optional<String> get(Option option) {
+    return Optional.ofNullable(options.get(option));
+  }
+
+  /** The name of the keyset, secret or certificate. Only the status needs none. */
+  Optional<String> name() {
+    return SUBJECTS.stream().flatMap(each -> get(each).stream()).findFirst();
+  }
+
+  /** The arguments that are the application's. */
+  List<String> others() {
+    return others;
+  }
+
+  Purpose purpose() {
+    return KeyAction.find(action()).filter(it -> it != KeyAction.COUNT).isPresent()
+        ? Purpose.ACTION
+        : Purpose.INSPECTION;
+  }
+
+  /** Nothing verifies the actor's name, so the request also names the account and the host. */
+  ActionRequest request() {
+    String account = "%s on %s".formatted(System.getProperty("user.name"), InstanceName.get());
+    String by = get(Option.ACTOR).map(actor -> "%s (%s)".formatted(actor, account)).orElse(account);
+    return new ActionRequest(
+        name().orElseThrow(),
+        action(),
+        options.get(Option.KEY),
+        options.get(Option.DATA),
+        Boolean.parseBoolean(options.get(Option.FORCE)),
+        Printable.name(by));
+  }
+}

@@ -1,0 +1,74 @@
+package dev.latchkey.action.internal;
+
+import dev.latchkey.internal.NearestName;
+import dev.latchkey.key.rotation.KeyAction;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The options of an action. They are not properties: only the command line can have them. */
+enum Option {
+  ACTION("ACTION", "what to do"),
+  KEYSET("NAME", "the keyset to act on"),
+  SECRET("NAME", "a rotating secret, instead of a keyset"),
+  CERTIFICATE("NAME", "a certificate, instead of a keyset"),
+  KEY("ID", "the key, for actions that take one"),
+  DATA("NAME", "the data to forget"),
+  FORCE("true", "overrides a precaution"),
+  ACTOR("NAME", "who acts, for receipts and the log"),
+  FORMAT("json", "prints JSON instead of text"),
+  PAGE("FILE", "with status, saves the page");
+
+  static final String STATUS = "status";
+  static final String DESTRUCTION_STEPS = "destruction-steps";
+
+  private final String value;
+  private final String description;
+
+  Option(String value, String description) {
+    this.value = value;
+    this.description = description;
+  }
+
+  String property() {
+    return "latchkey." + name().toLowerCase(Locale.ROOT);
+  }
+
+  String flag() {
+    return "--" + property();
+  }
+
+  String example() {
+    return flag() + "=" + value;
+  }
+
+  /** The option that an argument names, even with a typo or with other punctuation. */
+  static Optional<Option> resembling(String argument) {
+    String name = nameOf(argument).replaceFirst("^(-D|\\P{L}+)", "");
+    List<String> properties = Stream.of(values()).map(Option::property).toList();
+    return NearestName.of(name, properties).map(it -> values()[properties.indexOf(it)]);
+  }
+
+  static String nameOf(String argument) {
+    return argument.split("[=:\\s]", 2)[0];
+  }
+
+  /** The values of {@link #ACTION}. */
+  static List<String> actions() {
+    return Stream.concat(
+            Stream.of(STATUS, DESTRUCTION_STEPS),
+            Stream.of(KeyAction.values()).map(KeyAction::text))
+        .toList();
+  }
+
+  static String usage() {
+    return Stream.of(values())
+            .map(each -> "  %-29s%s\n".formatted(each.example(), each.description))
+            .collect(Collectors.joining("", "Options:\n", "Actions: "))
+        + actions().stream()
+            .filter(it -> !it.equals(KeyAction.RESTORE.text()))
+            .collect(Collectors.joining(", "));
+  }
+}

@@ -1,5 +1,0 @@
-/** Performs one action from the application's command line, instead of starting the application. */
-@NullMarked
-package dev.latchkey.autoconfigure.action;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,85 @@
+package dev.latchkey.env.internal.follow;
+
+import java.lang.reflect.Method;
+import java.util.Arrays;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeanUtils;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.InitializingBean;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.AbstractBeanDefinition;
+import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+import org.springframework.util.StringUtils;
+
+/**
+ * The methods that a bean's definition names, as in {@code @Bean(initMethod = "start")}. For an
+ * existing object, Spring calls only the methods that annotations and interfaces declare.
+ */
+public record NamedCallbacks(Object bean, RootBeanDefinition definition) {
+
+  public static NamedCallbacks of(String name, Object bean, ConfigurableListableBeanFactory beans) {
+    return new NamedCallbacks(
+        bean,
+        beans.containsBeanDefinition(name)
+                && beans.getMergedBeanDefinition(name) instanceof RootBeanDefinition found
+            ? found
+            : new RootBeanDefinition());
+  }
+
+  public void initialize() {
+    methods(definition.getInitMethodNames(), definition.getExternallyManagedInitMethods().stream())
+        .filter(each -> !is(each, InitializingBean.class, "afterPropertiesSet"))
+        .forEach(this::call);
+  }
+
+  /**
+   * The bean stays in use, so it is never closed, and only stopped if something starts it again.
+   */
+  public void destroy() {
+    if (definition.getInitMethodNames() != null
+        || !definition.getExternallyManagedInitMethods().isEmpty()
+        || bean instanceof InitializingBean) {
+      methods(destroyMethods(), definition.getExternallyManagedDestroyMethods().stream())
+          .filter(
+              each ->
+                  !is(each, DisposableBean.class, "destroy")
+                      && !is(each, AutoCloseable.class, "close"))
+          .forEach(this::call);
+    }
+  }
+
+  /** The method that Spring infers counts only as the counterpart of an {@code initMethod}. */
+  private String @Nullable [] destroyMethods() {
+    if (!AbstractBeanDefinition.INFER_METHOD.equals(definition.getDestroyMethodName())) {
+      return definition.getDestroyMethodNames();
+    }
+    return definition.getInitMethodNames() == null || bean instanceof DisposableBean
+        ? null
+        : Stream.of("close", "shutdown")
+            .filter(name -> ClassUtils.hasMethod(bean.getClass(), name))
+            .limit(1)
+            .toArray(String[]::new);
+  }
+
+  private Stream<Method> methods(String @Nullable [] names, Stream<String> annotated) {
+    var calledBySpring = annotated.map(StringUtils::unqualify).toList();
+    return Stream.ofNullable(names)
+        .flatMap(Arrays::stream)
+        .map(StringUtils::unqualify)
+        .filter(name -> !calledBySpring.contains(name))
+        .flatMap(name -> Stream.ofNullable(BeanUtils.findMethod(bean.getClass(), name)));
+  }
+
+  private boolean is(Method method, Class<?> type, String name) {
+    return type.isInstance(bean) && method.getName().equals(name);
+  }
+
+  private void call(Method method) {
+    Method callable = ClassUtils.getPubliclyAccessibleMethodIfPossible(method, bean.getClass());
+    ReflectionUtils.makeAccessible(callable);
+    ReflectionUtils.invokeMethod(callable, bean);
+  }
+}

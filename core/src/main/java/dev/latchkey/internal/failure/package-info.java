@@ -1,5 +1,0 @@
-/** Finds out why a library of another party failed. Not for applications. */
-@NullMarked
-package dev.latchkey.internal.failure;
-
-import org.jspecify.annotations.NullMarked;

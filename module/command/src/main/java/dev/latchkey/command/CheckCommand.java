@@ -1,0 +1,343 @@
+package dev.latchkey.command;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.StoreUnavailableException;
+import dev.latchkey.check.internal.ConfiguredPolicies;
+import dev.latchkey.check.internal.ModuleChecks;
+import dev.latchkey.check.internal.RequiredLibrary;
+import dev.latchkey.check.internal.UnknownProperties;
+import dev.latchkey.command.encryptcolumn.mapping.internal.RefusedMappings;
+import dev.latchkey.command.internal.Advice;
+import dev.latchkey.command.internal.Console;
+import dev.latchkey.command.internal.Project;
+import dev.latchkey.env.internal.ConfiguredReferences;
+import dev.latchkey.internal.Shell;
+import dev.latchkey.key.KeysetAccess;
+import dev.latchkey.key.document.internal.KeysetLoader;
+import dev.latchkey.key.document.internal.KeysetReading;
+import dev.latchkey.key.document.internal.KeysetRepository;
+import dev.latchkey.key.document.internal.PublicHalves;
+import dev.latchkey.key.rotation.internal.remote.SigningRehearsal;
+import dev.latchkey.property.internal.EffectiveProperty;
+import dev.latchkey.secret.SecretReference;
+import dev.latchkey.secret.SecretSource;
+import dev.latchkey.secret.SecretValue;
+import dev.latchkey.store.Backend;
+import dev.latchkey.store.Connection;
+import dev.latchkey.store.SecretSources;
+import dev.latchkey.store.StoreContext;
+import dev.latchkey.store.StorePolicies.Access;
+import dev.latchkey.store.StorePolicies.Keyset;
+import dev.latchkey.store.StorePolicies.Secret;
+import dev.latchkey.vault.internal.login.MissingCredentialException;
+import java.io.IOException;
+import java.time.Clock;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.springframework.core.env.ConfigurableEnvironment;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+    name = "check",
+    description =
+        "Checks everything that the application needs on the server, with its own login. Writes"
+            + " no keyset and no secret.")
+final class CheckCommand implements Callable<Integer> {
+
+  @Mixin private final Console console = new Console();
+
+  @Mixin private final Project project = new Project();
+
+  @Option(
+      names = "--class-path",
+      paramLabel = "PATH",
+      description = "Class path of the application, to check the versions of its libraries.")
+  private String classPath = "";
+
+  /** What several keysets or secrets have in common is reported once. */
+  private final Set<String> problems = new HashSet<>();
+
+  private final Set<String> lacking = new HashSet<>();
+
+  private String namespace = "";
+
+  @Override
+  public Integer call() {
+    project.requireApplication();
+    ConfigurableEnvironment environment = project.environment();
+    namespace = project.applicationNamespace(environment);
+    ConfiguredReferences references =
+        ConfiguredReferences.in(environment)
+            .answeredBy(
+                SecretSources.prefixes(new StoreContext(environment, Clock.systemUTC(), null)));
+    check(
+        "properties",
+        () -> {
+          new UnknownProperties(references.environment(), getClass().getClassLoader())
+              .refuseInOwnGroups();
+          return "";
+        });
+    RequiredLibrary.problemsIn(classPath, references.environment())
+        .forEach(each -> report("libraries", String.valueOf(each.getMessage()), each.action()));
+    checkMappings(references.environment());
+    List<ModuleChecks.Check> ofModules = ModuleChecks.in(references.environment());
+    if (usesStore(environment, references) || !ofModules.isEmpty()) {
+      checkStore(environment, references, ofModules);
+    } else {
+      check(references, List.of(), project.otherSources(environment));
+    }
+    console.line(problems.isEmpty() ? "No problems" : "Problems: %s", problems.size());
+    return problems.isEmpty() ? 0 : 1;
+  }
+
+  private void checkMappings(ConfigurableEnvironment environment) {
+    try {
+      RefusedMappings mappings = RefusedMappings.in(project.directory(), environment);
+      mappings
+          .refusals()
+          .forEach(each -> report("entities", String.valueOf(each.getMessage()), each.action()));
+      if (!mappings.unexamined().isEmpty()) {
+        console.line(
+            "Only startup checks the mapping of %s", String.join(", ", mappings.unexamined()));
+      }
+    } catch (IOException | LatchkeyException ex) {
+      console.line("The entities were not examined: %s", String.valueOf(ex.getMessage()));
+    }
+  }
+
+  /** An application that only has secrets from elsewhere needs neither a server nor a store. */
+  private static boolean usesStore(
+      ConfigurableEnvironment environment, ConfiguredReferences references) {
+    List<String> prefixes =
+        Stream.concat(references.lookups().stream(), references.followed().stream())
+            .map(SecretReference::prefix)
+            .toList();
+    return prefixes.isEmpty()
+        || prefixes.contains(SecretReference.VAULT)
+        || EffectiveProperty.existsBelow("latchkey.keysets", environment);
+  }
+
+  private void checkStore(
+      ConfigurableEnvironment environment,
+      ConfiguredReferences references,
+      List<ModuleChecks.Check> ofModules) {
+    try (Backend backend = project.open(environment)) {
+      console.line("Store: %s", project.describeOpen(backend, environment));
+      backend.startupIsOver();
+      List<Connection> connections = backend.connections().all();
+      for (Connection each : connections) {
+        check("login", each::checkLogin);
+      }
+      for (Keyset each : ConfiguredPolicies.accessIn(environment, backend.shared()).keysets()) {
+        Access access = new Access(List.of(each), List.of());
+        ImportedKeys imported = new ImportedKeys(each, project, environment);
+        check(
+            "keyset " + each.id().name(), access, connections, () -> load(each, imported, backend));
+      }
+      check(references, connections, project.sources(environment, backend));
+      for (ModuleChecks.Check each : ofModules) {
+        check(
+            each.subject(),
+            () -> {
+              failIfLacking(each.missingRules(backend).stream());
+              return each.run(backend);
+            });
+      }
+    }
+  }
+
+  private void check(
+      ConfiguredReferences references,
+      List<Connection> connections,
+      Function<String, SecretSource> sources) {
+    Predicate<SecretReference> following = references.following();
+    for (SecretReference each : references.lookups()) {
+      boolean isOptional = references.optional().contains(each);
+      check(
+          each,
+          following.test(each),
+          connections,
+          () -> read(each, isOptional, sources.apply(each.prefix())));
+    }
+    for (SecretReference each : references.followed()) {
+      List<String> fields = new ClientFields(references.environment()).of(each);
+      check(each, true, connections, () -> follow(each, fields, sources.apply(each.prefix())));
+    }
+  }
+
+  private String follow(SecretReference reference, List<String> fields, SecretSource source) {
+    if (reference.isHierarchy()) {
+      Optional<SecretValue> ignored = source.readNewest(reference.path()); // says why it cannot be
+    }
+    return fields.isEmpty()
+        ? read(reference, false, source)
+        : fields.stream().map(each -> read(reference.at(each), false, source)).toList().get(0);
+  }
+
+  private void check(
+      SecretReference reference,
+      boolean rotates,
+      List<Connection> connections,
+      Supplier<String> probe) {
+    Secret secret =
+        new Secret(reference.prefix(), reference.path(), rotates, reference.generate() != null);
+    check(reference.toString(), new Access(List.of(), List.of(secret)), connections, probe);
+  }
+
+  private void check(
+      String subject, Access access, List<Connection> connections, Supplier<String> probe) {
+    check(
+        subject,
+        () -> {
+          failIfLacking(connections.stream().flatMap(each -> each.check(access).stream()));
+          return probe.get();
+        });
+  }
+
+  private void failIfLacking(Stream<String> rules) {
+    List<String> missing = rules.filter(lacking::add).toList();
+    if (!missing.isEmpty()) {
+      throw new LatchkeyException(
+          "permission denied",
+          "Add these lines to the policy, or write all of it with `%s`:\n%s"
+              .formatted(
+                  policyAdvice().writePolicy("NAME", namespace), String.join("\n", missing)));
+    }
+  }
+
+  private Advice policyAdvice() {
+    String policies = ConfiguredPolicies.in(project.environment()).getOrDefault("application", "");
+    return project.advice().forVaultAmong(policies);
+  }
+
+  private void check(String subject, Supplier<String> probe) {
+    try {
+      String result = probe.get();
+      if (!result.isEmpty()) {
+        console.line("ok       %s: %s", subject, result);
+      }
+    } catch (StoreUnavailableException ex) {
+      throw ex;
+    } catch (MissingCredentialException ex) {
+      report(
+          subject,
+          String.valueOf(ex.getMessage()),
+          "This check needs the application's credentials. Run it where the application runs.\nIf that is here: "
+              + ex.action());
+    } catch (LatchkeyException ex) {
+      report(subject, String.valueOf(ex.getMessage()), ex.action());
+    }
+  }
+
+  private void report(String subject, String problem, String action) {
+    if (problems.add(problem + action)) {
+      console.line("PROBLEM  %s: %s", subject, problem);
+      action.lines().forEach(line -> console.line(line.isBlank() ? "" : "         %s", line));
+    }
+  }
+
+  private static String load(Keyset keyset, ImportedKeys imported, Backend backend) {
+    SigningRehearsal kms = new SigningRehearsal(keyset.id(), backend.keyEncryptionKeys());
+    Optional.ofNullable(keyset.signsInKms()).ifPresent(kms::requireSupported);
+    KeysetLoader keysets =
+        keyset.access() == KeysetAccess.PUBLIC
+            ? PublicHalves.nextTo(backend.keysets())
+            : new KeysetRepository(backend.keysets(), backend.keyEncryptionKeys());
+    return keysets
+        .load(keyset.id(), null)
+        .map(KeysetReading::snapshot)
+        .map(
+            held ->
+                "generation "
+                    + held.generation()
+                    + (keyset.access().owns() && kms.signs(held) ? ", signs in the KMS" : "")
+                    + imported.requireIn(held))
+        .or(
+            () ->
+                keyset.createIfAbsent() ? Optional.of(imported.origin(backend)) : Optional.empty())
+        .orElseThrow(
+            () ->
+                new LatchkeyException(
+                    "Keyset %s does not exist".formatted(keyset.id()),
+                    keyset.access().owns()
+                        ? "Restore it from a backup. If it never existed, remove latchkey.keysets."
+                            + keyset.id().name()
+                            + ".create=never for the first startup."
+                        : "Start the application that owns it, or correct its name and owner."));
+  }
+
+  /** If Vault is unavailable, nothing else can be checked. */
+  private static Optional<SecretValue> ask(SecretReference reference, SecretSource source) {
+    try {
+      return source.read(reference.path(), reference.version());
+    } catch (StoreUnavailableException ex) {
+      if (reference.prefix().equals(SecretReference.VAULT)) {
+        throw ex;
+      }
+      throw new LatchkeyException(String.valueOf(ex.getMessage()), ex.action(), ex);
+    }
+  }
+
+  /** Reads what startup would read. Leased credentials are revoked. */
+  private String read(SecretReference reference, boolean isOptional, SecretSource source) {
+    Optional<SecretValue> found = ask(reference, source);
+    found.flatMap(SecretValue::lease).ifPresent(source::revoke);
+    String field = reference.field();
+    if (found.isPresent() && (field == null || found.get().has(field))) {
+      if (field != null) {
+        String ignored = found.get().get(field); // fails if it has no text
+      }
+      return found.get().lease().isPresent() ? "grants credentials" : "exists";
+    }
+    if (reference.generate() != null || isOptional) {
+      return isOptional ? "absent, and has a fallback" : generated(reference);
+    }
+    throw new LatchkeyException(
+        found.isEmpty()
+            ? "%s does not exist".formatted(reference.path())
+            : "%s has no field '%s'".formatted(reference.path(), field),
+        howToWrite(reference.path(), field == null ? "name" : field, found.isEmpty(), source));
+  }
+
+  /** Other systems may know the value that was generated in development. */
+  private String generated(SecretReference reference) {
+    return isInEmbeddedStore(reference)
+        ? ("generated by the first startup, with another value than the embedded store has."
+                + " To keep the existing value, run `%s`")
+            .formatted(
+                project.advice().command("secret", "copy", "--from", "file", "--to", "vault"))
+        : "generated by the first startup";
+  }
+
+  private boolean isInEmbeddedStore(SecretReference reference) {
+    ConfigurableEnvironment environment = project.environment();
+    String field = reference.field();
+    if (field == null || !environment.containsProperty("latchkey.vault.uri")) {
+      return false;
+    }
+    try (Backend store = project.openEmbedded(project.embeddedStore(environment))) {
+      return store.secrets().read(reference.path(), null).filter(it -> it.has(field)).isPresent();
+    } catch (LatchkeyException ex) {
+      return false; // there is none, or it is in use
+    }
+  }
+
+  /** A source knows neither how the command was started nor for which project. */
+  private String howToWrite(String path, String field, boolean isNew, SecretSource source) {
+    String general = Shell.command("`latchkey secret put %s %s`", path, field);
+    String complete = "`%s`".formatted(project.advice().command("secret", "put", path, field));
+    return source
+        .howToWrite(path, field, isNew)
+        .map(text -> text.replace(general, complete))
+        .orElse("Write it to the %s.".formatted(source.description()));
+  }
+}

@@ -1,0 +1,191 @@
+package dev.latchkey.command;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.annotation.internal.ConfiguredKeysets;
+import dev.latchkey.check.internal.ConfiguredPolicies;
+import dev.latchkey.command.internal.Environments;
+import dev.latchkey.command.internal.Project;
+import dev.latchkey.imports.internal.ImportFrom;
+import dev.latchkey.imports.internal.ImportOutcome;
+import dev.latchkey.imports.internal.ImportRehearsal;
+import dev.latchkey.imports.internal.format.KeyOptions;
+import dev.latchkey.imports.internal.format.SecretEncoding;
+import dev.latchkey.key.KeysetId;
+import dev.latchkey.key.KeysetTemplate;
+import dev.latchkey.key.document.internal.KeysetRepository;
+import dev.latchkey.key.internal.KeysetSnapshot;
+import dev.latchkey.store.Backend;
+import dev.latchkey.store.StoreContext;
+import dev.latchkey.store.StorePolicies.Keyset;
+import dev.latchkey.store.internal.UnnamedApplication;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.Environment;
+import org.springframework.util.StringUtils;
+
+/** Determines where the keys of a keyset come from. */
+final class ImportedKeys {
+
+  private final Keyset keyset;
+  private final Project project;
+  private final ConfigurableEnvironment environment;
+
+  /** The properties as the application sees them in its directory, with unresolved references. */
+  private final Environment properties;
+
+  ImportedKeys(Keyset keyset, Project project, ConfigurableEnvironment environment) {
+    this.keyset = keyset;
+    this.project = project;
+    this.environment = environment;
+    this.properties =
+        ConfiguredPolicies.withoutLookups(
+            Environments.overridden(
+                environment, Map.of("user.dir", project.directory().toString())));
+  }
+
+  /**
+   * What the first startup does in the application's store.
+   *
+   * @throws LatchkeyException if it would fail to import the keyset
+   */
+  String origin(Backend store) {
+    Optional<ImportRehearsal> rehearsal = rehearsal();
+    if (text("import-from").isPresent()) {
+      List<String> doubts = new ArrayList<>();
+      Optional<String> obstacle =
+          rehearsal
+              .map(it -> it.start(keyset.id(), template(), doubts::add))
+              .orElse(
+                  Optional.of(
+                      "a property of the import has a placeholder that only the application resolves"));
+      return "imported by the first startup"
+          + obstacle
+              .map("; whether that will succeed is not checked: "::concat)
+              .orElseGet(() -> remarks(doubts));
+    }
+    return !store.type().equals("file") && isInEmbeddedStore()
+        ? ("created by the first startup, with other keys than the embedded store has. To"
+                + " keep the existing keys, set %s.import-from")
+            .formatted(prefix())
+        : "created by the first startup";
+  }
+
+  /**
+   * A remark on the import into a keyset that exists; empty if there is none.
+   *
+   * @throws LatchkeyException if the keyset lacks keys of its source
+   */
+  String requireIn(KeysetSnapshot held) {
+    Optional<ImportRehearsal> rehearsal = rehearsal();
+    if (text("import-from").isEmpty()) {
+      return "";
+    }
+    Optional<ImportOutcome> outcome = rehearsal.flatMap(it -> it.compare(held, template()));
+    if (outcome.isEmpty()) {
+      return "; whether it has the keys of import-from is not checked";
+    }
+    if (!outcome.get().missing().isEmpty()) {
+      throw new LatchkeyException(
+          "it exists with other keys than those of %s.import-from, so nothing is imported"
+              .formatted(prefix()),
+          "Data that was encrypted with the keys of import-from does not decrypt. Keep"
+              + " those keys, and import them into a new keyset, path or table. If no such data"
+              + " is needed, remove the property.");
+    }
+    Optional<String> ignored = outcome.get().ignoredSetting();
+    if (ignored.isPresent() && hasSampleToken()) {
+      throw new LatchkeyException(
+          "it was imported with other settings than those that import-sample-token confirms",
+          ignored.get() + ".");
+    }
+    return ignored.map("; WARNING: "::concat).orElse("; it has the keys of import-from")
+        + remarks(outcome.get().doubts());
+  }
+
+  private String remarks(List<String> doubts) {
+    return (hasSampleToken() ? "; the key verifies import-sample-token" : "")
+        + doubts.stream().map("; WARNING: "::concat).collect(Collectors.joining());
+  }
+
+  private boolean hasSampleToken() {
+    return text("import-sample-token").filter(StringUtils::hasText).isPresent();
+  }
+
+  private boolean isInEmbeddedStore() {
+    try (Backend store = project.openEmbedded(project.embeddedStore(environment))) {
+      KeysetRepository keysets = new KeysetRepository(store.keysets(), store.keyEncryptionKeys());
+      KeysetId unnamed = new KeysetId(UnnamedApplication.OWNER, keyset.id().name());
+      return keysets.load(keyset.id(), null).or(() -> keysets.load(unnamed, null)).isPresent();
+    } catch (LatchkeyException ex) {
+      return false; // there is none, or it is in use
+    }
+  }
+
+  /**
+   * Returns a trial of the import; empty without a source, or if the source has a placeholder that
+   * only the application can resolve.
+   *
+   * @throws LatchkeyException if startup would refuse the properties of the import
+   */
+  private Optional<ImportRehearsal> rehearsal() {
+    Optional<String> source = text("import-from");
+    Optional<String> sample = text("import-sample-token");
+    Optional<String> secret =
+        source
+            .filter(it -> sample.isPresent() && it.startsWith("property:"))
+            .map(
+                it ->
+                    properties.resolvePlaceholders(
+                        "${" + it.substring("property:".length()) + "}"));
+    if (Stream.of(source, text("import-password"), sample, secret)
+        .flatMap(Optional::stream)
+        .anyMatch(it -> it.contains("${"))) {
+      return Optional.empty();
+    }
+    ConfigurableEnvironment withoutServer =
+        Environments.overridden(environment, Map.of("latchkey.vault.uri", ""));
+    StoreContext context = new StoreContext(withoutServer, Clock.systemUTC(), null);
+    return ImportFrom.of(
+            prefix(),
+            source.orElse(null),
+            text("import-key").orElse(null),
+            text("import-associated-data").orElse(null),
+            bind("import", Bindable.mapOf(String.class, String.class)).orElse(Map.of()),
+            new KeyOptions(
+                bind("import-encoding", Bindable.of(SecretEncoding.class)).orElse(null),
+                text("import-password").orElse(null),
+                text("import-alias").orElse(null),
+                text("import-kid").orElse(null),
+                bind("import-short-secret", Bindable.of(Boolean.class)).orElse(false),
+                sample.orElse(null)),
+            keyset.access().owns())
+        .map(from -> new ImportRehearsal(from, project.directory(), context));
+  }
+
+  private Optional<String> text(String name) {
+    return bind(name, Bindable.of(String.class));
+  }
+
+  private <T> Optional<T> bind(String name, Bindable<T> type) {
+    return Optional.ofNullable(
+        Binder.get(properties).bind(prefix() + "." + name, type).orElse(null));
+  }
+
+  private KeysetTemplate template() {
+    ConfiguredKeysets all = ConfiguredKeysets.from(properties);
+    return Objects.requireNonNull(all.keysets().get(keyset.id().name())).template();
+  }
+
+  private String prefix() {
+    return "latchkey.keysets." + keyset.id().name();
+  }
+}

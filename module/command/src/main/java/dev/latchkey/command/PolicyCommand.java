@@ -1,0 +1,87 @@
+package dev.latchkey.command;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.check.internal.ConfiguredPolicies;
+import dev.latchkey.command.internal.Console;
+import dev.latchkey.command.internal.PolicyKind;
+import dev.latchkey.command.internal.Project;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.env.ConfigurableEnvironment;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "policy",
+    description = "Prints the policy for the configuration of the project. Asks no server.")
+final class PolicyCommand implements Callable<Integer> {
+
+  @Mixin private final Console console = new Console();
+
+  @Mixin private final Project project = new Project();
+
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "ROLE",
+      defaultValue = "application",
+      description = "application (default), consumer, public-consumer or operator.")
+  private String role = "";
+
+  @Option(
+      names = "--output",
+      paramLabel = "FILE",
+      description = "File for the policy. Default: standard output.")
+  private @Nullable Path output;
+
+  @Option(
+      names = "--only",
+      paramLabel = "SYSTEM",
+      description = "vault, aws or sql. Default: the policies of every system in use.")
+  private @Nullable PolicyKind only;
+
+  @Override
+  public Integer call() throws IOException {
+    project.requireApplication();
+    ConfigurableEnvironment environment = project.environment();
+    if (ConfiguredPolicies.in(environment).isEmpty()) {
+      throw new LatchkeyException(
+          "There is no policy '%s': the configuration has no keyset and no secret that needs one"
+              .formatted(role),
+          "If they are in a profile, name it with --profiles. If the files have another name than"
+              + " application, name it with --config-name.");
+    }
+    String policy = selected(ConfiguredPolicies.of(role, environment));
+    if (output == null) {
+      console.print(policy);
+    } else {
+      Path directory = output.toAbsolutePath().getParent();
+      if (directory != null && !Files.isDirectory(directory)) {
+        Files.createDirectories(directory);
+      }
+      Files.writeString(output, policy);
+    }
+    return 0;
+  }
+
+  private String selected(String policies) {
+    List<PolicyKind> kinds = PolicyKind.in(policies);
+    if (only == null) {
+      if (kinds.size() > 1) {
+        console.note("These are the policies for %s. Select one with --only.".formatted(kinds));
+      }
+      return policies;
+    }
+    if (!kinds.contains(only)) {
+      throw new LatchkeyException(
+          "There is no policy '%s' for %s".formatted(role, only),
+          "Use --only with one of %s.".formatted(kinds));
+    }
+    return only.partOf(policies);
+  }
+}

@@ -1,0 +1,178 @@
+package dev.latchkey.command;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.command.internal.Console;
+import dev.latchkey.command.internal.OperatorStore;
+import dev.latchkey.command.internal.Project;
+import dev.latchkey.secret.SecretReference;
+import dev.latchkey.secret.SecretSource;
+import dev.latchkey.secret.SecretValue;
+import dev.latchkey.store.Backend;
+import dev.latchkey.store.Connection;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Every write is a check-and-set: a value that another process writes meanwhile is never lost. */
+@Command(
+    name = "secret",
+    description = "Reads and writes secrets in Vault and in the embedded store.",
+    synopsisSubcommandLabel = "COMMAND")
+final class SecretCommand {
+
+  private static final String PATH = "Mount and path, such as secret/orders-db.";
+  private static final String STORE = "vault or file (the embedded store).";
+  private static final String CONFIGURED = STORE + " Default: as configured.";
+  private static final String REPLACE = "Replaces values that exist.";
+
+  enum Store {
+    vault,
+    file
+  }
+
+  @Command(description = "Writes fields of a secret, and prompts for their values.")
+  void put(
+      @Mixin Console console,
+      @Mixin Project project,
+      @Option(names = "--store", description = CONFIGURED) @Nullable Store store,
+      @Option(names = "--replace", description = REPLACE) boolean replace,
+      @Parameters(paramLabel = "PATH", description = PATH) String path,
+      @Parameters(paramLabel = "FIELD", arity = "1..*") List<String> fields) {
+    SecretReference reference = SecretReference.parsePath(SecretReference.VAULT + "@" + path);
+    Map<String, Object> values = new LinkedHashMap<>();
+    Iterator<String> typed = console.prompt(fields).iterator();
+    fields.forEach(field -> values.put(field, typed.next()));
+    try (OperatorStore target = open(console, project, store, true)) {
+      console.line(
+          "%s: %s", reference.path(), write(target.secrets(), reference.path(), values, replace));
+    }
+    for (String field : fields) {
+      console.line("  ${%s}", reference.at(field));
+    }
+  }
+
+  @Command(description = "Shows the fields of a secret.")
+  void get(
+      @Mixin Console console,
+      @Mixin Project project,
+      @Option(names = "--store", description = CONFIGURED) @Nullable Store store,
+      @Option(names = "--reveal", description = "Shows the values.") boolean reveal,
+      @Parameters(paramLabel = "PATH", description = PATH) String path) {
+    try (OperatorStore source = open(console, project, store, false)) {
+      SecretValue secret = source.call(backend -> read(backend, path, project));
+      secret
+          .values()
+          .forEach((field, value) -> console.line("%s: %s", field, reveal ? value : "******"));
+      if (!reveal) {
+        secret.lease().ifPresent(source.secrets()::revoke);
+      }
+    }
+  }
+
+  @Command(description = "Lists the paths of secrets.")
+  void list(
+      @Mixin Console console,
+      @Mixin Project project,
+      @Option(names = "--store", description = CONFIGURED) @Nullable Store store,
+      @Parameters(arity = "0..1", paramLabel = "PATH", defaultValue = "", description = PATH)
+          String path) {
+    try (OperatorStore source = open(console, project, store, false)) {
+      paths(source, path).forEach(each -> console.line("%s", each));
+    }
+  }
+
+  @Command(description = "Copies secrets from one store to the other.")
+  int copy(
+      @Mixin Console console,
+      @Mixin Project project,
+      @Option(names = "--from", required = true, description = STORE) Store from,
+      @Option(names = "--to", required = true, description = STORE) Store to,
+      @Option(names = "--replace", description = REPLACE) boolean replace,
+      @Parameters(arity = "0..*", paramLabel = "PATH", description = "Default: all secrets.")
+          @Nullable List<String> paths) {
+    int failed = 0;
+    try (OperatorStore source = open(console, project, from, false);
+        OperatorStore target = open(console, project, to, true)) {
+      for (String path : paths == null ? paths(source, "") : paths) {
+        try {
+          Map<String, @Nullable Object> fields =
+              source.call(backend -> read(backend, path, project)).values();
+          console.line("%s: %s", path, write(target.secrets(), path, fields, replace));
+        } catch (LatchkeyException ex) {
+          failed = 1;
+          console.line("%s: not copied: %s", path, ex.getMessage() + ". " + ex.action());
+        }
+      }
+    }
+    return failed;
+  }
+
+  private static OperatorStore open(
+      Console console, Project project, @Nullable Store store, boolean create) {
+    String type = store == null ? null : store.name();
+    OperatorStore opened = project.open(type, create, console::note);
+    console.note("Store: " + project.describe(type, project.environment()));
+    return opened;
+  }
+
+  private static List<String> paths(OperatorStore store, String below) {
+    return store.call(
+        backend ->
+            backend.connections().all().stream()
+                .map((Connection each) -> each.list(below))
+                .flatMap(List::stream)
+                .toList());
+  }
+
+  private static SecretValue read(Backend backend, String path, Project project) {
+    SecretSource source = backend.secrets();
+    String mount = path.replaceFirst("/.*", "");
+    return source
+        .read(path, null)
+        .orElseThrow(
+            () ->
+                new LatchkeyException(
+                    "%s has no secret at %s".formatted(source.description(), path),
+                    "`%s` lists the paths."
+                        .formatted(
+                            project
+                                .advice()
+                                .command("secret", "list", mount, "--store", backend.type()))));
+  }
+
+  /** Adds fields to those that the path has. */
+  private static String write(
+      SecretSource target,
+      String path,
+      Map<String, ? extends @Nullable Object> fields,
+      boolean replace) {
+    Optional<SecretValue> held = target.readNewest(path);
+    Map<String, @Nullable Object> all =
+        new TreeMap<>(held.map(SecretValue::values).orElse(Map.of()));
+    List<String> different =
+        fields.keySet().stream()
+            .filter(each -> all.containsKey(each))
+            .filter(each -> !Objects.equals(all.get(each), fields.get(each)))
+            .toList();
+    if (!different.isEmpty() && !replace) {
+      throw new LatchkeyException(
+          "%s already has another value of %s".formatted(path, String.join(", ", different)),
+          "To replace it, add --replace.");
+    }
+    if (different.isEmpty() && all.keySet().containsAll(fields.keySet())) {
+      return "unchanged";
+    }
+    all.putAll(fields);
+    target.write(path, all, held.map(SecretValue::version).orElse(0L));
+    return "wrote " + String.join(", ", fields.keySet());
+  }
+}

@@ -1,5 +1,0 @@
-/** The command {@code latchkey check}. */
-@NullMarked
-package dev.latchkey.command.check.internal;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,128 @@
+package dev.latchkey.command.migrate.internal;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.util.stream.Collectors.joining;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The scripts, properties and version catalog of a Gradle project and of its root project.
+ *
+ * @param text all of them without comments, those of the project first
+ */
+record GradleBuild(String text) {
+
+  private static final List<String> FILES =
+      List.of(
+          "build.gradle",
+          "build.gradle.kts",
+          "settings.gradle",
+          "settings.gradle.kts",
+          "gradle.properties",
+          "gradle/libs.versions.toml",
+          "buildSrc/build.gradle",
+          "buildSrc/build.gradle.kts");
+
+  private static final Pattern COMMENT =
+      Pattern.compile("(?m)(?:^|(?<=\\s))(?:(?://|#).*|/\\*(?s:.*?)\\*/)");
+
+  /**
+   * Matches the text after the ID of Boot's plugin, or after the coordinates of a Boot artifact.
+   */
+  private static final Pattern DECLARATION =
+      Pattern.compile(
+          "org\\.springframework\\.boot(?:(?::spring-boot[\\w-]*)?:(?=[\\d$]|[\"']\\s*\\+)"
+              + "|(?::spring-boot[\\w-]*)?[\"'][^;\\n]{0,80}?\\bversion\\b(?:\\.ref)?)([^;\\n]*)");
+
+  /** A plugin of the company can apply Spring Boot in the version that a property names. */
+  private static final Pattern PROPERTY =
+      Pattern.compile("(?i)(?<![\\w.-])spring[._-]?boot(?:[._-]?version)?(?![\\w.-])");
+
+  private static final Pattern TRAIN =
+      Pattern.compile(
+          "(?i:spring[._-]?cloud(?:[._-]?version|-dependencies)?)[\"'\\]\\s=:,]++(\\w++\\.[\\w.]++)");
+
+  private static final Pattern WORD = Pattern.compile("\\d+\\.[\\w.+-]+|[A-Za-z][\\w-]*");
+
+  /** The whole text is searched for each word that may name the version. */
+  private static final int MAX_WORDS = 100;
+
+  static GradleBuild in(Path directory) {
+    Path root =
+        withParents(directory)
+            .filter(
+                each ->
+                    Files.exists(each.resolve("settings.gradle"))
+                        || Files.exists(each.resolve("settings.gradle.kts")))
+            .findFirst()
+            .orElse(directory);
+    return new GradleBuild(
+        withParents(directory)
+            .takeWhile(each -> each.startsWith(root))
+            .flatMap(each -> FILES.stream().map(each::resolve))
+            .map(each -> COMMENT.matcher(read(each)).replaceAll(""))
+            .collect(joining("\n")));
+  }
+
+  Optional<String> bootVersion() {
+    return DECLARATION
+        .matcher(text)
+        .results()
+        .flatMap(each -> WORD.matcher(each.group(1)).results())
+        .map(each -> each.group())
+        .distinct()
+        .limit(MAX_WORDS)
+        .flatMap(word -> value(word).stream())
+        .findFirst()
+        .or(
+            () ->
+                PROPERTY
+                    .matcher(text)
+                    .results()
+                    .map(each -> each.group())
+                    .distinct()
+                    .flatMap(name -> value(name).stream())
+                    .findFirst())
+        .or(
+            () ->
+                TRAIN
+                    .matcher(text)
+                    .results()
+                    .flatMap(each -> ReleaseTrains.bootVersion(each.group(1)).stream())
+                    .findFirst());
+  }
+
+  /** A version, or the version that is assigned to a name. */
+  private Optional<String> value(String word) {
+    if (Character.isDigit(word.charAt(0))) {
+      return Optional.of(word);
+    }
+    return Pattern.compile(
+            "(?<![\\w-])%s[\"']?]?\\s*(?:[=:,]|by extra\\()\\s*[\"']?(\\d+\\.[\\w.+-]+)"
+                .formatted(Pattern.quote(word)))
+        .matcher(text)
+        .results()
+        .filter(each -> !word.equals("version")) // that of the project itself
+        .map(each -> each.group(1))
+        .findFirst();
+  }
+
+  private static Stream<Path> withParents(Path directory) {
+    return Stream.iterate(directory, Objects::nonNull, Path::getParent);
+  }
+
+  private static String read(Path file) {
+    try {
+      return Files.isRegularFile(file) ? Files.readString(file, ISO_8859_1) : "";
+    } catch (IOException ex) {
+      return ""; // the migration says that the version is unknown
+    }
+  }
+}

@@ -1,0 +1,55 @@
+package dev.latchkey.command.migrate.internal;
+
+import dev.latchkey.command.internal.file.Setting;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.springframework.core.env.Environment;
+
+/**
+ * The markers that jasypt's starter expects around an encrypted value, in any profile of a project.
+ */
+public record JasyptMarkers(Set<String> prefixes, Set<String> suffixes) {
+
+  public static JasyptMarkers of(List<Setting> settings, Environment environment) {
+    return new JasyptMarkers(
+        values("prefix", "ENC(", settings, environment),
+        values("suffix", ")", settings, environment));
+  }
+
+  private static Set<String> values(
+      String name, String standard, List<Setting> settings, Environment environment) {
+    String property = "jasypt.encryptor.property." + name;
+    Set<String> values = new LinkedHashSet<>();
+    values.add(environment.getProperty(property, standard));
+    settings.stream()
+        .filter(each -> each.name().equalsIgnoreCase(property))
+        .forEach(each -> values.add(environment.resolvePlaceholders(each.value())));
+    values.add(standard);
+    return values;
+  }
+
+  /** Returns the text between the markers, if the whole value is encrypted. */
+  public Optional<String> ciphertext(String value) {
+    String text = value.strip();
+    for (String prefix : prefixes) {
+      for (String suffix : suffixes) {
+        if (!prefix.isEmpty()
+            && text.length() > prefix.length() + suffix.length()
+            && text.startsWith(prefix)
+            && text.endsWith(suffix)) {
+          return Optional.of(text.substring(prefix.length(), text.length() - suffix.length()));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Whether a value is encrypted, or has an encrypted default. */
+  public boolean occurIn(String value) {
+    return ciphertext(value).isPresent()
+        || (value.contains("${")
+            && prefixes.stream().anyMatch(each -> !each.isEmpty() && value.contains(":" + each)));
+  }
+}

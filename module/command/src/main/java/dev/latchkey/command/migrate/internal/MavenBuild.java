@@ -1,0 +1,158 @@
+package dev.latchkey.command.migrate.internal;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javax.xml.parsers.DocumentBuilder;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.parsers.ParserConfigurationException;
+import org.w3c.dom.Element;
+import org.w3c.dom.NodeList;
+import org.xml.sax.SAXException;
+import org.xml.sax.helpers.DefaultHandler;
+
+/**
+ * The POM of a project, and its parents as far as they are files of the build or in the local
+ * repository.
+ *
+ * @param poms the project first
+ */
+record MavenBuild(List<Element> poms) {
+
+  private static final int MAX_DEPTH = 16;
+
+  private static final Pattern BOOT_PROPERTY =
+      Pattern.compile("(?i)(?:version[._-])?spring[._-]?boot(?:[._-]?version)?");
+
+  private static final Pattern PROPERTY = Pattern.compile("\\$\\{([^}]+)}");
+
+  static MavenBuild in(Path directory) {
+    List<Element> poms = new ArrayList<>();
+    Path file = directory.resolve("pom.xml");
+    Optional<Element> next = read(file);
+    while (next.isPresent() && poms.size() < MAX_DEPTH) {
+      poms.add(next.get());
+      Optional<Element> parent = children(next.get(), "parent").findFirst();
+      Path relative =
+          file.resolveSibling(parent.flatMap(it -> text(it, "relativePath")).orElse(".."));
+      file = Files.isDirectory(relative) ? relative.resolve("pom.xml") : relative;
+      Optional<String> expected = parent.flatMap(each -> text(each, "artifactId"));
+      next =
+          expected.isEmpty()
+              ? Optional.empty()
+              : read(file)
+                  .filter(each -> text(each, "artifactId").equals(expected))
+                  .or(() -> parent.flatMap(MavenBuild::downloaded));
+    }
+    return new MavenBuild(poms);
+  }
+
+  /** Spring Boot's own parent says all that is needed by its version. */
+  private static Optional<Element> downloaded(Element parent) {
+    String group = text(parent, "groupId").orElse("");
+    String artifact = text(parent, "artifactId").orElse("");
+    String version = text(parent, "version").orElse("");
+    if (group.equals("org.springframework.boot")
+        || !Stream.of(group, artifact, version).allMatch(each -> each.matches("\\w[\\w.+-]*"))) {
+      return Optional.empty();
+    }
+    String repository =
+        System.getProperty("maven.repo.local", System.getProperty("user.home") + "/.m2/repository");
+    return read(
+        Path.of(
+            repository,
+            group.replace('.', '/'),
+            artifact,
+            version,
+            "%s-%s.pom".formatted(artifact, version)));
+  }
+
+  /**
+   * Finds the version of Spring Boot: in a Boot artifact, else in a property for a parent, else
+   * from the version of Spring Cloud.
+   */
+  Optional<String> bootVersion() {
+    return versions("org.springframework.boot")
+        .findFirst()
+        .or(this::bootProperty)
+        .or(
+            () ->
+                versions("org.springframework.cloud")
+                    .flatMap(each -> ReleaseTrains.bootVersion(each).stream())
+                    .findFirst());
+  }
+
+  private Optional<String> bootProperty() {
+    return poms.stream()
+        .flatMap(pom -> children(pom, "properties"))
+        .flatMap(properties -> all(properties.getChildNodes()))
+        .filter(each -> BOOT_PROPERTY.matcher(each.getTagName()).matches())
+        .flatMap(each -> resolved(each.getTextContent().strip(), MAX_DEPTH).stream())
+        .findFirst();
+  }
+
+  /**
+   * Lists the versions of a group: in imported BOMs, then in parents, then in plugins and
+   * dependencies.
+   */
+  private Stream<String> versions(String group) {
+    return Stream.of("dependencyManagement", "parent", "build", "dependencies")
+        .flatMap(section -> poms.stream().flatMap(pom -> children(pom, section)))
+        .flatMap(
+            section -> Stream.concat(Stream.of(section), all(section.getElementsByTagName("*"))))
+        .filter(each -> text(each, "groupId").orElse("").equals(group))
+        .flatMap(each -> text(each, "version").flatMap(it -> resolved(it, MAX_DEPTH)).stream());
+  }
+
+  private Optional<String> resolved(String text, int depth) {
+    Matcher property = PROPERTY.matcher(text);
+    if (!property.matches()) {
+      return Optional.of(text);
+    }
+    return poms.stream()
+        .flatMap(pom -> children(pom, "properties"))
+        .flatMap(properties -> text(properties, property.group(1)).stream())
+        .findFirst()
+        .filter(each -> depth > 0)
+        .flatMap(each -> resolved(each, depth - 1));
+  }
+
+  private static Optional<String> text(Element parent, String name) {
+    return children(parent, name).map(each -> each.getTextContent().strip()).findFirst();
+  }
+
+  private static Stream<Element> children(Element parent, String name) {
+    return all(parent.getChildNodes()).filter(each -> each.getTagName().equals(name));
+  }
+
+  private static Stream<Element> all(NodeList nodes) {
+    return IntStream.range(0, nodes.getLength())
+        .mapToObj(nodes::item)
+        .filter(Element.class::isInstance)
+        .map(Element.class::cast);
+  }
+
+  private static Optional<Element> read(Path file) {
+    if (!Files.isRegularFile(file)) {
+      return Optional.empty();
+    }
+    try {
+      DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultInstance();
+      factory.setFeature("http://xml.org/sax/features/external-general-entities", false);
+      factory.setFeature("http://xml.org/sax/features/external-parameter-entities", false);
+      factory.setFeature("http://apache.org/xml/features/nonvalidating/load-external-dtd", false);
+      DocumentBuilder builder = factory.newDocumentBuilder();
+      builder.setErrorHandler(new DefaultHandler()); // the default one prints
+      return Optional.of(builder.parse(file.toFile()).getDocumentElement());
+    } catch (IOException | SAXException | ParserConfigurationException ex) {
+      return Optional.empty(); // the migration says that the version is unknown
+    }
+  }
+}

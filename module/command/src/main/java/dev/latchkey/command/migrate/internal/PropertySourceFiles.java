@@ -1,0 +1,65 @@
+package dev.latchkey.command.migrate.internal;
+
+import dev.latchkey.command.internal.file.TextFile;
+import dev.latchkey.command.internal.scan.Scan;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The files that an application loads with {@code @PropertySource}. */
+public final class PropertySourceFiles {
+
+  private static final Pattern SOURCE = Pattern.compile(".*\\.(?:java|kt|groovy)");
+  private static final Pattern ANNOTATION =
+      Pattern.compile("(?m)^[^/*\"\\n]*?@(?:[\\w.]+\\.)?(?:Encryptable)?PropertySources?\\b");
+
+  /** Any such text of the class, since the annotation can refer to a constant. */
+  private static final Pattern LOCATION =
+      Pattern.compile(
+          "\"(?:classpath\\*?:|file:)?(?:\\\\?\\$\\{[^}\"]*}/|\\.?/)?([^\"\\n]+\\.(?:properties|ya?ml|xml))\"");
+
+  /** A placeholder whose default is the location, or its file name. */
+  private static final Pattern WITH_DEFAULT =
+      Pattern.compile("\\\\?\\$\\{[\\w.-]++:([^{}\"\\n]+\\.(?:properties|ya?ml|xml))}");
+
+  private static final Pattern VARIABLE_PART = Pattern.compile("\\\\?\\$\\{[^}]*}|\\*+");
+
+  private final List<Pattern> locations;
+
+  private PropertySourceFiles(List<Pattern> locations) {
+    this.locations = locations;
+  }
+
+  public static PropertySourceFiles in(Scan scan) throws IOException {
+    List<Pattern> locations = new ArrayList<>();
+    for (Map.Entry<String, Path> file : scan.files().entrySet()) {
+      if (SOURCE.matcher(file.getKey()).matches()) {
+        String text = TextFile.read(file.getValue(), file.getKey()).text();
+        if (text.contains("PropertySource") && ANNOTATION.matcher(text).find()) {
+          LOCATION
+              .matcher(WITH_DEFAULT.matcher(text).replaceAll("$1"))
+              .results()
+              .forEach(each -> locations.add(pattern(each.group(1))));
+        }
+      }
+    }
+    return new PropertySourceFiles(locations);
+  }
+
+  private static Pattern pattern(String location) {
+    return Pattern.compile(
+        Stream.of(VARIABLE_PART.split(location, -1))
+            .map(Pattern::quote)
+            .collect(Collectors.joining(".*", "(?:.*/)?", "")));
+  }
+
+  /** Whether the application loads the file with this path in the project. */
+  public boolean contains(String file) {
+    return locations.stream().anyMatch(each -> each.matcher(file).matches());
+  }
+}
