@@ -311,7 +311,9 @@ final class Operator {
 
   private Report encryptColumn(String... options) {
     Report report = project.encryptColumn(List.of(options));
-    transcript.note("encrypt-column " + String.join(" ", options), report.text());
+    transcript.note(
+        "encrypt-column " + String.join(" ", options),
+        report.text() + "Exit code " + report.code());
     return report;
   }
 }
