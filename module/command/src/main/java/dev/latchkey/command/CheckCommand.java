@@ -6,7 +6,7 @@ import dev.latchkey.check.internal.ConfiguredPolicies;
 import dev.latchkey.check.internal.ModuleChecks;
 import dev.latchkey.check.internal.RequiredLibrary;
 import dev.latchkey.check.internal.UnknownProperties;
-import dev.latchkey.command.encryptcolumn.mapping.internal.RefusedMappings;
+import dev.latchkey.command.encryptcolumn.internal.RefusedMappings;
 import dev.latchkey.command.internal.Advice;
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.Project;

@@ -100,8 +100,7 @@ final class AuditTarget implements Target {
 
   private boolean compiledClass(byte[] content) throws IOException, ClassNotFoundException {
     Path file = Files.write(project.resolveSibling("Customer.class"), content);
-    Class<?> reader =
-        Class.forName("dev.latchkey.command.encryptcolumn.mapping.internal.CompiledClass");
+    Class<?> reader = Class.forName("dev.latchkey.command.encryptcolumn.internal.CompiledClass");
     return ReflectionTestUtils.invokeMethod(reader, "read", file) != null;
   }
 

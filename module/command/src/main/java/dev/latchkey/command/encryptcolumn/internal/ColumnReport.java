@@ -1,7 +1,6 @@
 package dev.latchkey.command.encryptcolumn.internal;
 
-import dev.latchkey.command.encryptcolumn.mapping.internal.EncryptedAttributes.Attribute;
-import dev.latchkey.command.encryptcolumn.mapping.internal.MappingReview;
+import dev.latchkey.command.encryptcolumn.internal.EncryptedAttributes.Attribute;
 import dev.latchkey.fields.internal.schema.Finding;
 import dev.latchkey.fields.internal.schema.Finding.Weight;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.latchkey.command.encryptcolumn.internal;
 
-import dev.latchkey.command.encryptcolumn.mapping.internal.EncryptedAttributes.Attribute;
-import dev.latchkey.command.encryptcolumn.mapping.internal.EncryptedAttributes.Row;
+import dev.latchkey.command.encryptcolumn.internal.EncryptedAttributes.Attribute;
+import dev.latchkey.command.encryptcolumn.internal.EncryptedAttributes.Row;
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.fields.annotation.Encrypted;
 import dev.latchkey.fields.annotation.Plaintext;

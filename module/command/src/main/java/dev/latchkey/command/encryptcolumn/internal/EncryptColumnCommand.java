@@ -1,10 +1,9 @@
 package dev.latchkey.command.encryptcolumn.internal;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.command.encryptcolumn.internal.EncryptedAttributes.Attribute;
 import dev.latchkey.command.encryptcolumn.internal.Leftovers.Indexes;
 import dev.latchkey.command.encryptcolumn.internal.RowCounter.Counts;
-import dev.latchkey.command.encryptcolumn.mapping.internal.EncryptedAttributes;
-import dev.latchkey.command.encryptcolumn.mapping.internal.EncryptedAttributes.Attribute;
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.OperatorStore;
 import dev.latchkey.command.internal.Project;

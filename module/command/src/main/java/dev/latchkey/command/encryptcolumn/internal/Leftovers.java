@@ -3,9 +3,8 @@ package dev.latchkey.command.encryptcolumn.internal;
 import static java.util.Objects.requireNonNull;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.command.encryptcolumn.internal.EncryptedAttributes.Attribute;
 import dev.latchkey.command.encryptcolumn.internal.RowCounter.Counts;
-import dev.latchkey.command.encryptcolumn.mapping.internal.Declaration;
-import dev.latchkey.command.encryptcolumn.mapping.internal.EncryptedAttributes.Attribute;
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.fields.BlindIndexes;
 import dev.latchkey.fields.internal.mapping.AttributeColumn;

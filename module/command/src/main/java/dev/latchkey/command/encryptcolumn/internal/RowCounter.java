@@ -1,7 +1,7 @@
 package dev.latchkey.command.encryptcolumn.internal;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.command.encryptcolumn.mapping.internal.EncryptedAttributes.Attribute;
+import dev.latchkey.command.encryptcolumn.internal.EncryptedAttributes.Attribute;
 import dev.latchkey.fields.internal.mapping.ColumnDefinition;
 import dev.latchkey.fields.internal.value.StoredForm;
 import java.sql.Connection;

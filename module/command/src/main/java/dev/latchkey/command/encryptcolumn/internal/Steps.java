@@ -2,7 +2,7 @@ package dev.latchkey.command.encryptcolumn.internal;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.latchkey.command.encryptcolumn.mapping.internal.EncryptedAttributes.Attribute;
+import dev.latchkey.command.encryptcolumn.internal.EncryptedAttributes.Attribute;
 import dev.latchkey.fields.internal.schema.ColumnNeeds;
 import dev.latchkey.fields.internal.schema.Finding;
 import dev.latchkey.fields.internal.schema.Step;

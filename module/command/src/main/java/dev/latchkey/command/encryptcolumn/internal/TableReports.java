@@ -4,9 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.command.encryptcolumn.mapping.internal.Declaration;
-import dev.latchkey.command.encryptcolumn.mapping.internal.EncryptedAttributes.Attribute;
-import dev.latchkey.command.encryptcolumn.mapping.internal.TableDeclaration;
+import dev.latchkey.command.encryptcolumn.internal.EncryptedAttributes.Attribute;
 import dev.latchkey.fields.internal.mapping.AttributeColumn;
 import dev.latchkey.fields.internal.mapping.ColumnDefinition;
 import dev.latchkey.fields.internal.schema.ColumnNeeds;

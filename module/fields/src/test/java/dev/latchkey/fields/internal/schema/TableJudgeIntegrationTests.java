@@ -1,4 +1,4 @@
-package dev.latchkey.command.encryptcolumn.internal;
+package dev.latchkey.fields.internal.schema;
 
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -6,10 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.latchkey.fields.annotation.Normalization;
-import dev.latchkey.fields.internal.schema.ColumnNeeds;
-import dev.latchkey.fields.internal.schema.Finding;
-import dev.latchkey.fields.internal.schema.Step;
-import dev.latchkey.fields.internal.schema.Verdict;
 import dev.latchkey.test.internal.database.MariaDbServer;
 import dev.latchkey.test.internal.database.MySqlServer;
 import java.sql.SQLException;

@@ -1,13 +1,10 @@
-package dev.latchkey.command.encryptcolumn.internal;
+package dev.latchkey.fields.internal.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.fields.annotation.Normalization;
 import dev.latchkey.fields.internal.mapping.AttributeColumn;
-import dev.latchkey.fields.internal.schema.ColumnNeeds;
 import dev.latchkey.fields.internal.schema.Finding.Weight;
-import dev.latchkey.fields.internal.schema.TableJudge;
-import dev.latchkey.fields.internal.schema.Verdict;
 import dev.latchkey.fields.internal.value.StoredForm;
 import dev.latchkey.sql.internal.catalog.Queries;
 import dev.latchkey.test.internal.database.PostgresServer;

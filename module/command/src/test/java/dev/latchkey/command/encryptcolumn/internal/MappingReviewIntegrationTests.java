@@ -1,12 +1,11 @@
-package dev.latchkey.command.encryptcolumn.mapping.internal;
+package dev.latchkey.command.encryptcolumn.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.autoconfigure.RotatingKeyAutoConfiguration;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import dev.latchkey.command.Run;
-import dev.latchkey.command.encryptcolumn.internal.ColumnReport;
-import dev.latchkey.command.encryptcolumn.mapping.internal.MappingReview.Verdict;
+import dev.latchkey.command.encryptcolumn.internal.MappingReview.Verdict;
 import dev.latchkey.fields.FieldCipherAutoConfiguration;
 import dev.latchkey.jpa.EncryptedEntitiesAutoConfiguration;
 import dev.latchkey.reencryption.ReencryptionAutoConfiguration;

@@ -1,8 +1,8 @@
-package dev.latchkey.command.encryptcolumn.mapping.internal;
+package dev.latchkey.command.encryptcolumn.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.latchkey.command.encryptcolumn.mapping.internal.EncryptedAttributes.Attribute;
+import dev.latchkey.command.encryptcolumn.internal.EncryptedAttributes.Attribute;
 import dev.latchkey.fields.annotation.BlindIndex;
 import dev.latchkey.fields.annotation.Encrypted;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package dev.latchkey.command.encryptcolumn.mapping.internal;
+package dev.latchkey.command.encryptcolumn.internal;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 

@@ -1,14 +1,10 @@
-package dev.latchkey.command.encryptcolumn.internal;
+package dev.latchkey.fields.internal.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.latchkey.fields.annotation.Normalization;
-import dev.latchkey.fields.internal.schema.ColumnNeeds;
-import dev.latchkey.fields.internal.schema.Step;
-import dev.latchkey.fields.internal.schema.TableJudge;
-import dev.latchkey.fields.internal.schema.Verdict;
 import dev.latchkey.sql.internal.catalog.Queries;
 import dev.latchkey.test.internal.database.MariaDbServer;
 import dev.latchkey.test.internal.database.MySqlServer;

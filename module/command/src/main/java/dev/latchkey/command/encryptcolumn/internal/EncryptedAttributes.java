@@ -1,9 +1,9 @@
-package dev.latchkey.command.encryptcolumn.mapping.internal;
+package dev.latchkey.command.encryptcolumn.internal;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.latchkey.command.encryptcolumn.mapping.internal.CompiledClass.Annotations;
-import dev.latchkey.command.encryptcolumn.mapping.internal.CompiledClass.Field;
+import dev.latchkey.command.encryptcolumn.internal.CompiledClass.Annotations;
+import dev.latchkey.command.encryptcolumn.internal.CompiledClass.Field;
 import dev.latchkey.fields.annotation.Normalization;
 import dev.latchkey.fields.annotation.Plaintext;
 import dev.latchkey.fields.internal.mapping.PlaintextSize;

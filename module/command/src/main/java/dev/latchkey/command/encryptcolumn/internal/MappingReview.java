@@ -1,10 +1,10 @@
-package dev.latchkey.command.encryptcolumn.mapping.internal;
+package dev.latchkey.command.encryptcolumn.internal;
 
 import static java.util.Objects.requireNonNullElse;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.command.encryptcolumn.mapping.internal.CompiledClass.Annotations;
-import dev.latchkey.command.encryptcolumn.mapping.internal.CompiledClass.Field;
+import dev.latchkey.command.encryptcolumn.internal.CompiledClass.Annotations;
+import dev.latchkey.command.encryptcolumn.internal.CompiledClass.Field;
 import dev.latchkey.fields.internal.mapping.AttributeRules;
 import java.util.Comparator;
 import java.util.List;

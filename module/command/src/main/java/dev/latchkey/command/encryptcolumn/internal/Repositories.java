@@ -1,7 +1,7 @@
-package dev.latchkey.command.encryptcolumn.mapping.internal;
+package dev.latchkey.command.encryptcolumn.internal;
 
-import dev.latchkey.command.encryptcolumn.mapping.internal.CompiledClass.Annotations;
-import dev.latchkey.command.encryptcolumn.mapping.internal.CompiledClass.Method;
+import dev.latchkey.command.encryptcolumn.internal.CompiledClass.Annotations;
+import dev.latchkey.command.encryptcolumn.internal.CompiledClass.Method;
 import dev.latchkey.fields.internal.mapping.MethodUses;
 import dev.latchkey.fields.internal.mapping.Searchable;
 import dev.latchkey.fields.internal.mapping.Searchable.Use;

@@ -1,4 +1,4 @@
-package dev.latchkey.command.encryptcolumn.mapping.internal;
+package dev.latchkey.command.encryptcolumn.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
