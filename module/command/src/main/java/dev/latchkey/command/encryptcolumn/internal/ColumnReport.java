@@ -1,6 +1,6 @@
 package dev.latchkey.command.encryptcolumn.internal;
 
-import dev.latchkey.command.encryptcolumn.internal.EncryptedAttributes.Attribute;
+import dev.latchkey.fields.internal.mapping.AttributeDescription;
 import dev.latchkey.fields.internal.schema.Finding;
 import dev.latchkey.fields.internal.schema.Finding.Weight;
 import java.util.ArrayList;
@@ -13,17 +13,18 @@ import java.util.stream.Stream;
  * @param weight that of its heaviest finding
  * @param isCountable false if the column has only the numbers of its values
  */
-public record ColumnReport(List<String> lines, Weight weight, boolean isCountable) {
+record ColumnReport(List<String> lines, Weight weight, boolean isCountable) {
 
   /** The findings for a column, followed by those for the attribute and its repositories. */
-  public static ColumnReport of(Attribute attribute, List<Finding> findings, boolean isCountable) {
-    List<String> methods = attribute.declaration().refusedMethods();
-    MappingReview.Verdict mapping = attribute.declaration().mapping();
+  static ColumnReport of(
+      AttributeDescription attribute, List<Finding> findings, boolean isCountable) {
+    List<String> methods = attribute.refusedMethods();
+    AttributeDescription.Review mapping = attribute.review();
     return new ColumnReport(
         Stream.of(
                 findings.stream().map(Finding::text).distinct(), mapping.lines(), methods.stream())
             .flatMap(each -> each)
-            .map(each -> Steps.inOneLine(each) + ".")
+            .map(each -> Lines.inOneLine(each) + ".")
             .toList(),
         findings.stream()
             .map(Finding::weight)
@@ -34,7 +35,7 @@ public record ColumnReport(List<String> lines, Weight weight, boolean isCountabl
   }
 
   /** The report for an attribute whose column the command cannot locate. */
-  static ColumnReport withoutColumn(Attribute attribute) {
+  static ColumnReport withoutColumn(AttributeDescription attribute) {
     List<String> lines = new ArrayList<>(of(attribute, List.of(), true).lines);
     lines.add(
         "Its column was not examined. Startup in Plaintext.WRITE prints the statements of steps 1 and 3.");

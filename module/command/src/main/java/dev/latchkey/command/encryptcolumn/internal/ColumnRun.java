@@ -1,11 +1,10 @@
 package dev.latchkey.command.encryptcolumn.internal;
 
-import dev.latchkey.command.encryptcolumn.internal.EncryptedAttributes.Attribute;
-import dev.latchkey.command.encryptcolumn.internal.EncryptedAttributes.Row;
-import dev.latchkey.command.internal.Console;
 import dev.latchkey.fields.annotation.Encrypted;
 import dev.latchkey.fields.annotation.Plaintext;
 import dev.latchkey.fields.internal.mapping.AttributeColumn;
+import dev.latchkey.fields.internal.mapping.AttributeDescription;
+import dev.latchkey.fields.internal.mapping.AttributeDescription.Row;
 import dev.latchkey.fields.internal.mapping.DeclaredEncryption;
 import dev.latchkey.fields.internal.value.ColumnCiphers;
 import dev.latchkey.fields.internal.value.Conventions;
@@ -32,14 +31,14 @@ record ColumnRun(RowCounter stored, AttributeColumn column) {
    */
   static ColumnRun of(
       RowCounter stored, Plaintext mode, ColumnCiphers ciphers, Environment environment) {
-    Attribute attribute = stored.attribute();
-    Row row = attribute.row();
+    AttributeDescription attribute = stored.attribute();
+    Row row = attribute.encryption().row();
     Map<String, Object> values =
         Map.of(
             "value",
             attribute.keyset(),
             "context",
-            attribute.context(),
+            attribute.encryption().context(),
             "bindTo",
             row == null ? "" : row.attribute(),
             "plaintext",
@@ -54,10 +53,10 @@ record ColumnRun(RowCounter stored, AttributeColumn column) {
     return new ColumnRun(
         stored,
         new AttributeColumn(
-            DeclaredEncryption.of(declared, attribute.table(), attribute.column(), ciphers),
+            DeclaredEncryption.of(declared, attribute.place().table(), attribute.column(), ciphers),
             attribute.qualifiedTable(),
             attribute.column(),
-            List.of(attribute.id()),
+            List.of(attribute.place().id()),
             row == null
                 ? Map.of()
                 : Map.of(
@@ -66,7 +65,7 @@ record ColumnRun(RowCounter stored, AttributeColumn column) {
                         row.column(),
                         (result, position) -> result.getObject(position, row.type()))),
             null,
-            new AttributeColumn.Mapping(true, 0, attribute.isLarge())));
+            attribute.storage().mapping()));
   }
 
   /**
@@ -95,13 +94,13 @@ record ColumnRun(RowCounter stored, AttributeColumn column) {
   }
 
   /** Encrypts the rows, and returns false if a row has failed. */
-  boolean encrypt(RowCounter.Counts counts, Console console) {
-    return run(encryption(), "Encrypted", counts, console);
+  boolean encrypt(RowCounter.Counts counts, Lines out) {
+    return run(encryption(), "Encrypted", counts, out);
   }
 
   /** Decrypts the rows, and returns false if a row has failed. */
-  boolean decrypt(RowCounter.Counts counts, Console console) {
-    return run(column.decryption(stored.database()), "Decrypted", counts, console);
+  boolean decrypt(RowCounter.Counts counts, Lines out) {
+    return run(column.decryption(stored.database()), "Decrypted", counts, out);
   }
 
   private Reencryption<?> encryption() {
@@ -109,12 +108,12 @@ record ColumnRun(RowCounter stored, AttributeColumn column) {
   }
 
   private static boolean run(
-      Reencryption<?> rows, String verb, RowCounter.Counts counts, Console console) {
+      Reencryption<?> rows, String verb, RowCounter.Counts counts, Lines out) {
     long total = counts.plain() + counts.encrypted() + counts.foreign();
     Progress<?> done =
-        rows.onProgress(progress -> console.line("  %s of %s", progress.read(), total))
-            .run(failure -> console.line("  %s", failure));
-    console.line("  %s %s, failed %s", verb, done.reencrypted(), done.failed());
+        rows.onProgress(progress -> out.line("  %s of %s", progress.read(), total))
+            .run(failure -> out.line("  %s", failure));
+    out.line("  %s %s, failed %s", verb, done.reencrypted(), done.failed());
     return done.failed() == 0;
   }
 }

@@ -2,10 +2,16 @@ package dev.latchkey.command.encryptcolumn.internal;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.encryptcolumn.internal.CompiledClass.Annotations;
 import dev.latchkey.command.encryptcolumn.internal.CompiledClass.Field;
 import dev.latchkey.fields.annotation.Normalization;
 import dev.latchkey.fields.annotation.Plaintext;
+import dev.latchkey.fields.internal.mapping.AttributeDescription;
+import dev.latchkey.fields.internal.mapping.AttributeDescription.Encryption;
+import dev.latchkey.fields.internal.mapping.AttributeDescription.Index;
+import dev.latchkey.fields.internal.mapping.AttributeDescription.Place;
+import dev.latchkey.fields.internal.mapping.AttributeDescription.Row;
 import dev.latchkey.fields.internal.mapping.PlaintextSize;
 import dev.latchkey.fields.internal.mapping.Searchable;
 import dev.latchkey.fields.internal.value.StoredForm;
@@ -76,52 +82,9 @@ public record EncryptedAttributes(Map<String, CompiledClass> classes, Naming nam
           "Document");
 
   /**
-   * An encrypted attribute, as Spring Boot names its column.
-   *
-   * @param schema schema of the table, or null for the default one
-   * @param id column of the primary key
-   * @param doubt what only the application knows, such as "its type"; null if there is nothing
-   * @param row what ciphertexts are bound to, or null
-   * @param context the names to which ciphertexts are bound; empty for those of the column
-   * @param isLarge whether Hibernate stored its plaintext as a large object
-   */
-  public record Attribute(
-      @Nullable String schema,
-      String table,
-      String id,
-      @Nullable String doubt,
-      String column,
-      Class<?> type,
-      String keyset,
-      @Nullable Row row,
-      String context,
-      StoredForm form,
-      boolean isLarge,
-      Declaration declaration) {
-
-    private Attribute inDoubt(String what) {
-      return new Attribute(
-          schema, table, id, what, column, type, keyset, row, context, form, isLarge, declaration);
-    }
-
-    /** The table as SQL names it. */
-    public String qualifiedTable() {
-      return schema == null ? table : schema + "." + table;
-    }
-
-    @Override
-    public String toString() {
-      return qualifiedTable() + "." + column;
-    }
-  }
-
-  /** A column that identifies the row. The text of its value is part of the ciphertext. */
-  public record Row(String attribute, String column, Class<?> type) {}
-
-  /**
    * @param directories those of the compiled classes and resources that exist
    */
-  public static List<Attribute> in(List<Path> directories, Environment environment)
+  public static List<AttributeDescription> in(List<Path> directories, Environment environment)
       throws IOException {
     List<Path> files = new ArrayList<>();
     for (Path directory : directories) {
@@ -150,8 +113,8 @@ public record EncryptedAttributes(Map<String, CompiledClass> classes, Naming nam
             .toList();
   }
 
-  private List<Attribute> find() {
-    List<Attribute> all =
+  private List<AttributeDescription> find() {
+    List<AttributeDescription> all =
         classes.values().stream()
             .filter(each -> !each.annotations().has("MappedSuperclass"))
             .flatMap(
@@ -160,7 +123,7 @@ public record EncryptedAttributes(Map<String, CompiledClass> classes, Naming nam
                         .filter(field -> field.annotations().has("Encrypted"))
                         .map(field -> attribute(entity, field)))
             .distinct()
-            .sorted(Comparator.comparing(Attribute::toString))
+            .sorted(Comparator.comparing(AttributeDescription::toString))
             .toList();
     return all.stream()
         .map(
@@ -192,7 +155,7 @@ public record EncryptedAttributes(Map<String, CompiledClass> classes, Naming nam
         .toList();
   }
 
-  private Attribute attribute(CompiledClass entity, Field field) {
+  private AttributeDescription attribute(CompiledClass entity, Field field) {
     Annotations annotations = field.annotations();
     String bindTo = annotations.text("Encrypted", "bindTo");
     List<Field> fields = fields(entity);
@@ -213,21 +176,33 @@ public record EncryptedAttributes(Map<String, CompiledClass> classes, Naming nam
             && hasKnownTable(entity, schema)
             && hasKnownRows
             && hasKnownColumn(field, entity);
-    Attribute attribute =
-        new Attribute(
-            schema,
-            Naming.underscored(table(entity)),
-            ids.size() == 1 ? column(ids.get(0)) : "",
-            naming.doubt(),
-            column(field),
+    Index index = index(entity, field);
+    MappingReview review = new MappingReview(classes, hierarchy(entity), field);
+    String history = history(entity, field);
+    AttributeDescription attribute =
+        new AttributeDescription(
+            entity.simpleName() + "." + field.name(),
             type == null ? Object.class : type,
-            String.valueOf(annotations.text("Encrypted", "value")),
-            row == null || rowType == null ? null : new Row(row.name(), column(row), rowType),
-            requireNonNullElse(annotations.text("Encrypted", "context"), ""),
-            isBytes ? StoredForm.BYTES : StoredForm.TEXT,
-            annotations.has("Lob"),
-            declaration(entity, field, isLocated));
-    if (!hasKnownTable(entity, attribute.schema())) {
+            new Place(
+                schema,
+                Naming.underscored(table(entity)),
+                column(field),
+                ids.size() == 1 ? column(ids.get(0)) : "",
+                isLocated),
+            new Encryption(
+                String.valueOf(annotations.text("Encrypted", "value")),
+                row == null || rowType == null ? null : new Row(row.name(), column(row), rowType),
+                requireNonNullElse(annotations.text("Encrypted", "context"), ""),
+                constant(annotations.text("Encrypted", "plaintext"), Plaintext.REFUSE)),
+            TableDeclaration.storage(
+                field, isBytes ? StoredForm.BYTES : StoredForm.TEXT, isShort(field)),
+            index,
+            history == null ? null : TableDeclaration.history(history, field, fields),
+            review.verdict(naming.doubt() == null && !isConverted(field)),
+            Stream.concat(refusedMethods(entity, field, index).stream(), review.loadsByNaturalId())
+                .toList(),
+            naming.doubt());
+    if (!hasKnownTable(entity, schema)) {
       return attribute.inDoubt("its table");
     }
     if (!hasKnownRows) {
@@ -247,11 +222,7 @@ public record EncryptedAttributes(Map<String, CompiledClass> classes, Naming nam
     return bindTo == null || isRowKnown ? attribute : attribute.inDoubt("what it is bound to");
   }
 
-  private Declaration declaration(CompiledClass entity, Field field, boolean isLocated) {
-    boolean isCertain = naming.doubt() == null && !isConverted(field);
-    MappingReview mapping = new MappingReview(classes, hierarchy(entity), field);
-    Annotations annotations = field.annotations();
-    Declaration.Index index = index(entity, field);
+  private List<String> refusedMethods(CompiledClass entity, Field field, @Nullable Index index) {
     Repositories.Target target =
         new Repositories.Target(
             entity,
@@ -260,21 +231,11 @@ public record EncryptedAttributes(Map<String, CompiledClass> classes, Naming nam
             column(field),
             index,
             searchable(entity, field, index));
-    return new Declaration(
-        entity.simpleName() + "." + field.name(),
-        isLocated,
-        TableDeclaration.of(entity, fields(entity), field, isShort(field), history(entity, field)),
-        Declaration.constant(annotations.text("Encrypted", "plaintext"), Plaintext.REFUSE),
-        index,
-        Stream.concat(
-                new Repositories(classes).refused(target).stream(), mapping.loadsByNaturalId())
-            .toList(),
-        mapping.verdict(isCertain));
+    return new Repositories(classes).refused(target);
   }
 
   /** Describes which searches an attribute supports. Only JPA searches an index. */
-  private Searchable searchable(
-      CompiledClass entity, Field field, Declaration.@Nullable Index index) {
+  private Searchable searchable(CompiledClass entity, Field field, @Nullable Index index) {
     Class<?> type = ofJdk(field.type());
     if (type == null) { // of a library's class or a getter, assume a type that can be searched
       CompiledClass own = classes.get(field.type().replace('.', '/'));
@@ -285,13 +246,13 @@ public record EncryptedAttributes(Map<String, CompiledClass> classes, Naming nam
     }
     List<Normalization> all = new ArrayList<>(List.of(index.normalization()));
     if (field.annotations().value("Encrypted", "index.formerly") instanceof List<?> former) {
-      former.forEach(each -> all.add(Declaration.constant(each.toString(), Normalization.UNICODE)));
+      former.forEach(each -> all.add(constant(each.toString(), Normalization.UNICODE)));
     }
     return new Searchable(
         type, String.valueOf(field.annotations().text("Encrypted", "index.keyset")), all);
   }
 
-  private Declaration.@Nullable Index index(CompiledClass entity, Field field) {
+  private @Nullable Index index(CompiledClass entity, Field field) {
     Annotations annotations = field.annotations();
     if (annotations.text("Encrypted", "index.keyset") == null) {
       return null;
@@ -305,16 +266,15 @@ public record EncryptedAttributes(Map<String, CompiledClass> classes, Naming nam
             .findFirst()
             .orElse(named == null ? column(field) + "_index" : naming.column(named));
     String next = annotations.text("Encrypted", "index.nextColumn");
-    return new Declaration.Index(
+    return new Index(
         column,
         next == null ? null : naming.column(next),
-        Declaration.constant(
-            annotations.text("Encrypted", "index.normalization"), Normalization.UNICODE),
+        String.valueOf(annotations.text("Encrypted", "index.keyset")),
+        constant(annotations.text("Encrypted", "index.normalization"), Normalization.UNICODE),
         annotations.value("Encrypted", "index.formerly") instanceof List<?> names
-            ? names.stream()
-                .map(each -> Declaration.constant(each.toString(), Normalization.UNICODE))
-                .toList()
-            : List.of());
+            ? names.stream().map(each -> constant(each.toString(), Normalization.UNICODE)).toList()
+            : List.of(),
+        TableDeclaration.uniqueKeys(entity.annotations(), fields(entity)));
   }
 
   /** A type of a library counts as short, so that only startup asks for more room. */
@@ -403,5 +363,21 @@ public record EncryptedAttributes(Map<String, CompiledClass> classes, Naming nam
     } catch (ClassNotFoundException ex) {
       return null;
     }
+  }
+
+  /** The constant of an enum that a class file names. */
+  private static <E extends Enum<E>> E constant(@Nullable String name, E unset) {
+    if (name == null) {
+      return unset;
+    }
+    return Stream.of(unset.getDeclaringClass().getEnumConstants())
+        .filter(each -> each.name().equals(name))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new LatchkeyException(
+                    "The command does not know %s.%s"
+                        .formatted(unset.getDeclaringClass().getSimpleName(), name),
+                    "Use the command of the application's version of Latchkey."));
   }
 }

@@ -3,11 +3,10 @@ package dev.latchkey.command.encryptcolumn.internal;
 import static java.util.Objects.requireNonNull;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.command.encryptcolumn.internal.EncryptedAttributes.Attribute;
 import dev.latchkey.command.encryptcolumn.internal.RowCounter.Counts;
-import dev.latchkey.command.internal.Console;
 import dev.latchkey.fields.BlindIndexes;
 import dev.latchkey.fields.internal.mapping.AttributeColumn;
+import dev.latchkey.fields.internal.mapping.AttributeDescription;
 import dev.latchkey.fields.internal.mapping.ColumnDefinition;
 import dev.latchkey.fields.internal.schema.Step;
 import dev.latchkey.fields.internal.value.StoredForm;
@@ -29,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param keysets null without a store
  */
 record Leftovers(
-    List<Attribute> attributes, @Nullable StoredKeysets keysets, Steps steps, Console console) {
+    List<AttributeDescription> attributes, @Nullable KeysetLoader keysets, Steps steps, Lines out) {
 
   /** Whether the blind indexes of a column are those of its values. */
   enum Indexes {
@@ -51,8 +50,8 @@ record Leftovers(
    * @param run null without the keyset of the column
    */
   Indexes reportIndexes(RowCounter stored, @Nullable ColumnRun run) throws SQLException {
-    Attribute attribute = stored.attribute();
-    Declaration.Index declared = attribute.declaration().index();
+    AttributeDescription attribute = stored.attribute();
+    AttributeDescription.Index declared = attribute.index();
     if (declared == null) {
       return Indexes.CURRENT;
     }
@@ -60,18 +59,18 @@ record Leftovers(
       return Indexes.UNKNOWN;
     }
     if (run == null) {
-      console.line("  Without keysets, its blind indexes are not compared with the values.");
+      out.line("  Without keysets, its blind indexes are not compared with the values.");
       return Indexes.UNKNOWN;
     }
-    String keyset = attribute.declaration().table().indexKeyset();
+    String keyset = declared.keyset();
     KeysetRegistry keys;
     try {
       keys = requireNonNull(keysets).load(keyset, PrimitiveFamily.PRF);
     } catch (LatchkeyException ex) {
-      console.line(
+      out.line(
           "  Its blind indexes were not compared with the values: %s",
           String.valueOf(ex.getMessage()));
-      console.line("  Let the application compare them: %s", request(keyset, false));
+      out.line("  Let the application compare them: %s", request(keyset, false));
       return Indexes.UNKNOWN;
     }
     if (reportStale(declared.column(), run, keys)) {
@@ -87,9 +86,9 @@ record Leftovers(
   private boolean reportStale(String column, ColumnRun run, KeysetRegistry keys)
       throws SQLException {
     RowCounter stored = run.stored();
-    Attribute attribute = stored.attribute();
-    Declaration.Index declared = requireNonNull(attribute.declaration().index());
-    String keyset = attribute.declaration().table().indexKeyset();
+    AttributeDescription attribute = stored.attribute();
+    AttributeDescription.Index declared = requireNonNull(attribute.index());
+    String keyset = declared.keyset();
     boolean isOfText = attribute.type() == String.class;
     List<AttributeColumn.Index> indexes =
         Stream.concat(Stream.of(declared.normalization()), declared.formerly().stream())
@@ -108,13 +107,13 @@ record Leftovers(
     if (stale.count() == 0) {
       return false;
     }
-    console.line(
+    out.line(
         "  The blind index%s differs from the value in %s of the rows, which holds back step 3 and --apply: id %s%s.",
         column.equals(declared.column()) ? "" : " in " + column,
         stale.count(),
         String.join(", ", stale.ids()),
         stale.count() > stale.ids().size() ? ", and more" : "");
-    console.line("  Let the application correct the indexes: %s", request(keyset, false));
+    out.line("  Let the application correct the indexes: %s", request(keyset, false));
     steps.holdBack(Step.CONSTRAIN);
     return true;
   }
@@ -127,16 +126,13 @@ record Leftovers(
     }
   }
 
-  private List<String> sharers(Attribute attribute, Declaration.Index index) {
+  private List<String> sharers(AttributeDescription attribute, AttributeDescription.Index index) {
     return attributes.stream()
         .filter(
             each ->
                 !each.equals(attribute) && each.qualifiedTable().equals(attribute.qualifiedTable()))
-        .filter(
-            each ->
-                each.declaration().index() != null
-                    && each.declaration().index().column().equals(index.column()))
-        .map(Attribute::column)
+        .filter(each -> each.index() != null && each.index().column().equals(index.column()))
+        .map(AttributeDescription::column)
         .toList();
   }
 
@@ -145,24 +141,25 @@ record Leftovers(
    * to be encrypted or decrypted.
    */
   boolean reportHistory(RowCounter stored, boolean decrypts) throws SQLException {
-    Attribute attribute = stored.attribute();
-    String history = attribute.declaration().table().history();
+    AttributeDescription attribute = stored.attribute();
+    AttributeDescription.History history = attribute.history();
     if (history == null) {
       return true;
     }
-    Optional<Long> left = stored.countIn(history).map(decrypts ? Counts::encrypted : Counts::plain);
+    Optional<Long> left =
+        stored.countIn(history.table()).map(decrypts ? Counts::encrypted : Counts::plain);
     if (left.equals(Optional.of(0L))) {
       return true;
     }
-    console.line(
+    out.line(
         "  The command does not rewrite the history in %s, which %s.",
-        history,
+        history.table(),
         left.map(
                 rows ->
                     "has %s in %s of its rows"
                         .formatted(decrypts ? "ciphertext" : "plaintext", rows))
             .orElse("it cannot count"));
-    console.line("  Let the application rewrite it: %s", request(attribute.keyset(), decrypts));
+    out.line("  Let the application rewrite it: %s", request(attribute.keyset(), decrypts));
     return false;
   }
 }

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.encryptcolumn.internal.CompiledClass.Annotations;
 import dev.latchkey.command.encryptcolumn.internal.CompiledClass.Field;
+import dev.latchkey.fields.internal.mapping.AttributeDescription.Review;
 import dev.latchkey.fields.internal.mapping.AttributeRules;
 import java.util.Comparator;
 import java.util.List;
@@ -13,10 +14,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.springframework.asm.Type;
 import org.springframework.util.ClassUtils;
-import org.springframework.util.StringUtils;
 
 /**
  * Determines from class files whether startup accepts the mapping of an attribute. Only Hibernate
@@ -24,7 +23,7 @@ import org.springframework.util.StringUtils;
  *
  * @param hierarchy the class of the attribute's entity, followed by its mapped superclasses
  */
-public record MappingReview(
+record MappingReview(
     Map<String, CompiledClass> classes, List<CompiledClass> hierarchy, Field field) {
 
   /** The annotations of JPA and Hibernate on an attribute that startup accepts with any values. */
@@ -51,41 +50,14 @@ public record MappingReview(
           "Comment");
 
   /**
-   * What startup will say. It accepts the mapping if both {@code refusal} and {@code unexamined}
-   * are null.
-   *
-   * @param unexamined the part of the mapping that only startup checks, such as {@code @Formula}
-   * @param warnings what startup accepts with a warning
-   */
-  public record Verdict(
-      @Nullable LatchkeyException refusal, @Nullable String unexamined, List<String> warnings) {
-
-    /** Sentences for the report, without their last period. */
-    public Stream<String> lines() {
-      if (refusal != null) {
-        return Stream.of(
-            "Startup will fail: " + refusal.getMessage(),
-            StringUtils.trimTrailingCharacter(refusal.action(), '.'));
-      }
-      return Stream.concat(
-          warnings.stream(),
-          Stream.ofNullable(unexamined)
-              .map(
-                  each ->
-                      "Not examined: %s. Start the application on a test database before you alter the table"
-                          .formatted(each)));
-    }
-  }
-
-  /**
    * Reviews the attribute.
    *
    * @param isCertain false if settings, XML or converters of the application may change the mapping
    */
-  Verdict verdict(boolean isCertain) {
+  Review verdict(boolean isCertain) {
     CompiledClass entity = hierarchy.get(0);
     if (!entity.annotations().has("Entity")) {
-      return new Verdict(null, "how %s is mapped".formatted(entity.simpleName()), List.of());
+      return new Review(null, "how %s is mapped".formatted(entity.simpleName()), List.of());
     }
     String name = entity.simpleName() + "." + field.name();
     List<String> annotations = mapping(field.annotations(), hierarchy).toList();
@@ -97,12 +69,12 @@ public record MappingReview(
                         name, ofIndex("attribute"), ofIndex("nextColumn")))
             .orElseGet(() -> !hasIndex() && isUnique() ? AttributeRules.unique(name) : null);
     if (refusal != null && !(isCertain && isInEffect())) {
-      return new Verdict(
+      return new Review(
           null,
           "whether its annotations are in effect",
           List.of("Startup may fail: " + refusal.getMessage()));
     }
-    return new Verdict(
+    return new Review(
         refusal,
         isCertain
             ? unexamined(annotations).findFirst().orElse(null)

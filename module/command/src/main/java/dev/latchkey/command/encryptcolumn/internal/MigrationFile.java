@@ -3,6 +3,7 @@ package dev.latchkey.command.encryptcolumn.internal;
 import static java.util.Objects.requireNonNull;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.sql.internal.ddl.Script;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -11,18 +12,31 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Saves statements so that Flyway, Liquibase and a database's own client all run them. */
-final class MigrationFile {
+/**
+ * Statements under the heading that says when to run them.
+ *
+ * @param id the number of their step, or {@code back}
+ */
+public record MigrationFile(String id, String heading, Script script) {
 
-  private MigrationFile() {}
+  /** Returns the lines of the SQL file. */
+  List<String> lines() {
+    List<String> lines = new ArrayList<>(List.of("-- " + heading));
+    if (script.isEmpty()) {
+      lines.add("--    No statement is needed.");
+    }
+    script.effects().forEach(each -> lines.add("--    " + Lines.inOneLine(each)));
+    script.statements().forEach(each -> lines.add(each + ";"));
+    return lines;
+  }
 
-  static void save(Steps.Migration migration, Path file) throws IOException {
-    boolean autoCommits = migration.script().needsAutoCommit();
+  /** Saves the statements so that Flyway, Liquibase and a database's own client all run them. */
+  public void save(Path file) throws IOException {
+    boolean autoCommits = script.needsAutoCommit();
     List<String> lines = new ArrayList<>();
     lines.add("-- liquibase formatted sql");
-    lines.add(
-        "-- changeset latchkey:" + migration.id() + (autoCommits ? " runInTransaction:false" : ""));
-    lines.addAll(migration.lines());
+    lines.add("-- changeset latchkey:" + id + (autoCommits ? " runInTransaction:false" : ""));
+    lines.addAll(lines());
     List<String> ofFlyway = new ArrayList<>();
     if (autoCommits) {
       ofFlyway.add("executeInTransaction=false");

@@ -1,6 +1,7 @@
 package dev.latchkey.command.encryptcolumn.internal;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.fields.internal.mapping.AttributeDescription;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,15 +16,13 @@ import org.springframework.core.env.Environment;
 public record RefusedMappings(List<LatchkeyException> refusals, List<String> unexamined) {
 
   public static RefusedMappings in(Path project, Environment environment) throws IOException {
-    List<Declaration> all =
-        EncryptedAttributes.in(EncryptedAttributes.buildOutput(project), environment).stream()
-            .map(each -> each.declaration())
-            .toList();
+    List<AttributeDescription> all =
+        EncryptedAttributes.in(EncryptedAttributes.buildOutput(project), environment);
     return new RefusedMappings(
-        all.stream().flatMap(each -> Stream.ofNullable(each.mapping().refusal())).toList(),
+        all.stream().flatMap(each -> Stream.ofNullable(each.review().refusal())).toList(),
         all.stream()
-            .filter(each -> each.mapping().refusal() == null && each.mapping().unexamined() != null)
-            .map(Declaration::name)
+            .filter(each -> each.review().refusal() == null && each.review().unexamined() != null)
+            .map(AttributeDescription::name)
             .toList());
   }
 }

@@ -2,6 +2,7 @@ package dev.latchkey.command.encryptcolumn.internal;
 
 import dev.latchkey.command.encryptcolumn.internal.CompiledClass.Annotations;
 import dev.latchkey.command.encryptcolumn.internal.CompiledClass.Method;
+import dev.latchkey.fields.internal.mapping.AttributeDescription;
 import dev.latchkey.fields.internal.mapping.MethodUses;
 import dev.latchkey.fields.internal.mapping.Searchable;
 import dev.latchkey.fields.internal.mapping.Searchable.Use;
@@ -34,7 +35,7 @@ record Repositories(Map<String, CompiledClass> classes) {
       String field,
       String table,
       String column,
-      Declaration.@Nullable Index index,
+      AttributeDescription.@Nullable Index index,
       Searchable searchable) {}
 
   /** A sentence for each method. */
@@ -126,7 +127,7 @@ record Repositories(Map<String, CompiledClass> classes) {
   }
 
   private static boolean omitsNextColumn(Method method, CompiledClass root, Target target) {
-    Declaration.Index index = target.index;
+    AttributeDescription.Index index = target.index;
     String next = index == null ? null : index.next();
     return index != null
         && next != null

@@ -1,7 +1,7 @@
 package dev.latchkey.command.encryptcolumn.internal;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.command.encryptcolumn.internal.EncryptedAttributes.Attribute;
+import dev.latchkey.fields.internal.mapping.AttributeDescription;
 import dev.latchkey.fields.internal.mapping.ColumnDefinition;
 import dev.latchkey.fields.internal.value.StoredForm;
 import java.sql.Connection;
@@ -12,24 +12,24 @@ import java.util.Optional;
 import javax.sql.DataSource;
 
 /** The column of an attribute in the database, as far as it can be examined without keys. */
-record RowCounter(Attribute attribute, DataSource database) {
+public record RowCounter(AttributeDescription attribute, DataSource database) {
 
   /**
    * The rows that are not null.
    *
    * @param foreign those that look encrypted, but not with a key of the keyset
    */
-  record Counts(long plain, long encrypted, long foreign) {}
+  public record Counts(long plain, long encrypted, long foreign) {}
 
   /** Counts as encrypted what begins as a ciphertext does. */
-  Counts count() throws SQLException {
+  public Counts count() throws SQLException {
     try (Connection connection = database.getConnection()) {
       return count(attribute.qualifiedTable(), find(connection), connection);
     }
   }
 
   /** Counts the rows of a copy of the column in another table; empty if there is no such column. */
-  Optional<Counts> countIn(String table) throws SQLException {
+  public Optional<Counts> countIn(String table) throws SQLException {
     try (Connection connection = database.getConnection()) {
       ColumnDefinition copy =
           ColumnDefinition.find(connection, table, attribute.column()).orElse(null);
@@ -45,7 +45,7 @@ record RowCounter(Attribute attribute, DataSource database) {
     return new Counts(all - encrypted, encrypted, 0);
   }
 
-  ColumnDefinition find(Connection connection) throws SQLException {
+  public ColumnDefinition find(Connection connection) throws SQLException {
     return ColumnDefinition.find(connection, attribute.qualifiedTable(), attribute.column())
         .orElseThrow(
             () ->

@@ -34,10 +34,10 @@ import java.util.stream.Stream;
  *
  * @param connection not in auto-commit mode, so that the driver streams the rows
  */
-record RowScan(Connection connection) {
+public record RowScan(Connection connection) {
 
   /** How many IDs a report names. */
-  static final int NAMED = 10;
+  public static final int NAMED = 10;
 
   /**
    * The rows whose ciphertexts will not fit.
@@ -45,13 +45,13 @@ record RowScan(Connection connection) {
    * @param ids those of the first few
    * @param bytes the length of the longest plaintext
    */
-  record TooLong(long count, List<String> ids, long bytes) {}
+  public record TooLong(long count, List<String> ids, long bytes) {}
 
   private interface Visitor {
     void visit(ResultSet row) throws SQLException;
   }
 
-  TooLong tooLong(ColumnNeeds column, LongPredicate fits) throws SQLException {
+  public TooLong tooLong(ColumnNeeds column, LongPredicate fits) throws SQLException {
     LongSummaryStatistics lengths = new LongSummaryStatistics();
     List<String> ids = new ArrayList<>();
     boolean isText = column.form() == StoredForm.TEXT;
@@ -74,7 +74,7 @@ record RowScan(Connection connection) {
     return new TooLong(lengths.getCount(), ids, Math.max(0, lengths.getMax()));
   }
 
-  boolean lacksIndexes(ColumnNeeds column, String index) throws SQLException {
+  public boolean lacksIndexes(ColumnNeeds column, String index) throws SQLException {
     return new Queries(connection)
         .exists(
             "select 1 from %s where %s is not null and %s is null %s"
@@ -86,7 +86,7 @@ record RowScan(Connection connection) {
    * For an index that is not filled, the normalized plaintext is used: the first of two passes
    * keeps only a hash of each row, so that a large table fits into memory.
    */
-  List<List<String>> duplicates(TableIndex key, String id, List<ColumnNeeds> unfilled)
+  public List<List<String>> duplicates(TableIndex key, String id, List<ColumnNeeds> unfilled)
       throws SQLException {
     List<String> stored = new ArrayList<>();
     Map<String, Normalization> values = new LinkedHashMap<>();
@@ -172,7 +172,7 @@ record RowScan(Connection connection) {
   }
 
   /** The name of a column's index column, without quotes. */
-  static String indexOf(ColumnNeeds column) {
+  public static String indexOf(ColumnNeeds column) {
     return SqlName.of(requireNonNull(column.index()).name()).name();
   }
 

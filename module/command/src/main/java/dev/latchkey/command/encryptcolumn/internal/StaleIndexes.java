@@ -18,7 +18,7 @@ import javax.sql.DataSource;
  *
  * @param ids those of the first few
  */
-record StaleIndexes(long count, List<String> ids) {
+public record StaleIndexes(long count, List<String> ids) {
 
   /**
    * Reads every row that has an index.
@@ -26,7 +26,7 @@ record StaleIndexes(long count, List<String> ids) {
    * @param indexes the index with each of its declared normalizations
    * @param sharers other columns from which the same index is computed
    */
-  static StaleIndexes find(
+  public static StaleIndexes find(
       AttributeColumn column,
       List<AttributeColumn.Index> indexes,
       List<String> sharers,

@@ -2,7 +2,7 @@ package dev.latchkey.command.encryptcolumn.internal;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.latchkey.command.encryptcolumn.internal.EncryptedAttributes.Attribute;
+import dev.latchkey.fields.internal.mapping.AttributeDescription;
 import dev.latchkey.fields.internal.schema.ColumnNeeds;
 import dev.latchkey.fields.internal.schema.Finding;
 import dev.latchkey.fields.internal.schema.Step;
@@ -29,25 +29,6 @@ final class Steps {
       "6. Run these once all rows are encrypted, to remove the plaintext from the files of"
           + " the tables. Logs and backups keep it until they expire.";
 
-  /**
-   * Statements under the heading that says when to run them.
-   *
-   * @param id the number of their step, or {@code back}
-   */
-  record Migration(String id, String heading, Script script) {
-
-    /** Returns the lines of the SQL file. */
-    List<String> lines() {
-      List<String> lines = new ArrayList<>(List.of("-- " + heading));
-      if (script.isEmpty()) {
-        lines.add("--    No statement is needed.");
-      }
-      script.effects().forEach(each -> lines.add("--    " + inOneLine(each)));
-      script.statements().forEach(each -> lines.add(each + ";"));
-      return lines;
-    }
-  }
-
   private final Guide requested;
   private final boolean isConcurrent;
   private final Map<Step, Script> scripts = new EnumMap<>(Step.class);
@@ -65,13 +46,8 @@ final class Steps {
     this.isConcurrent = isConcurrent;
   }
 
-  /** A name or an ID must neither end a comment nor control a terminal. */
-  static String inOneLine(String text) {
-    return text.replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", "?");
-  }
-
   /** Notes that a column has plaintext rows, or is written as plaintext. */
-  void notePlaintext(Attribute attribute) {
+  void notePlaintext(AttributeDescription attribute) {
     rollingOut.add(attribute.qualifiedTable() + "." + attribute.column());
   }
 
@@ -111,16 +87,16 @@ final class Steps {
 
   /** The steps from the first one that may remain. */
   List<String> lines() {
-    Migration prepare = migration(Step.PREPARE);
-    Migration constrain = migration(Step.CONSTRAIN);
+    MigrationFile prepare = migration(Step.PREPARE);
+    MigrationFile constrain = migration(Step.CONSTRAIN);
     if (requested == Guide.DECRYPT) {
-      return constrain.script.isEmpty() ? List.of() : constrain.lines();
+      return constrain.script().isEmpty() ? List.of() : constrain.lines();
     }
     List<String> lines = new ArrayList<>();
-    if (!prepare.script.isEmpty() || !constrain.script.isEmpty()) {
+    if (!prepare.script().isEmpty() || !constrain.script().isEmpty()) {
       lines.addAll(prepare.lines());
       lines.add("-- " + guide().headings().get(1));
-      toDeploy().forEach(each -> lines.add("--    " + inOneLine(each)));
+      toDeploy().forEach(each -> lines.add("--    " + Lines.inOneLine(each)));
       lines.addAll(constrain.lines());
       guide().headings().stream()
           .skip(Step.CONSTRAIN.number())
@@ -128,7 +104,7 @@ final class Steps {
     }
     if (!rewrites.isEmpty() && (lines.isEmpty() || guide() == Guide.ENCRYPT)) {
       lines.addAll(
-          new Migration("6", REWRITE, Script.of(rewrites, List.of(), Ddl.statements(rewrites)))
+          new MigrationFile("6", REWRITE, Script.of(rewrites, List.of(), Ddl.statements(rewrites)))
               .lines());
     }
     return lines;
@@ -152,19 +128,19 @@ final class Steps {
   }
 
   /** The first step that has statements, unless something holds it back. */
-  Optional<Migration> next() {
+  Optional<MigrationFile> next() {
     return Stream.of(Step.values())
-        .filter(step -> !migration(step).script.isEmpty())
+        .filter(step -> !migration(step).script().isEmpty())
         .findFirst()
         .filter(step -> !heldBack.contains(step))
         .map(this::migration);
   }
 
-  private Migration migration(Step step) {
+  private MigrationFile migration(Step step) {
     Script script = scripts.getOrDefault(step, Script.EMPTY);
     List<String> headings = guide().headings();
     return requested == Guide.DECRYPT
-        ? new Migration("back", headings.get(0), script)
-        : new Migration(String.valueOf(step.number()), headings.get(step.number() - 1), script);
+        ? new MigrationFile("back", headings.get(0), script)
+        : new MigrationFile(String.valueOf(step.number()), headings.get(step.number() - 1), script);
   }
 }

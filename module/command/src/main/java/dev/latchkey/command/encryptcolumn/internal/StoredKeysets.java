@@ -16,14 +16,16 @@ import java.util.Map;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /** Reads the keysets of the application from its store. It creates none. */
-record StoredKeysets(ConfigurableEnvironment environment, OperatorStore store) {
+record StoredKeysets(ConfigurableEnvironment environment, OperatorStore store)
+    implements KeysetLoader {
 
-  /**
-   * A registry with one keyset.
-   *
-   * @throws LatchkeyException if the keyset is not configured, does not exist, or cannot be read
-   */
-  KeysetRegistry load(String name, PrimitiveFamily family) {
+  @Override
+  public boolean needsPolicy() {
+    return store.call(Backend::type).equals("vault");
+  }
+
+  @Override
+  public KeysetRegistry load(String name, PrimitiveFamily family) {
     KeysetRegistry registry = new KeysetRegistry(Map.of(name, family));
     registry.publish(name, store.call(backend -> read(name, family, backend)).snapshot());
     return registry;

@@ -4,8 +4,12 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.latchkey.command.encryptcolumn.internal.CompiledClass.Annotations;
 import dev.latchkey.command.encryptcolumn.internal.CompiledClass.Field;
+import dev.latchkey.fields.internal.mapping.AttributeColumn;
+import dev.latchkey.fields.internal.mapping.AttributeDescription.Decimal;
+import dev.latchkey.fields.internal.mapping.AttributeDescription.History;
+import dev.latchkey.fields.internal.mapping.AttributeDescription.Storage;
 import dev.latchkey.fields.internal.mapping.PlaintextSize;
-import dev.latchkey.fields.internal.schema.ColumnNeeds;
+import dev.latchkey.fields.internal.value.StoredForm;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -15,35 +19,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What the annotations of an entity require of the table of one encrypted attribute.
- *
- * @param plaintextBytes how many bytes its length allows; 0 for a number or another short value
- * @param indexKeyset empty without a blind index
- * @param uniqueKeys the columns of all unique keys of the entity, without quotes
- * @param history the table in which Envers keeps its earlier values; null if it is not audited
- * @param isIndexAudited whether that table has the blind index too, as an attribute maps it
- */
-public record TableDeclaration(
-    long plaintextBytes,
-    ColumnNeeds.@Nullable Decimal decimal,
-    String indexKeyset,
-    List<List<String>> uniqueKeys,
-    @Nullable String history,
-    boolean isIndexAudited) {
+/** Reads what the annotations of an entity require of its table. */
+final class TableDeclaration {
+
+  private TableDeclaration() {}
 
   /**
-   * Reads the annotations.
+   * Reads the length and the scale of an attribute.
    *
-   * @param fields all fields of the entity
    * @param isShort whether the attribute is a number, a time, an enum or the like
    */
-  static TableDeclaration of(
-      CompiledClass entity,
-      List<Field> fields,
-      Field field,
-      boolean isShort,
-      @Nullable String history) {
+  static Storage storage(Field field, StoredForm form, boolean isShort) {
     Annotations annotations = field.annotations();
     // as at startup, a constraint of Bean Validation replaces what @Column says
     int length =
@@ -59,14 +45,22 @@ public record TableDeclaration(
                 annotations.value("Column", "secondPrecision"),
                 annotations.value("FractionalSeconds", "value"))
             .orElse(null);
-    return new TableDeclaration(
-        PlaintextSize.inBytes(length, field.type().equals("byte[]"), isShort),
+    return new Storage(
+        form,
+        new AttributeColumn.Mapping(
+            /* isWritten= */ true,
+            PlaintextSize.inBytes(length, field.type().equals("byte[]"), isShort),
+            annotations.has("Lob")),
         field.type().matches("java\\..*(BigDecimal|Time|Timestamp|Instant)")
-            ? new ColumnNeeds.Decimal(scale)
-            : null,
-        requireNonNullElse(annotations.text("Encrypted", "index.keyset"), ""),
-        uniqueKeys(entity.annotations(), fields),
-        history,
+            ? new Decimal(scale)
+            : null);
+  }
+
+  /** A history table has the blind index only if an audited attribute maps it. */
+  static History history(String table, Field field, List<Field> fields) {
+    Annotations annotations = field.annotations();
+    return new History(
+        table,
         fields.stream()
             .filter(each -> each.name().equals(annotations.text("Encrypted", "index.attribute")))
             .map(Field::annotations)

@@ -4,8 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.command.encryptcolumn.internal.EncryptedAttributes.Attribute;
-import dev.latchkey.fields.internal.mapping.AttributeColumn;
+import dev.latchkey.fields.internal.mapping.AttributeDescription;
 import dev.latchkey.fields.internal.mapping.ColumnDefinition;
 import dev.latchkey.fields.internal.schema.ColumnNeeds;
 import dev.latchkey.fields.internal.schema.Finding;
@@ -37,12 +36,12 @@ import org.jspecify.annotations.Nullable;
 /** Lets {@link TableJudge} judge each table once, and adds what only the rows show. */
 final class TableReports {
 
-  private final List<Attribute> located;
-  private final List<Attribute> unlocated;
+  private final List<AttributeDescription> located;
+  private final List<AttributeDescription> unlocated;
   private final DataSource database;
-  private final ToIntFunction<Attribute> overhead;
+  private final ToIntFunction<AttributeDescription> overhead;
   private final Steps steps;
-  private final Map<Attribute, ColumnReport> reports = new HashMap<>();
+  private final Map<AttributeDescription, ColumnReport> reports = new HashMap<>();
 
   /**
    * Reads nothing yet.
@@ -51,18 +50,18 @@ final class TableReports {
    * @param steps receives the statements
    */
   TableReports(
-      List<Attribute> attributes,
+      List<AttributeDescription> attributes,
       DataSource database,
-      ToIntFunction<Attribute> overhead,
+      ToIntFunction<AttributeDescription> overhead,
       Steps steps) {
-    this.located = attributes.stream().filter(each -> each.declaration().isLocated()).toList();
-    this.unlocated = attributes.stream().filter(each -> !each.declaration().isLocated()).toList();
+    this.located = attributes.stream().filter(each -> each.place().isCertain()).toList();
+    this.unlocated = attributes.stream().filter(each -> !each.place().isCertain()).toList();
     this.database = database;
     this.overhead = overhead;
     this.steps = steps;
   }
 
-  ColumnReport of(Attribute attribute) throws SQLException {
+  ColumnReport of(AttributeDescription attribute) throws SQLException {
     if (!located.contains(attribute)) {
       return ColumnReport.withoutColumn(attribute);
     }
@@ -84,7 +83,7 @@ final class TableReports {
     List<Finding> findings = new ArrayList<>();
     try (Connection connection = database.getConnection()) {
       forbidWrites(connection);
-      for (Attribute each : unlocated) {
+      for (AttributeDescription each : unlocated) {
         findings.add(
             Finding.of(
                 needs(each, connection),
@@ -93,7 +92,7 @@ final class TableReports {
                     + " back to the value before you deploy the version without Latchkey"));
       }
       Map<String, List<ColumnNeeds>> tables = new LinkedHashMap<>();
-      for (Attribute each : located) {
+      for (AttributeDescription each : located) {
         tables
             .computeIfAbsent(each.qualifiedTable(), it -> new ArrayList<>())
             .add(needs(each, connection));
@@ -118,24 +117,24 @@ final class TableReports {
   List<Finding> withoutNextColumn(String name) throws SQLException {
     int dot = name.lastIndexOf('.');
     String table = name.substring(0, Math.max(0, dot));
-    List<Attribute> attributes =
+    List<AttributeDescription> attributes =
         located.stream().filter(each -> each.qualifiedTable().equalsIgnoreCase(table)).toList();
     if (!name.matches(SqlName.QUALIFIED)
-        || attributes.stream().allMatch(each -> each.declaration().index() == null)) {
+        || attributes.stream().allMatch(each -> each.index() == null)) {
       throw new LatchkeyException(
           "--remove-next-column does not name a column of a table with a blind index",
           "Write it as TABLE.COLUMN. The command can examine these tables: %s."
               .formatted(
                   located.stream()
-                      .filter(each -> each.declaration().index() != null)
-                      .map(Attribute::qualifiedTable)
+                      .filter(each -> each.index() != null)
+                      .map(AttributeDescription::qualifiedTable)
                       .distinct()
                       .toList()));
     }
     try (Connection connection = database.getConnection()) {
       forbidWrites(connection);
       List<ColumnNeeds> columns = new ArrayList<>();
-      for (Attribute each : attributes) {
+      for (AttributeDescription each : attributes) {
         new RowCounter(each, database).find(connection); // fails if the table is missing
         columns.add(needs(each, connection));
       }
@@ -155,22 +154,24 @@ final class TableReports {
     Dialects.of(connection).startReadOnly();
   }
 
-  private void examine(List<Attribute> attributes, Connection connection) throws SQLException {
+  private void examine(List<AttributeDescription> attributes, Connection connection)
+      throws SQLException {
     List<ColumnNeeds> columns = new ArrayList<>();
     List<Finding> ofRows = new ArrayList<>();
     Map<String, List<ColumnNeeds>> histories = new LinkedHashMap<>();
-    for (Attribute each : attributes) {
+    for (AttributeDescription each : attributes) {
       ColumnNeeds needs = needs(each, connection);
       columns.add(
           withRoomForRows(
               needs, new RowCounter(each, database).find(connection), ofRows, connection));
-      String history = each.declaration().table().history();
+      AttributeDescription.History history = each.history();
       if (history != null) {
-        ColumnNeeds copy = needs.inHistory(history, each.declaration().table().isIndexAudited());
-        Optional<ColumnDefinition> found = ColumnDefinition.find(connection, history, copy.name());
+        ColumnNeeds copy = needs.inHistory(history.table(), history.hasIndex());
+        Optional<ColumnDefinition> found =
+            ColumnDefinition.find(connection, history.table(), copy.name());
         if (found.isPresent()) {
           histories
-              .computeIfAbsent(history, it -> new ArrayList<>())
+              .computeIfAbsent(history.table(), it -> new ArrayList<>())
               .add(withRoomForRows(copy, found.get(), ofRows, connection));
         } else {
           ofRows.add(
@@ -193,8 +194,8 @@ final class TableReports {
     findings.addAll(ofIndexes(columns, verdict, connection));
     findings.addAll(ofNextColumns(columns, connection));
     findings.stream().filter(Finding::isObstacle).forEach(each -> steps.holdBack(each.step()));
-    for (Attribute each : attributes) {
-      if (each.declaration().mapping().refusal() != null) {
+    for (AttributeDescription each : attributes) {
+      if (each.review().refusal() != null) {
         steps.holdBack(Step.PREPARE); // the application could not start
       }
       reports.put(
@@ -308,25 +309,26 @@ final class TableReports {
   }
 
   /** The command shows every step that remains, so it judges as before the rollout. */
-  private ColumnNeeds needs(Attribute attribute, Connection connection) throws SQLException {
-    Declaration declared = attribute.declaration();
+  private ColumnNeeds needs(AttributeDescription attribute, Connection connection)
+      throws SQLException {
+
     return new ColumnNeeds(
-        declared.name(),
+        attribute.name(),
         attribute.qualifiedTable(),
         attribute.column(),
         attribute.form(),
         overhead.applyAsInt(attribute),
         false,
-        new AttributeColumn.Mapping(true, declared.table().plaintextBytes(), attribute.isLarge()),
-        List.of(attribute.id()),
+        attribute.storage().mapping(),
+        List.of(attribute.place().id()),
         List.of(),
         index(attribute, Dialects.ddl(connection)),
-        declared.table().decimal());
+        attribute.storage().decimal());
   }
 
-  private static ColumnNeeds.@Nullable Index index(Attribute attribute, Ddl ddl) {
-    Declaration.Index index = attribute.declaration().index();
-    TableDeclaration table = attribute.declaration().table();
+  private static ColumnNeeds.@Nullable Index index(AttributeDescription attribute, Ddl ddl) {
+    AttributeDescription.Index index = attribute.index();
+
     UnaryOperator<String> sql =
         name ->
             name.matches("\\w+")
@@ -337,10 +339,10 @@ final class TableReports {
         : new ColumnNeeds.Index(
             sql.apply(index.column()),
             index.next() == null ? null : sql.apply(index.next()),
-            table.indexKeyset(),
+            index.keyset(),
             index.normalization(),
             attribute.type() == String.class && attribute.form() == StoredForm.TEXT,
-            table.uniqueKeys().stream()
+            index.uniqueKeys().stream()
                 .filter(
                     key ->
                         key.contains(attribute.column())

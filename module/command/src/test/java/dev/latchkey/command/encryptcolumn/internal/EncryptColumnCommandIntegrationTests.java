@@ -6,10 +6,11 @@ import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import dev.latchkey.command.FirstStartup;
 import dev.latchkey.command.Run;
 import dev.latchkey.command.Terminal;
-import dev.latchkey.command.encryptcolumn.internal.EncryptedAttributes.Attribute;
 import dev.latchkey.fields.FieldCipherAutoConfiguration;
 import dev.latchkey.fields.FieldCiphers;
 import dev.latchkey.fields.annotation.Plaintext;
+import dev.latchkey.fields.internal.mapping.AttributeColumn;
+import dev.latchkey.fields.internal.mapping.AttributeDescription;
 import dev.latchkey.fields.internal.value.StoredForm;
 import dev.latchkey.test.BaoServer;
 import dev.latchkey.test.internal.database.MariaDbServer;
@@ -185,27 +186,18 @@ class EncryptColumnCommandIntegrationTests {
 
   @Test
   void countsBytesWithoutAKeyset() throws Exception {
-    Attribute scan =
-        new Attribute(
-            null,
-            "shop_customer",
-            "id",
-            null,
-            "scan",
+    AttributeDescription scan =
+        new AttributeDescription(
+            "Customer.scan",
             byte[].class,
-            "customers",
+            new AttributeDescription.Place(null, "shop_customer", "scan", "id", true),
+            new AttributeDescription.Encryption("customers", null, "", Plaintext.ACCEPT),
+            new AttributeDescription.Storage(StoredForm.BYTES, AttributeColumn.Mapping.PLAIN, null),
             null,
-            "",
-            StoredForm.BYTES,
-            false,
-            new Declaration(
-                "Customer.scan",
-                true,
-                new TableDeclaration(0, null, "", List.of(), null, false),
-                Plaintext.ACCEPT,
-                null,
-                List.of(),
-                new MappingReview.Verdict(null, null, List.of())));
+            null,
+            new AttributeDescription.Review(null, null, List.of()),
+            List.of(),
+            null);
     for (List<String> database :
         List.of(
             List.of(PostgresServer.shared().url(), "postgres", "bytea"),

@@ -2,9 +2,9 @@ package dev.latchkey.command.encryptcolumn.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.latchkey.command.encryptcolumn.internal.EncryptedAttributes.Attribute;
 import dev.latchkey.fields.annotation.BlindIndex;
 import dev.latchkey.fields.annotation.Encrypted;
+import dev.latchkey.fields.internal.mapping.AttributeDescription;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -203,10 +203,11 @@ class EncryptedAttributesTests {
         "spring.jpa.hibernate.naming.physical-strategy",
         PhysicalNamingStrategySnakeCaseImpl.class.getName());
 
-    List<Attribute> found = compiled("Base", "Person");
+    List<AttributeDescription> found = compiled("Base", "Person");
 
     assertThat(found).extracting(Object::toString).containsExactly("shop.people.last_note");
-    assertThat(found).allMatch(each -> "id".equals(each.id()) && each.keyset().equals("notes"));
+    assertThat(found)
+        .allMatch(each -> "id".equals(each.place().id()) && each.keyset().equals("notes"));
     assertThat(found).allMatch(each -> each.doubt() == null);
   }
 
@@ -232,7 +233,9 @@ class EncryptedAttributesTests {
     "Base Person OwnStrategy, its naming strategy"
   })
   void leavesToTheApplicationWhatOnlyItKnows(String names, String doubt) throws IOException {
-    assertThat(compiled(names.split(" "))).extracting(Attribute::doubt).containsOnly(doubt);
+    assertThat(compiled(names.split(" ")))
+        .extracting(AttributeDescription::doubt)
+        .containsOnly(doubt);
   }
 
   @ParameterizedTest
@@ -249,7 +252,9 @@ class EncryptedAttributesTests {
       throws IOException {
     environment.setProperty("spring.jpa." + property, value);
 
-    assertThat(compiled("Base", "Person")).extracting(Attribute::doubt).containsExactly(doubt);
+    assertThat(compiled("Base", "Person"))
+        .extracting(AttributeDescription::doubt)
+        .containsExactly(doubt);
   }
 
   @ParameterizedTest
@@ -274,7 +279,7 @@ class EncryptedAttributesTests {
     environment.setProperty("spring.jpa.hibernate.naming.physical-strategy", type.getName());
     PhysicalNamingStrategy strategy = type.getConstructor().newInstance();
 
-    Declaration.Index index = compiled("WithNamedIndexes").get(0).declaration().index();
+    AttributeDescription.Index index = compiled("WithNamedIndexes").get(0).index();
 
     assertThat(index).isNotNull();
     assertThat(index.column())
@@ -285,7 +290,7 @@ class EncryptedAttributesTests {
             strategy.toPhysicalColumnName(Identifier.toIdentifier("mailHashNext"), null).getText());
   }
 
-  private List<Attribute> compiled(String... names) throws IOException {
+  private List<AttributeDescription> compiled(String... names) throws IOException {
     for (String name : names) {
       String file = "EncryptedAttributesTests$" + name + ".class";
       try (InputStream compiled = getClass().getResourceAsStream(file)) {

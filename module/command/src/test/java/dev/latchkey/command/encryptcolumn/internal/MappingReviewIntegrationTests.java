@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.latchkey.autoconfigure.RotatingKeyAutoConfiguration;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import dev.latchkey.command.Run;
-import dev.latchkey.command.encryptcolumn.internal.MappingReview.Verdict;
 import dev.latchkey.fields.FieldCipherAutoConfiguration;
+import dev.latchkey.fields.internal.mapping.AttributeDescription.Review;
 import dev.latchkey.jpa.EncryptedEntitiesAutoConfiguration;
 import dev.latchkey.reencryption.ReencryptionAutoConfiguration;
 import dev.latchkey.test.internal.process.MissingSoftwareException;
@@ -68,13 +68,13 @@ class MappingReviewIntegrationTests {
           continue;
         }
         Set<CompiledClass> model = reachable(entity.name(), new LinkedHashSet<>());
-        List<Verdict> verdicts =
+        List<Review> verdicts =
             EncryptedAttributes.in(List.of(project(model)), new StandardEnvironment()).stream()
-                .map(each -> each.declaration().mapping())
+                .map(each -> each.review())
                 .toList();
         Throwable refusal =
             verdicts.stream()
-                .map(Verdict::refusal)
+                .map(Review::refusal)
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElse(null);
@@ -122,7 +122,8 @@ class MappingReviewIntegrationTests {
         .forEach(each -> reachable("dev/latchkey/jpa/" + each, model));
 
     assertThat(EncryptedAttributes.in(List.of(project(model)), new StandardEnvironment()))
-        .flatMap(each -> ColumnReport.of(each, List.of(), true).lines())
+        .flatMap(
+            each -> Stream.concat(each.review().lines(), each.refusedMethods().stream()).toList())
         .contains("NaturalIdTests will stop working where it loads Account by its natural ID.")
         .anyMatch(line -> line.startsWith("Not examined: @Formula in WithFormula"));
   }

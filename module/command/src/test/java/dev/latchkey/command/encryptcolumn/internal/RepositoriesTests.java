@@ -16,8 +16,8 @@ class RepositoriesTests {
 
     assertThat(EncryptedAttributes.in(List.of(classes), new StandardEnvironment()))
         // the other versions of Member map the same table
-        .filteredOn(each -> !each.declaration().name().matches(".+Member.email"))
-        .flatMap(each -> each.declaration().refusedMethods())
+        .filteredOn(each -> !each.name().matches(".+Member.email"))
+        .flatMap(each -> each.refusedMethods())
         .map(each -> each.replace(" will stop working: it", ""))
         .containsExactlyInAnyOrder(
             "Members.findAllByOrderByIdAscEmailDesc sorts or groups by email",
@@ -38,7 +38,7 @@ class RepositoriesTests {
     Path classes = Path.of(Club.class.getResource("Club.class").toURI()).getParent();
 
     assertThat(EncryptedAttributes.in(List.of(classes), new StandardEnvironment()))
-        .flatMap(each -> each.declaration().refusedMethods())
+        .flatMap(each -> each.refusedMethods())
         .filteredOn(each -> each.contains("next column"))
         .singleElement()
         .asString()

@@ -2,6 +2,7 @@ package dev.latchkey.fields.internal.schema;
 
 import dev.latchkey.fields.annotation.Normalization;
 import dev.latchkey.fields.internal.mapping.AttributeColumn;
+import dev.latchkey.fields.internal.mapping.AttributeDescription;
 import dev.latchkey.fields.internal.mapping.ColumnDefinition;
 import dev.latchkey.fields.internal.mapping.PlaintextSize;
 import dev.latchkey.fields.internal.value.StoredForm;
@@ -31,7 +32,7 @@ public record ColumnNeeds(
     List<String> id,
     List<String> boundTo,
     @Nullable Index index,
-    @Nullable Decimal decimal) {
+    AttributeDescription.@Nullable Decimal decimal) {
 
   /**
    * What a blind index needs.
@@ -54,13 +55,6 @@ public record ColumnNeeds(
       return normalization.apply("A").equals(normalization.apply("a"));
     }
   }
-
-  /**
-   * How a mapping rounds a number, or the seconds of a time.
-   *
-   * @param scale null if it does not
-   */
-  public record Decimal(@Nullable Integer scale) {}
 
   public static ColumnNeeds of(AttributeColumn column) {
     ValueCipher<Object> cipher = column.declared().cipher();

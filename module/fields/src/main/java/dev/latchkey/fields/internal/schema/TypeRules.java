@@ -2,6 +2,7 @@ package dev.latchkey.fields.internal.schema;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.latchkey.fields.internal.mapping.AttributeDescription;
 import dev.latchkey.fields.internal.mapping.ColumnDefinition;
 import dev.latchkey.fields.internal.schema.Examination.Column;
 import dev.latchkey.fields.internal.schema.Finding.Weight;
@@ -264,7 +265,7 @@ final class TypeRules {
   /** The column rounds until it is altered, and afterwards only the mapping does. */
   private void judgeScale(Column column) {
     Matcher decimal = DECIMAL.matcher(column.value().type());
-    ColumnNeeds.Decimal mapped = column.needs().decimal();
+    AttributeDescription.Decimal mapped = column.needs().decimal();
     if (mapped != null
         && decimal.matches()
         && !Integer.valueOf(decimal.group(1)).equals(mapped.scale())) {
@@ -287,7 +288,7 @@ final class TypeRules {
 
   private void judgeSeconds(Column column) {
     Matcher time = TIME.matcher(column.value().type());
-    ColumnNeeds.Decimal mapped = column.needs().decimal();
+    AttributeDescription.Decimal mapped = column.needs().decimal();
     if (mapped == null || !time.matches()) {
       return;
     }

@@ -1,0 +1,307 @@
+package dev.latchkey.command.encryptcolumn.internal;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.fields.annotation.Plaintext;
+import dev.latchkey.fields.internal.mapping.AttributeDescription;
+import dev.latchkey.fields.internal.schema.Finding;
+import dev.latchkey.fields.internal.value.ColumnCiphers;
+import dev.latchkey.fields.internal.value.PlaintextPolicy;
+import dev.latchkey.fields.internal.value.StoredForm;
+import dev.latchkey.key.PrimitiveFamily;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.Environment;
+
+/**
+ * Leads tables from plaintext to ciphertext and back, from outside of their application. It reports
+ * what each column needs, prints the steps with their statements, and rewrites rows on request. An
+ * instance serves one call.
+ */
+public final class Rollout {
+
+  /**
+   * What the user has asked for.
+   *
+   * @param apply whether to rewrite the rows
+   * @param concurrently whether the statements build indexes without blocking writes
+   */
+  public record Options(boolean apply, boolean concurrently) {}
+
+  /**
+   * The result of a call.
+   *
+   * @param isDone false if anything remains to be done by other means than rewriting the rows
+   * @param hasWork whether it found rows to rewrite
+   * @param next the statements that can run now; null if there are none
+   */
+  public record Outcome(boolean isDone, boolean hasWork, @Nullable MigrationFile next) {}
+
+  private final List<AttributeDescription> attributes;
+  private final DataSource database;
+  private final @Nullable KeysetLoader keysets;
+  private final Environment environment;
+  private final Options options;
+  private final Lines out;
+  private boolean hasWork;
+
+  /**
+   * Reads nothing yet.
+   *
+   * @param keysets null without a store, which only rewriting needs
+   * @param environment the application's properties, which can set the mode of a column
+   * @param lines receives the report
+   */
+  public Rollout(
+      List<AttributeDescription> attributes,
+      DataSource database,
+      @Nullable KeysetLoader keysets,
+      Environment environment,
+      Options options,
+      Consumer<String> lines) {
+    this.attributes = attributes;
+    this.database = database;
+    this.keysets = keysets;
+    this.environment = environment;
+    this.options = options;
+    this.out = new Lines(lines);
+  }
+
+  /** Takes the way to ciphertext. */
+  public Outcome encrypt() throws SQLException {
+    Steps steps = new Steps(Guide.ENCRYPT, options.concurrently);
+    Map<AttributeDescription, ColumnRun> runs = runs(attributes, Plaintext.ACCEPT);
+    TableReports reports = reports(attributes, runs, steps);
+    Leftovers leftovers = new Leftovers(attributes, keysets, steps, out);
+    boolean isDone = true;
+    for (AttributeDescription each : attributes) {
+      RowCounter stored = new RowCounter(each, database);
+      if (mode(each) == Plaintext.WRITE) {
+        steps.notePlaintext(each);
+      }
+      if (each.doubt() != null) {
+        isDone = false;
+        reportInDoubt(each, reports, /* decrypt= */ false);
+      } else {
+        isDone &= encryptRows(stored, runs.get(each), mode(each), reports.of(each), leftovers);
+        isDone &= leftovers.reportHistory(stored, /* decrypts= */ false) || !options.apply;
+      }
+    }
+    return conclude(isDone, steps);
+  }
+
+  /** Takes the way back, for the columns that are in {@link Plaintext#WRITE}. */
+  public Outcome decrypt() throws SQLException {
+    List<AttributeDescription> chosen = writingPlaintext();
+    Steps steps = new Steps(Guide.DECRYPT, options.concurrently);
+    Map<AttributeDescription, ColumnRun> runs = runs(chosen, Plaintext.WRITE);
+    TableReports reports = reports(chosen, runs, steps);
+    Leftovers leftovers = new Leftovers(attributes, keysets, steps, out);
+    boolean isDone = true;
+    for (AttributeDescription each : chosen) {
+      RowCounter stored = new RowCounter(each, database);
+      if (each.doubt() != null) {
+        isDone = false;
+        reportInDoubt(each, reports, /* decrypt= */ true);
+      } else {
+        isDone &= decryptRows(stored, runs.get(each));
+        isDone &= leftovers.reportHistory(stored, /* decrypts= */ true) || !options.apply;
+      }
+    }
+    return conclude(report(reports.wayBack()) && isDone, steps);
+  }
+
+  /**
+   * Prints the steps that remove the next column of a blind index.
+   *
+   * @param name such as {@code customer.email_index_next}
+   */
+  public Outcome removeNextColumn(String name) throws SQLException {
+    Steps steps = new Steps(Guide.REMOVE_NEXT_COLUMN, options.concurrently);
+    return conclude(report(reports(attributes, Map.of(), steps).withoutNextColumn(name)), steps);
+  }
+
+  private List<AttributeDescription> writingPlaintext() {
+    List<AttributeDescription> chosen = new ArrayList<>();
+    for (AttributeDescription each : attributes) {
+      if (mode(each) == Plaintext.WRITE) {
+        chosen.add(each);
+      } else {
+        out.line("%s: is in Plaintext.%s, so it is not decrypted.", each, mode(each));
+      }
+    }
+    if (chosen.isEmpty()) {
+      throw new LatchkeyException(
+          "No column is in Plaintext.WRITE",
+          "Deploy the attribute with plaintext = Plaintext.WRITE, so that no instance encrypts"
+              + " it. Then run the command again.");
+    }
+    return chosen;
+  }
+
+  /** Binds only the modes, since the placeholders of other properties may be unresolved. */
+  private Plaintext mode(AttributeDescription attribute) {
+    return PlaintextPolicy.ofTool(
+            Binder.get(environment)
+                .bind(PlaintextPolicy.MODES, Bindable.mapOf(String.class, Plaintext.class))
+                .orElseGet(Map::of))
+        .mode(
+            attribute.place().table() + "." + attribute.column(),
+            attribute.encryption().plaintext());
+  }
+
+  private TableReports reports(
+      List<AttributeDescription> chosen, Map<AttributeDescription, ColumnRun> runs, Steps steps) {
+    return new TableReports(
+        chosen,
+        database,
+        each -> runs.containsKey(each) ? runs.get(each).overhead() : StoredForm.MOST_OVERHEAD,
+        steps);
+  }
+
+  /** The runs of the attributes whose mapping is certain, and whose keyset is available. */
+  private Map<AttributeDescription, ColumnRun> runs(
+      List<AttributeDescription> chosen, Plaintext mode) {
+    Map<String, Optional<ColumnCiphers>> loaded = new HashMap<>();
+    Map<AttributeDescription, ColumnRun> runs = new HashMap<>();
+    for (AttributeDescription each : chosen) {
+      if (each.doubt() == null) {
+        loaded
+            .computeIfAbsent(each.keyset(), this::load)
+            .map(
+                ciphers -> ColumnRun.of(new RowCounter(each, database), mode, ciphers, environment))
+            .ifPresent(run -> runs.put(each, run));
+      }
+    }
+    return runs;
+  }
+
+  /**
+   * Loads the ciphers of a keyset, which may not exist yet. The columns are altered before the
+   * application starts with its keyset, and creates it.
+   */
+  private Optional<ColumnCiphers> load(String keyset) {
+    if (keysets == null) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(ColumnCiphers.of(keysets.load(keyset, PrimitiveFamily.AEAD)));
+    } catch (LatchkeyException ex) {
+      if (options.apply) {
+        throw ex;
+      }
+      out.line(
+          "Counting without keyset %s, which only --apply needs: %s",
+          keyset, String.valueOf(ex.getMessage()));
+      if (keysets.needsPolicy()) {
+        out.line("  If the keyset is new, write the application's policy again before you deploy.");
+      }
+      return Optional.empty();
+    }
+  }
+
+  private Outcome conclude(boolean isDone, Steps steps) {
+    if (!steps.lines().isEmpty()) {
+      out.line("%nThe steps, with their statements:%n");
+      steps.lines().forEach(each -> out.line("  %s", each));
+    }
+    return new Outcome(isDone, hasWork, steps.next().orElse(null));
+  }
+
+  /** Prints findings, and returns false if a finding is a problem. */
+  private boolean report(List<Finding> findings) {
+    boolean isDone = true;
+    for (Finding each : findings) {
+      out.line("%s: %s.", each.column(), Lines.inOneLine(each.text()));
+      isDone &= !each.weight().isAtLeast(Finding.Weight.PROBLEM);
+    }
+    return isDone;
+  }
+
+  /** Reports what is certain about an attribute whose rows the command does not rewrite. */
+  private void reportInDoubt(AttributeDescription attribute, TableReports reports, boolean decrypt)
+      throws SQLException {
+    out.line("%s: only the application knows %s.", attribute, String.valueOf(attribute.doubt()));
+    if (!decrypt) {
+      print(reports.of(attribute));
+    }
+    out.line(
+        "  Let it %s the rows: %s",
+        decrypt ? "decrypt" : "encrypt", Leftovers.request(attribute.keyset(), decrypt));
+  }
+
+  /**
+   * Counts or encrypts a column, and returns false if something needs attention, or rows remain
+   * that cannot be encrypted.
+   *
+   * @param run null to only count and check
+   */
+  private boolean encryptRows(
+      RowCounter stored,
+      @Nullable ColumnRun run,
+      Plaintext mode,
+      ColumnReport report,
+      Leftovers leftovers)
+      throws SQLException {
+    if (!report.isCountable()) {
+      out.line("%s: contains large objects.", stored.attribute());
+      print(report);
+      return false;
+    }
+    RowCounter.Counts counts = count(stored, run);
+    print(report);
+    hasWork |= counts.plain() > 0;
+    if (counts.plain() > 0) {
+      leftovers.steps().notePlaintext(stored.attribute());
+    }
+    Leftovers.Indexes indexes = leftovers.reportIndexes(stored, run);
+    if (indexes == Leftovers.Indexes.STALE) {
+      return false;
+    }
+    if (run == null || !options.apply) {
+      return !report.hasProblems() && counts.foreign() == 0;
+    }
+    if (report.blocks() || counts.plain() == 0) {
+      return !report.blocks() && indexes == Leftovers.Indexes.CURRENT && counts.foreign() == 0;
+    }
+    if (mode == Plaintext.WRITE) {
+      out.line("  Nothing is encrypted in Plaintext.WRITE. Deploy with Plaintext.ACCEPT first.");
+      return false;
+    }
+    return run.encrypt(counts, out) && indexes == Leftovers.Indexes.CURRENT;
+  }
+
+  /** Counts or decrypts a column, and returns false if rows remain that cannot be decrypted. */
+  private boolean decryptRows(RowCounter stored, @Nullable ColumnRun run) throws SQLException {
+    RowCounter.Counts counts = count(stored, run);
+    hasWork |= counts.encrypted() > 0;
+    boolean isDecrypted =
+        run == null || !options.apply || counts.encrypted() == 0 || run.decrypt(counts, out);
+    return isDecrypted && counts.foreign() == 0;
+  }
+
+  private RowCounter.Counts count(RowCounter stored, @Nullable ColumnRun run) throws SQLException {
+    AttributeDescription attribute = stored.attribute();
+    RowCounter.Counts counts = run == null ? stored.count() : run.count();
+    out.line("%s: %s plain, %s encrypted", attribute, counts.plain(), counts.encrypted());
+    if (counts.foreign() > 0) {
+      out.line(
+          "  %s more look encrypted, but with no key of keyset %s. Check that this store is the"
+              + " application's.",
+          counts.foreign(), attribute.keyset());
+    }
+    return counts;
+  }
+
+  private void print(ColumnReport report) {
+    report.lines().forEach(each -> out.line("  %s", each));
+  }
+}

@@ -1,0 +1,139 @@
+package dev.latchkey.fields.internal.mapping;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.fields.annotation.Normalization;
+import dev.latchkey.fields.annotation.Plaintext;
+import dev.latchkey.fields.internal.value.StoredForm;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.StringUtils;
+
+/**
+ * An encrypted attribute as a tool knows it from compiled classes, without keys and without a
+ * running application.
+ *
+ * @param name such as {@code Customer.email}
+ * @param history null if the attribute is not audited
+ * @param refusedMethods a sentence for each repository method that will stop working
+ * @param doubt what only the application knows, such as "its type"; null if there is nothing
+ */
+public record AttributeDescription(
+    String name,
+    Class<?> type,
+    Place place,
+    Encryption encryption,
+    Storage storage,
+    @Nullable Index index,
+    @Nullable History history,
+    Review review,
+    List<String> refusedMethods,
+    @Nullable String doubt) {
+
+  /**
+   * Where the values are stored, as Spring Boot derives the names.
+   *
+   * @param schema null for the default schema
+   * @param id the column of the primary key
+   */
+  public record Place(
+      @Nullable String schema, String table, String column, String id, boolean isCertain) {}
+
+  /**
+   * What {@code @Encrypted} declares.
+   *
+   * @param row what ciphertexts are bound to, or null
+   * @param context the names to which ciphertexts are bound; empty for those of the column
+   */
+  public record Encryption(String keyset, @Nullable Row row, String context, Plaintext plaintext) {}
+
+  /** A column that identifies the row. The text of its value is part of the ciphertext. */
+  public record Row(String attribute, String column, Class<?> type) {}
+
+  /**
+   * How the values are stored.
+   *
+   * @param decimal null unless the attribute is a decimal number or a time
+   */
+  public record Storage(
+      StoredForm form, AttributeColumn.Mapping mapping, @Nullable Decimal decimal) {}
+
+  /**
+   * How a mapping rounds a number, or the seconds of a time.
+   *
+   * @param scale null if it does not
+   */
+  public record Decimal(@Nullable Integer scale) {}
+
+  /**
+   * A blind index.
+   *
+   * @param next its next column; null if it has none
+   * @param uniqueKeys the columns of all unique keys of the entity, without quotes
+   */
+  public record Index(
+      String column,
+      @Nullable String next,
+      String keyset,
+      Normalization normalization,
+      List<Normalization> formerly,
+      List<List<String>> uniqueKeys) {}
+
+  /** The table in which Envers keeps earlier values, and whether it has the blind index too. */
+  public record History(String table, boolean hasIndex) {}
+
+  /**
+   * What startup will say. It accepts the mapping if both {@code refusal} and {@code unexamined}
+   * are null.
+   *
+   * @param unexamined the part of the mapping that only startup checks, such as {@code @Formula}
+   * @param warnings what startup accepts with a warning
+   */
+  public record Review(
+      @Nullable LatchkeyException refusal, @Nullable String unexamined, List<String> warnings) {
+
+    /** Sentences for the report, without their last period. */
+    public Stream<String> lines() {
+      if (refusal != null) {
+        return Stream.of(
+            "Startup will fail: " + refusal.getMessage(),
+            StringUtils.trimTrailingCharacter(refusal.action(), '.'));
+      }
+      return Stream.concat(
+          warnings.stream(),
+          Stream.ofNullable(unexamined)
+              .map(
+                  each ->
+                      "Not examined: %s. Start the application on a test database before you alter the table"
+                          .formatted(each)));
+    }
+  }
+
+  /** This attribute with something that only the application knows. */
+  public AttributeDescription inDoubt(String what) {
+    return new AttributeDescription(
+        name, type, place, encryption, storage, index, history, review, refusedMethods, what);
+  }
+
+  /** The table as SQL names it. */
+  public String qualifiedTable() {
+    return place.schema == null ? place.table : place.schema + "." + place.table;
+  }
+
+  public String column() {
+    return place.column;
+  }
+
+  public String keyset() {
+    return encryption.keyset;
+  }
+
+  public StoredForm form() {
+    return storage.form;
+  }
+
+  @Override
+  public String toString() {
+    return qualifiedTable() + "." + column();
+  }
+}
