@@ -7,6 +7,8 @@ import dev.latchkey.command.internal.Project;
 import dev.latchkey.env.internal.ConfiguredReferences;
 import dev.latchkey.env.internal.PropertyLookups;
 import dev.latchkey.fields.internal.mapping.AttributeDescription;
+import dev.latchkey.fields.internal.rollout.MigrationFile;
+import dev.latchkey.fields.internal.rollout.Rollout;
 import dev.latchkey.secret.SecretReference;
 import java.io.IOException;
 import java.nio.file.Files;

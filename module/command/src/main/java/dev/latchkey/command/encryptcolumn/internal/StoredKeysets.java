@@ -4,6 +4,7 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.annotation.internal.MissingKeyset;
 import dev.latchkey.check.internal.ConfiguredPolicies;
 import dev.latchkey.command.internal.OperatorStore;
+import dev.latchkey.fields.internal.rollout.KeysetLoader;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.document.internal.KeysetReading;

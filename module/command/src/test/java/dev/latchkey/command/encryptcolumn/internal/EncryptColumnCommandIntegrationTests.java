@@ -11,6 +11,7 @@ import dev.latchkey.fields.FieldCiphers;
 import dev.latchkey.fields.annotation.Plaintext;
 import dev.latchkey.fields.internal.mapping.AttributeColumn;
 import dev.latchkey.fields.internal.mapping.AttributeDescription;
+import dev.latchkey.fields.internal.rows.KeylessCounter;
 import dev.latchkey.fields.internal.value.StoredForm;
 import dev.latchkey.test.BaoServer;
 import dev.latchkey.test.internal.database.MariaDbServer;
@@ -209,7 +210,8 @@ class EncryptColumnCommandIntegrationTests {
           .params(Arrays.copyOf(new byte[] {1, -1}, 40), new byte[40], new byte[] {1})
           .update();
 
-      assertThat(new RowCounter(scan, source).count()).isEqualTo(new RowCounter.Counts(2, 1, 0));
+      assertThat(new KeylessCounter(scan, source).count())
+          .isEqualTo(new KeylessCounter.Counts(2, 1, 0));
       dropRows();
     }
   }

@@ -1,13 +1,15 @@
-package dev.latchkey.command.encryptcolumn.internal;
+package dev.latchkey.fields.internal.rollout;
 
 import static java.util.Objects.requireNonNull;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.command.encryptcolumn.internal.RowCounter.Counts;
 import dev.latchkey.fields.BlindIndexes;
 import dev.latchkey.fields.internal.mapping.AttributeColumn;
 import dev.latchkey.fields.internal.mapping.AttributeDescription;
 import dev.latchkey.fields.internal.mapping.ColumnDefinition;
+import dev.latchkey.fields.internal.rows.KeylessCounter;
+import dev.latchkey.fields.internal.rows.KeylessCounter.Counts;
+import dev.latchkey.fields.internal.rows.StaleIndexes;
 import dev.latchkey.fields.internal.schema.Step;
 import dev.latchkey.fields.internal.value.StoredForm;
 import dev.latchkey.key.PrimitiveFamily;
@@ -27,8 +29,11 @@ import org.jspecify.annotations.Nullable;
  * @param attributes all encrypted attributes
  * @param keysets null without a store
  */
-record Leftovers(
-    List<AttributeDescription> attributes, @Nullable KeysetLoader keysets, Steps steps, Lines out) {
+record IndexAndHistory(
+    List<AttributeDescription> attributes,
+    @Nullable KeysetLoader keysets,
+    RolloutPlan steps,
+    Lines out) {
 
   /** Whether the blind indexes of a column are those of its values. */
   enum Indexes {
@@ -49,7 +54,7 @@ record Leftovers(
    *
    * @param run null without the keyset of the column
    */
-  Indexes reportIndexes(RowCounter stored, @Nullable ColumnRun run) throws SQLException {
+  Indexes reportIndexes(KeylessCounter stored, @Nullable RowRewriter run) throws SQLException {
     AttributeDescription attribute = stored.attribute();
     AttributeDescription.Index declared = attribute.index();
     if (declared == null) {
@@ -83,9 +88,9 @@ record Leftovers(
   }
 
   /** Compares one of the columns of an index, and returns whether a row differs. */
-  private boolean reportStale(String column, ColumnRun run, KeysetRegistry keys)
+  private boolean reportStale(String column, RowRewriter run, KeysetRegistry keys)
       throws SQLException {
-    RowCounter stored = run.stored();
+    KeylessCounter stored = run.stored();
     AttributeDescription attribute = stored.attribute();
     AttributeDescription.Index declared = requireNonNull(attribute.index());
     String keyset = declared.keyset();
@@ -118,7 +123,7 @@ record Leftovers(
     return true;
   }
 
-  private static boolean hasIndexColumn(RowCounter stored, String name) throws SQLException {
+  private static boolean hasIndexColumn(KeylessCounter stored, String name) throws SQLException {
     try (Connection connection = stored.database().getConnection()) {
       return ColumnDefinition.find(connection, stored.attribute().qualifiedTable(), name)
           .filter(column -> column.stores(StoredForm.BYTES))
@@ -140,7 +145,7 @@ record Leftovers(
    * Reports the history table, and returns false if Envers has, or may have, values that are still
    * to be encrypted or decrypted.
    */
-  boolean reportHistory(RowCounter stored, boolean decrypts) throws SQLException {
+  boolean reportHistory(KeylessCounter stored, boolean decrypts) throws SQLException {
     AttributeDescription attribute = stored.attribute();
     AttributeDescription.History history = attribute.history();
     if (history == null) {

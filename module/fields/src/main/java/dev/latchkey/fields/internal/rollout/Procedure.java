@@ -1,9 +1,9 @@
-package dev.latchkey.command.encryptcolumn.internal;
+package dev.latchkey.fields.internal.rollout;
 
 import java.util.List;
 
 /** The procedures whose statements the command prints, with the headings of their steps. */
-enum Guide {
+enum Procedure {
   ENCRYPT,
   DECRYPT,
   ADD_NEXT_COLUMN,

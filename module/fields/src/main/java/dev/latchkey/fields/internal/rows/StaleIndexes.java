@@ -1,4 +1,4 @@
-package dev.latchkey.command.encryptcolumn.internal;
+package dev.latchkey.fields.internal.rows;
 
 import static java.util.stream.Collectors.joining;
 

@@ -1,4 +1,4 @@
-package dev.latchkey.command.encryptcolumn.internal;
+package dev.latchkey.fields.internal.rollout;
 
 import dev.latchkey.fields.annotation.Encrypted;
 import dev.latchkey.fields.annotation.Plaintext;
@@ -6,6 +6,7 @@ import dev.latchkey.fields.internal.mapping.AttributeColumn;
 import dev.latchkey.fields.internal.mapping.AttributeDescription;
 import dev.latchkey.fields.internal.mapping.AttributeDescription.Row;
 import dev.latchkey.fields.internal.mapping.DeclaredEncryption;
+import dev.latchkey.fields.internal.rows.KeylessCounter;
 import dev.latchkey.fields.internal.value.ColumnCiphers;
 import dev.latchkey.fields.internal.value.Conventions;
 import dev.latchkey.fields.internal.watch.ColumnChecks;
@@ -22,15 +23,15 @@ import org.springframework.core.env.Environment;
 /**
  * Counts, encrypts and decrypts the rows of a column with its keys, as the application's job does.
  */
-record ColumnRun(RowCounter stored, AttributeColumn column) {
+record RowRewriter(KeylessCounter stored, AttributeColumn column) {
 
   /**
    * Prepares a run.
    *
    * @param mode {@code ACCEPT} to encrypt, and {@code WRITE} to decrypt
    */
-  static ColumnRun of(
-      RowCounter stored, Plaintext mode, ColumnCiphers ciphers, Environment environment) {
+  static RowRewriter of(
+      KeylessCounter stored, Plaintext mode, ColumnCiphers ciphers, Environment environment) {
     AttributeDescription attribute = stored.attribute();
     Row row = attribute.encryption().row();
     Map<String, Object> values =
@@ -50,7 +51,7 @@ record ColumnRun(RowCounter stored, AttributeColumn column) {
             attribute.type(),
             attribute.form(),
             conventions(environment));
-    return new ColumnRun(
+    return new RowRewriter(
         stored,
         new AttributeColumn(
             DeclaredEncryption.of(declared, attribute.place().table(), attribute.column(), ciphers),
@@ -82,24 +83,24 @@ record ColumnRun(RowCounter stored, AttributeColumn column) {
   }
 
   /** Counts the rows, and separately those with ciphertexts of other keys. */
-  RowCounter.Counts count() throws SQLException {
+  KeylessCounter.Counts count() throws SQLException {
     ColumnChecks.checkRows(List.of(column), stored.database()); // else its names are wrong
-    RowCounter.Counts byLook = stored.count();
+    KeylessCounter.Counts byLook = stored.count();
     KeyCounts counts = encryption().countByKey();
     long encrypted = counts.counts().values().stream().mapToLong(Long::longValue).sum();
     // a write between the two counts changes only one of these differences
     long foreign =
         Math.max(0, Math.min(byLook.encrypted() - encrypted, counts.unknown() - byLook.plain()));
-    return new RowCounter.Counts(counts.unknown() - foreign, encrypted, foreign);
+    return new KeylessCounter.Counts(counts.unknown() - foreign, encrypted, foreign);
   }
 
   /** Encrypts the rows, and returns false if a row has failed. */
-  boolean encrypt(RowCounter.Counts counts, Lines out) {
+  boolean encrypt(KeylessCounter.Counts counts, Lines out) {
     return run(encryption(), "Encrypted", counts, out);
   }
 
   /** Decrypts the rows, and returns false if a row has failed. */
-  boolean decrypt(RowCounter.Counts counts, Lines out) {
+  boolean decrypt(KeylessCounter.Counts counts, Lines out) {
     return run(column.decryption(stored.database()), "Decrypted", counts, out);
   }
 
@@ -108,7 +109,7 @@ record ColumnRun(RowCounter stored, AttributeColumn column) {
   }
 
   private static boolean run(
-      Reencryption<?> rows, String verb, RowCounter.Counts counts, Lines out) {
+      Reencryption<?> rows, String verb, KeylessCounter.Counts counts, Lines out) {
     long total = counts.plain() + counts.encrypted() + counts.foreign();
     Progress<?> done =
         rows.onProgress(progress -> out.line("  %s of %s", progress.read(), total))

@@ -1,4 +1,4 @@
-package dev.latchkey.command.encryptcolumn.internal;
+package dev.latchkey.fields.internal.rows;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.internal.mapping.AttributeDescription;
@@ -12,7 +12,7 @@ import java.util.Optional;
 import javax.sql.DataSource;
 
 /** The column of an attribute in the database, as far as it can be examined without keys. */
-public record RowCounter(AttributeDescription attribute, DataSource database) {
+public record KeylessCounter(AttributeDescription attribute, DataSource database) {
 
   /**
    * The rows that are not null.

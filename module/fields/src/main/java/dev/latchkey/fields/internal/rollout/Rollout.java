@@ -1,8 +1,9 @@
-package dev.latchkey.command.encryptcolumn.internal;
+package dev.latchkey.fields.internal.rollout;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.annotation.Plaintext;
 import dev.latchkey.fields.internal.mapping.AttributeDescription;
+import dev.latchkey.fields.internal.rows.KeylessCounter;
 import dev.latchkey.fields.internal.schema.Finding;
 import dev.latchkey.fields.internal.value.ColumnCiphers;
 import dev.latchkey.fields.internal.value.PlaintextPolicy;
@@ -77,13 +78,13 @@ public final class Rollout {
 
   /** Takes the way to ciphertext. */
   public Outcome encrypt() throws SQLException {
-    Steps steps = new Steps(Guide.ENCRYPT, options.concurrently);
-    Map<AttributeDescription, ColumnRun> runs = runs(attributes, Plaintext.ACCEPT);
+    RolloutPlan steps = new RolloutPlan(Procedure.ENCRYPT, options.concurrently);
+    Map<AttributeDescription, RowRewriter> runs = runs(attributes, Plaintext.ACCEPT);
     TableReports reports = reports(attributes, runs, steps);
-    Leftovers leftovers = new Leftovers(attributes, keysets, steps, out);
+    IndexAndHistory leftovers = new IndexAndHistory(attributes, keysets, steps, out);
     boolean isDone = true;
     for (AttributeDescription each : attributes) {
-      RowCounter stored = new RowCounter(each, database);
+      KeylessCounter stored = new KeylessCounter(each, database);
       if (mode(each) == Plaintext.WRITE) {
         steps.notePlaintext(each);
       }
@@ -101,13 +102,13 @@ public final class Rollout {
   /** Takes the way back, for the columns that are in {@link Plaintext#WRITE}. */
   public Outcome decrypt() throws SQLException {
     List<AttributeDescription> chosen = writingPlaintext();
-    Steps steps = new Steps(Guide.DECRYPT, options.concurrently);
-    Map<AttributeDescription, ColumnRun> runs = runs(chosen, Plaintext.WRITE);
+    RolloutPlan steps = new RolloutPlan(Procedure.DECRYPT, options.concurrently);
+    Map<AttributeDescription, RowRewriter> runs = runs(chosen, Plaintext.WRITE);
     TableReports reports = reports(chosen, runs, steps);
-    Leftovers leftovers = new Leftovers(attributes, keysets, steps, out);
+    IndexAndHistory leftovers = new IndexAndHistory(attributes, keysets, steps, out);
     boolean isDone = true;
     for (AttributeDescription each : chosen) {
-      RowCounter stored = new RowCounter(each, database);
+      KeylessCounter stored = new KeylessCounter(each, database);
       if (each.doubt() != null) {
         isDone = false;
         reportInDoubt(each, reports, /* decrypt= */ true);
@@ -125,7 +126,7 @@ public final class Rollout {
    * @param name such as {@code customer.email_index_next}
    */
   public Outcome removeNextColumn(String name) throws SQLException {
-    Steps steps = new Steps(Guide.REMOVE_NEXT_COLUMN, options.concurrently);
+    RolloutPlan steps = new RolloutPlan(Procedure.REMOVE_NEXT_COLUMN, options.concurrently);
     return conclude(report(reports(attributes, Map.of(), steps).withoutNextColumn(name)), steps);
   }
 
@@ -159,7 +160,9 @@ public final class Rollout {
   }
 
   private TableReports reports(
-      List<AttributeDescription> chosen, Map<AttributeDescription, ColumnRun> runs, Steps steps) {
+      List<AttributeDescription> chosen,
+      Map<AttributeDescription, RowRewriter> runs,
+      RolloutPlan steps) {
     return new TableReports(
         chosen,
         database,
@@ -168,16 +171,17 @@ public final class Rollout {
   }
 
   /** The runs of the attributes whose mapping is certain, and whose keyset is available. */
-  private Map<AttributeDescription, ColumnRun> runs(
+  private Map<AttributeDescription, RowRewriter> runs(
       List<AttributeDescription> chosen, Plaintext mode) {
     Map<String, Optional<ColumnCiphers>> loaded = new HashMap<>();
-    Map<AttributeDescription, ColumnRun> runs = new HashMap<>();
+    Map<AttributeDescription, RowRewriter> runs = new HashMap<>();
     for (AttributeDescription each : chosen) {
       if (each.doubt() == null) {
         loaded
             .computeIfAbsent(each.keyset(), this::load)
             .map(
-                ciphers -> ColumnRun.of(new RowCounter(each, database), mode, ciphers, environment))
+                ciphers ->
+                    RowRewriter.of(new KeylessCounter(each, database), mode, ciphers, environment))
             .ifPresent(run -> runs.put(each, run));
       }
     }
@@ -208,7 +212,7 @@ public final class Rollout {
     }
   }
 
-  private Outcome conclude(boolean isDone, Steps steps) {
+  private Outcome conclude(boolean isDone, RolloutPlan steps) {
     if (!steps.lines().isEmpty()) {
       out.line("%nThe steps, with their statements:%n");
       steps.lines().forEach(each -> out.line("  %s", each));
@@ -235,7 +239,7 @@ public final class Rollout {
     }
     out.line(
         "  Let it %s the rows: %s",
-        decrypt ? "decrypt" : "encrypt", Leftovers.request(attribute.keyset(), decrypt));
+        decrypt ? "decrypt" : "encrypt", IndexAndHistory.request(attribute.keyset(), decrypt));
   }
 
   /**
@@ -245,52 +249,56 @@ public final class Rollout {
    * @param run null to only count and check
    */
   private boolean encryptRows(
-      RowCounter stored,
-      @Nullable ColumnRun run,
+      KeylessCounter stored,
+      @Nullable RowRewriter run,
       Plaintext mode,
-      ColumnReport report,
-      Leftovers leftovers)
+      AttributeReport report,
+      IndexAndHistory leftovers)
       throws SQLException {
     if (!report.isCountable()) {
       out.line("%s: contains large objects.", stored.attribute());
       print(report);
       return false;
     }
-    RowCounter.Counts counts = count(stored, run);
+    KeylessCounter.Counts counts = count(stored, run);
     print(report);
     hasWork |= counts.plain() > 0;
     if (counts.plain() > 0) {
       leftovers.steps().notePlaintext(stored.attribute());
     }
-    Leftovers.Indexes indexes = leftovers.reportIndexes(stored, run);
-    if (indexes == Leftovers.Indexes.STALE) {
+    IndexAndHistory.Indexes indexes = leftovers.reportIndexes(stored, run);
+    if (indexes == IndexAndHistory.Indexes.STALE) {
       return false;
     }
     if (run == null || !options.apply) {
       return !report.hasProblems() && counts.foreign() == 0;
     }
     if (report.blocks() || counts.plain() == 0) {
-      return !report.blocks() && indexes == Leftovers.Indexes.CURRENT && counts.foreign() == 0;
+      return !report.blocks()
+          && indexes == IndexAndHistory.Indexes.CURRENT
+          && counts.foreign() == 0;
     }
     if (mode == Plaintext.WRITE) {
       out.line("  Nothing is encrypted in Plaintext.WRITE. Deploy with Plaintext.ACCEPT first.");
       return false;
     }
-    return run.encrypt(counts, out) && indexes == Leftovers.Indexes.CURRENT;
+    return run.encrypt(counts, out) && indexes == IndexAndHistory.Indexes.CURRENT;
   }
 
   /** Counts or decrypts a column, and returns false if rows remain that cannot be decrypted. */
-  private boolean decryptRows(RowCounter stored, @Nullable ColumnRun run) throws SQLException {
-    RowCounter.Counts counts = count(stored, run);
+  private boolean decryptRows(KeylessCounter stored, @Nullable RowRewriter run)
+      throws SQLException {
+    KeylessCounter.Counts counts = count(stored, run);
     hasWork |= counts.encrypted() > 0;
     boolean isDecrypted =
         run == null || !options.apply || counts.encrypted() == 0 || run.decrypt(counts, out);
     return isDecrypted && counts.foreign() == 0;
   }
 
-  private RowCounter.Counts count(RowCounter stored, @Nullable ColumnRun run) throws SQLException {
+  private KeylessCounter.Counts count(KeylessCounter stored, @Nullable RowRewriter run)
+      throws SQLException {
     AttributeDescription attribute = stored.attribute();
-    RowCounter.Counts counts = run == null ? stored.count() : run.count();
+    KeylessCounter.Counts counts = run == null ? stored.count() : run.count();
     out.line("%s: %s plain, %s encrypted", attribute, counts.plain(), counts.encrypted());
     if (counts.foreign() > 0) {
       out.line(
@@ -301,7 +309,7 @@ public final class Rollout {
     return counts;
   }
 
-  private void print(ColumnReport report) {
+  private void print(AttributeReport report) {
     report.lines().forEach(each -> out.line("  %s", each));
   }
 }

@@ -1,4 +1,4 @@
-package dev.latchkey.command.encryptcolumn.internal;
+package dev.latchkey.fields.internal.rollout;
 
 import static java.util.Objects.requireNonNull;
 
@@ -23,13 +23,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** The statements of all tables, between the deployments, with the numbers of the guide. */
-final class Steps {
+final class RolloutPlan {
 
   private static final String REWRITE =
       "6. Run these once all rows are encrypted, to remove the plaintext from the files of"
           + " the tables. Logs and backups keep it until they expire.";
 
-  private final Guide requested;
+  private final Procedure requested;
   private final boolean isConcurrent;
   private final Map<Step, Script> scripts = new EnumMap<>(Step.class);
   private final Set<Step> heldBack = EnumSet.noneOf(Step.class);
@@ -41,7 +41,7 @@ final class Steps {
   /** The columns whose next column needs statements. */
   private final Set<ColumnNeeds> gettingNext = new LinkedHashSet<>();
 
-  Steps(Guide requested, boolean isConcurrent) {
+  RolloutPlan(Procedure requested, boolean isConcurrent) {
     this.requested = requested;
     this.isConcurrent = isConcurrent;
   }
@@ -52,9 +52,9 @@ final class Steps {
   }
 
   /** A table that is already encrypted must not be sent through Plaintext.WRITE again. */
-  private Guide guide() {
-    return requested == Guide.ENCRYPT && rollingOut.isEmpty() && !gettingNext.isEmpty()
-        ? Guide.ADD_NEXT_COLUMN
+  private Procedure guide() {
+    return requested == Procedure.ENCRYPT && rollingOut.isEmpty() && !gettingNext.isEmpty()
+        ? Procedure.ADD_NEXT_COLUMN
         : requested;
   }
 
@@ -89,7 +89,7 @@ final class Steps {
   List<String> lines() {
     MigrationFile prepare = migration(Step.PREPARE);
     MigrationFile constrain = migration(Step.CONSTRAIN);
-    if (requested == Guide.DECRYPT) {
+    if (requested == Procedure.DECRYPT) {
       return constrain.script().isEmpty() ? List.of() : constrain.lines();
     }
     List<String> lines = new ArrayList<>();
@@ -102,7 +102,7 @@ final class Steps {
           .skip(Step.CONSTRAIN.number())
           .forEach(each -> lines.add("-- " + each));
     }
-    if (!rewrites.isEmpty() && (lines.isEmpty() || guide() == Guide.ENCRYPT)) {
+    if (!rewrites.isEmpty() && (lines.isEmpty() || guide() == Procedure.ENCRYPT)) {
       lines.addAll(
           new MigrationFile("6", REWRITE, Script.of(rewrites, List.of(), Ddl.statements(rewrites)))
               .lines());
@@ -113,15 +113,16 @@ final class Steps {
   /** How to take step 2. One deployment can encrypt some columns, and give others a next column. */
   private List<String> toDeploy() {
     List<String> lines = new ArrayList<>();
-    if (guide() == Guide.ENCRYPT) {
+    if (guide() == Procedure.ENCRYPT) {
       lines.add("The mode of a column: latchkey.fields.plaintext.TABLE.COLUMN=write");
-      lines.add("The request: " + Leftovers.request("NAME", false));
+      lines.add("The request: " + IndexAndHistory.request("NAME", false));
     }
     for (ColumnNeeds each : gettingNext) {
       if (!rollingOut.contains(each.toString())) {
         lines.add(
             "%s only gets its nextColumn, and keeps its mode. Fill that column: %s"
-                .formatted(each, Leftovers.request(requireNonNull(each.index()).keyset(), false)));
+                .formatted(
+                    each, IndexAndHistory.request(requireNonNull(each.index()).keyset(), false)));
       }
     }
     return lines;
@@ -139,7 +140,7 @@ final class Steps {
   private MigrationFile migration(Step step) {
     Script script = scripts.getOrDefault(step, Script.EMPTY);
     List<String> headings = guide().headings();
-    return requested == Guide.DECRYPT
+    return requested == Procedure.DECRYPT
         ? new MigrationFile("back", headings.get(0), script)
         : new MigrationFile(String.valueOf(step.number()), headings.get(step.number() - 1), script);
   }

@@ -1,4 +1,4 @@
-package dev.latchkey.command.encryptcolumn.internal;
+package dev.latchkey.fields.internal.rollout;
 
 import dev.latchkey.fields.internal.mapping.AttributeDescription;
 import dev.latchkey.fields.internal.schema.Finding;
@@ -13,14 +13,14 @@ import java.util.stream.Stream;
  * @param weight that of its heaviest finding
  * @param isCountable false if the column has only the numbers of its values
  */
-record ColumnReport(List<String> lines, Weight weight, boolean isCountable) {
+record AttributeReport(List<String> lines, Weight weight, boolean isCountable) {
 
   /** The findings for a column, followed by those for the attribute and its repositories. */
-  static ColumnReport of(
+  static AttributeReport of(
       AttributeDescription attribute, List<Finding> findings, boolean isCountable) {
     List<String> methods = attribute.refusedMethods();
     AttributeDescription.Review mapping = attribute.review();
-    return new ColumnReport(
+    return new AttributeReport(
         Stream.of(
                 findings.stream().map(Finding::text).distinct(), mapping.lines(), methods.stream())
             .flatMap(each -> each)
@@ -35,11 +35,11 @@ record ColumnReport(List<String> lines, Weight weight, boolean isCountable) {
   }
 
   /** The report for an attribute whose column the command cannot locate. */
-  static ColumnReport withoutColumn(AttributeDescription attribute) {
+  static AttributeReport withoutColumn(AttributeDescription attribute) {
     List<String> lines = new ArrayList<>(of(attribute, List.of(), true).lines);
     lines.add(
         "Its column was not examined. Startup in Plaintext.WRITE prints the statements of steps 1 and 3.");
-    return new ColumnReport(lines, Weight.PROBLEM, true);
+    return new AttributeReport(lines, Weight.PROBLEM, true);
   }
 
   /** Whether something will fail, or statements have yet to run. */

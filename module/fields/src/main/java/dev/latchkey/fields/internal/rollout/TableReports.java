@@ -1,4 +1,4 @@
-package dev.latchkey.command.encryptcolumn.internal;
+package dev.latchkey.fields.internal.rollout;
 
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
@@ -6,6 +6,8 @@ import static java.util.stream.Collectors.joining;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.internal.mapping.AttributeDescription;
 import dev.latchkey.fields.internal.mapping.ColumnDefinition;
+import dev.latchkey.fields.internal.rows.KeylessCounter;
+import dev.latchkey.fields.internal.rows.RowScan;
 import dev.latchkey.fields.internal.schema.ColumnNeeds;
 import dev.latchkey.fields.internal.schema.Finding;
 import dev.latchkey.fields.internal.schema.Finding.Weight;
@@ -40,8 +42,8 @@ final class TableReports {
   private final List<AttributeDescription> unlocated;
   private final DataSource database;
   private final ToIntFunction<AttributeDescription> overhead;
-  private final Steps steps;
-  private final Map<AttributeDescription, ColumnReport> reports = new HashMap<>();
+  private final RolloutPlan steps;
+  private final Map<AttributeDescription, AttributeReport> reports = new HashMap<>();
 
   /**
    * Reads nothing yet.
@@ -53,7 +55,7 @@ final class TableReports {
       List<AttributeDescription> attributes,
       DataSource database,
       ToIntFunction<AttributeDescription> overhead,
-      Steps steps) {
+      RolloutPlan steps) {
     this.located = attributes.stream().filter(each -> each.place().isCertain()).toList();
     this.unlocated = attributes.stream().filter(each -> !each.place().isCertain()).toList();
     this.database = database;
@@ -61,9 +63,9 @@ final class TableReports {
     this.steps = steps;
   }
 
-  ColumnReport of(AttributeDescription attribute) throws SQLException {
+  AttributeReport of(AttributeDescription attribute) throws SQLException {
     if (!located.contains(attribute)) {
-      return ColumnReport.withoutColumn(attribute);
+      return AttributeReport.withoutColumn(attribute);
     }
     if (!reports.containsKey(attribute)) {
       try (Connection connection = database.getConnection()) {
@@ -96,7 +98,7 @@ final class TableReports {
         tables
             .computeIfAbsent(each.qualifiedTable(), it -> new ArrayList<>())
             .add(needs(each, connection));
-        if (new RowCounter(each, database).count().encrypted() > 0) {
+        if (new KeylessCounter(each, database).count().encrypted() > 0) {
           steps.holdBack(Step.CONSTRAIN);
         }
       }
@@ -135,7 +137,7 @@ final class TableReports {
       forbidWrites(connection);
       List<ColumnNeeds> columns = new ArrayList<>();
       for (AttributeDescription each : attributes) {
-        new RowCounter(each, database).find(connection); // fails if the table is missing
+        new KeylessCounter(each, database).find(connection); // fails if the table is missing
         columns.add(needs(each, connection));
       }
       Verdict verdict = TableJudge.withoutNextColumn(name.substring(dot + 1), columns, connection);
@@ -163,7 +165,7 @@ final class TableReports {
       ColumnNeeds needs = needs(each, connection);
       columns.add(
           withRoomForRows(
-              needs, new RowCounter(each, database).find(connection), ofRows, connection));
+              needs, new KeylessCounter(each, database).find(connection), ofRows, connection));
       AttributeDescription.History history = each.history();
       if (history != null) {
         ColumnNeeds copy = needs.inHistory(history.table(), history.hasIndex());
@@ -200,7 +202,7 @@ final class TableReports {
       }
       reports.put(
           each,
-          ColumnReport.of(
+          AttributeReport.of(
               each,
               findings.stream().filter(it -> it.column().name().equals(each.column())).toList(),
               verdict.largeObjects().stream().noneMatch(it -> it.name().equals(each.column()))));
@@ -243,7 +245,7 @@ final class TableReports {
                 Weight.BLOCKS,
                 "Some rows have no blind index, without which searches fail once they are"
                     + " encrypted. Let the application fill it: "
-                    + Leftovers.request(requireNonNull(each.index()).keyset(), false)));
+                    + IndexAndHistory.request(requireNonNull(each.index()).keyset(), false)));
       }
     }
     for (TableIndex key : verdict.newKeys()) {
@@ -302,7 +304,8 @@ final class TableReports {
                 Step.CONSTRAIN,
                 "some rows have no index in %s. Once all instances have nextColumn, let the application fill it: %s"
                     .formatted(
-                        next, Leftovers.request(requireNonNull(each.index()).keyset(), false))));
+                        next,
+                        IndexAndHistory.request(requireNonNull(each.index()).keyset(), false))));
       }
     }
     return findings;
