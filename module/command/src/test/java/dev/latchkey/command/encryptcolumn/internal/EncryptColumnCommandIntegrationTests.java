@@ -8,11 +8,6 @@ import dev.latchkey.command.Run;
 import dev.latchkey.command.Terminal;
 import dev.latchkey.fields.FieldCipherAutoConfiguration;
 import dev.latchkey.fields.FieldCiphers;
-import dev.latchkey.fields.annotation.Plaintext;
-import dev.latchkey.fields.internal.mapping.AttributeColumn;
-import dev.latchkey.fields.internal.mapping.AttributeDescription;
-import dev.latchkey.fields.internal.rows.KeylessCounter;
-import dev.latchkey.fields.internal.value.StoredForm;
 import dev.latchkey.test.BaoServer;
 import dev.latchkey.test.internal.database.MariaDbServer;
 import dev.latchkey.test.internal.database.PostgresServer;
@@ -23,11 +18,9 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -183,37 +176,6 @@ class EncryptColumnCommandIntegrationTests {
         .contains("first_name has a foreign key that refers to it", "drop constraint");
     assertThat(jdbc.sql("select first_name from shop_customer").query(String.class).single())
         .doesNotStartWith("lk:");
-  }
-
-  @Test
-  void countsBytesWithoutAKeyset() throws Exception {
-    AttributeDescription scan =
-        new AttributeDescription(
-            "Customer.scan",
-            byte[].class,
-            new AttributeDescription.Place(null, "shop_customer", "scan", "id", true),
-            new AttributeDescription.Encryption("customers", null, "", Plaintext.ACCEPT),
-            new AttributeDescription.Storage(StoredForm.BYTES, AttributeColumn.Mapping.PLAIN, null),
-            null,
-            null,
-            new AttributeDescription.Review(null, null, List.of()),
-            List.of(),
-            null);
-    for (List<String> database :
-        List.of(
-            List.of(PostgresServer.shared().url(), "postgres", "bytea"),
-            List.of(MariaDbServer.shared().url(), "root", "blob"))) {
-      DataSource source = new DriverManagerDataSource(database.get(0), database.get(1), "");
-      jdbc = JdbcClient.create(source);
-      jdbc.sql("create table shop_customer (id int, scan %s)".formatted(database.get(2))).update();
-      jdbc.sql("insert into shop_customer values (1, ?), (2, ?), (3, ?), (4, null)")
-          .params(Arrays.copyOf(new byte[] {1, -1}, 40), new byte[40], new byte[] {1})
-          .update();
-
-      assertThat(new KeylessCounter(scan, source).count())
-          .isEqualTo(new KeylessCounter.Counts(2, 1, 0));
-      dropRows();
-    }
   }
 
   @Test

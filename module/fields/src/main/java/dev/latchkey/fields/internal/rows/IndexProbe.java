@@ -3,7 +3,6 @@ package dev.latchkey.fields.internal.rows;
 import dev.latchkey.reencryption.internal.jdbc.JdbcColumnSql;
 import dev.latchkey.sql.internal.syntax.Filter;
 import java.nio.ByteBuffer;
-import java.sql.PreparedStatement;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -62,21 +61,7 @@ public record IndexProbe(RowGroups<?> rows, Set<Long> keys, int timeoutSeconds) 
     String query =
         "select %s from %s where not %s%s"
             .formatted(sql.id(), sql.table(), sql.id().missing(), filter.appended());
-    return rows.column()
-        .query(
-            "counted",
-            connection -> {
-              try (PreparedStatement statement = connection.prepareStatement(query)) {
-                int before = statement.getQueryTimeout();
-                statement.setMaxRows(most);
-                statement.setQueryTimeout(timeoutSeconds);
-                try {
-                  return rows.ids(statement, filter);
-                } finally {
-                  statement.setQueryTimeout(before); // a driver may keep it for the session
-                }
-              }
-            });
+    return rows.ids(query, filter, most, timeoutSeconds);
   }
 
   /** The byte 1 and the ID. After the highest ID, the first byte is 2. */

@@ -10,6 +10,7 @@ import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.reencryption.internal.Route;
 import dev.latchkey.sql.internal.dialect.Dialects;
 import dev.latchkey.sql.internal.dialect.RowErrors;
+import dev.latchkey.sql.internal.syntax.Filter;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashSet;
@@ -49,30 +50,42 @@ public record KeySample(AttributeColumn column, String name, List<String> keyset
   /** The keys of some rows. Of a table that is too large to search, the first and last are read. */
   public Set<Long> sampledKeys(Route route) throws SQLException {
     String all = "select %s from %s".formatted(name, column.table());
-    String condition =
+    Filter condition =
         isText()
-            ? route.read(connection -> Dialects.of(connection).startsWith(name, StoredForm.MARKER))
-            : name + " is not null";
+            ? route.read(
+                connection ->
+                    CiphertextCondition.of(name, StoredForm.TEXT, Dialects.of(connection)))
+            : Filter.ALL;
     try {
-      return keys(all + " where " + condition, route);
+      return keys("%s where %s is not null".formatted(all, name), condition, route);
     } catch (SQLException ex) {
       if (!RowErrors.isTimeout(ex)) {
         throw ex;
       }
     }
-    Set<Long> keys = keys(all, route);
+    Set<Long> keys = keys(all, Filter.ALL, route);
     if (!column.id().isEmpty()) {
       String limit = route.read(connection -> Dialects.of(connection).limit(SAMPLED));
-      keys.addAll(keys("%s order by %s desc %s".formatted(all, column.id().get(0), limit), route));
+      keys.addAll(
+          keys(
+              "%s order by %s desc %s".formatted(all, column.id().get(0), limit),
+              Filter.ALL,
+              route));
     }
     return keys;
   }
 
-  private Set<Long> keys(String query, Route route) throws SQLException {
+  private Set<Long> keys(String query, Filter among, Route route) throws SQLException {
     return route.read(
         connection -> {
           Set<Long> keys = new HashSet<>();
-          RowSample.read(query, SAMPLED, TIMEOUT_SECONDS, connection, row -> keys.add(keyOf(row)));
+          new RowQueries(connection)
+              .first(
+                  query + among.appended(),
+                  among.parameters(),
+                  SAMPLED,
+                  TIMEOUT_SECONDS,
+                  row -> keys.add(keyOf(row)));
           keys.remove(KeyIds.NONE);
           return keys;
         });

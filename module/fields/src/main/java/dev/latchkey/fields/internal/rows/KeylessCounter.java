@@ -3,11 +3,11 @@ package dev.latchkey.fields.internal.rows;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.internal.mapping.AttributeDescription;
 import dev.latchkey.fields.internal.mapping.ColumnDefinition;
-import dev.latchkey.fields.internal.value.StoredForm;
+import dev.latchkey.sql.internal.syntax.Filter;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import javax.sql.DataSource;
 
@@ -39,10 +39,22 @@ public record KeylessCounter(AttributeDescription attribute, DataSource database
 
   private Counts count(String table, ColumnDefinition column, Connection connection)
       throws SQLException {
-    long all = select(table, "1 = 1", connection);
-    long encrypted =
-        column.stores(attribute.form()) ? select(table, isCiphertext(), connection) : 0;
-    return new Counts(all - encrypted, encrypted, 0);
+    Filter isCiphertext =
+        column.stores(attribute.form())
+            ? CiphertextCondition.of(attribute.column(), attribute.form(), column.entry().syntax())
+            : Filter.of("1 = 0");
+    String sql =
+        "select count(%1$s), count(case when %1$s is not null%2$s then 1 end) from %3$s"
+            .formatted(attribute.column(), isCiphertext.appended(), table);
+    List<Counts> counts = new ArrayList<>();
+    new RowQueries(connection)
+        .first(
+            sql,
+            isCiphertext.parameters(),
+            1,
+            /* seconds= */ 0,
+            row -> counts.add(new Counts(row.getLong(1) - row.getLong(2), row.getLong(2), 0)));
+    return counts.get(0);
   }
 
   public ColumnDefinition find(Connection connection) throws SQLException {
@@ -54,26 +66,5 @@ public record KeylessCounter(AttributeDescription attribute, DataSource database
                     "Create the table, and run the command again. If the application has a"
                         + " naming strategy of its own, run its jar with"
                         + " --latchkey.action=reencrypt instead."));
-  }
-
-  /**
-   * Returns the SQL condition for an encrypted value. In bytes, a ciphertext begins with 1, the
-   * version of Tink's prefix.
-   */
-  private String isCiphertext() {
-    return attribute.form() == StoredForm.TEXT
-        ? "(substring(%s from 1 for %s) = '%s')"
-            .formatted(attribute.column(), StoredForm.MARKER.length(), StoredForm.MARKER)
-        : "(octet_length(%1$s) >= %2$s and substring(%1$s from 1 for 1) = '\u0001')"
-            .formatted(attribute.column(), StoredForm.LEAST_OVERHEAD);
-  }
-
-  private long select(String table, String condition, Connection connection) throws SQLException {
-    String sql =
-        "select count(%s) from %s where %s".formatted(attribute.column(), table, condition);
-    try (Statement statement = connection.createStatement();
-        ResultSet result = statement.executeQuery(sql)) {
-      return result.next() ? result.getLong(1) : 0;
-    }
   }
 }

@@ -1,7 +1,6 @@
 package dev.latchkey.fields.internal.rows;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import dev.latchkey.fields.internal.value.StoredForm;
 import dev.latchkey.internal.Printable;
 import dev.latchkey.key.internal.KeyIds;
 import dev.latchkey.reencryption.internal.RowIdText;
@@ -49,14 +48,6 @@ public final class RowGroups<I> {
   }
 
   /**
-   * What distinguishes a ciphertext from plaintext.
-   *
-   * @param marker what it begins with as text
-   * @param leastBytes its least length as bytes
-   */
-  public record Format(String marker, int leastBytes) {}
-
-  /**
    * Rows with the same content and key.
    *
    * @param key {@link KeyIds#NONE} if they do not name a key
@@ -80,7 +71,7 @@ public final class RowGroups<I> {
   }
 
   /** Asks the database for the type of the column. */
-  public static <I> RowGroups<I> of(Column<I> column, Format format) {
+  public static <I> RowGroups<I> of(Column<I> column) {
     String source = column.sql().source();
     String query = "select %s from %s where 1 = 0".formatted(source, column.sql().table());
     return column.query(
@@ -94,28 +85,11 @@ public final class RowGroups<I> {
                 syntax,
                 switch (none.getMetaData().getColumnType(1)) {
                   case Types.BINARY, Types.VARBINARY, Types.LONGVARBINARY, Types.BLOB ->
-                      inBytes(source, format, syntax);
-                  default -> inText(source, format.marker(), syntax);
+                      CiphertextCondition.of(source, StoredForm.BYTES, syntax);
+                  default -> CiphertextCondition.of(source, StoredForm.TEXT, syntax);
                 });
           }
         });
-  }
-
-  private static Filter inText(String name, String marker, Syntax syntax) {
-    return syntax.comparesBytes()
-        ? Filter.of(syntax.head(name, marker.length()) + " = ?", List.of(marker.getBytes(UTF_8)))
-        : Filter.of(name + " like ?", List.of(marker + "%"));
-  }
-
-  private static Filter inBytes(String name, Format format, Syntax syntax) {
-    if (!syntax.comparesBytes()) {
-      return Filter.of(
-          "(%1$s >= ? and %1$s < ?)".formatted(name), List.of(new byte[] {1}, new byte[] {2}));
-    }
-    return Filter.of(
-        "(substring(%1$s, 1, 1) = ? and octet_length(%1$s) >= %2$s or substring(%1$s, 1, %3$s) = ?)"
-            .formatted(name, format.leastBytes(), format.marker().length()),
-        List.of(new byte[] {1}, format.marker().getBytes(UTF_8)));
   }
 
   /** Selects the rows with a content. */
@@ -203,25 +177,24 @@ public final class RowGroups<I> {
     String query =
         "select %1$s from %2$s where %3$s%4$s order by %1$s %5$s"
             .formatted(sql.id(), sql.table(), sql.hasValue(), named.appended(), syntax.limit(most));
+    return ids(query, named, most, /* seconds= */ 0);
+  }
+
+  /** Runs a query that selects IDs, and returns the first ones as text. */
+  List<String> ids(String query, Filter rows, int most, int seconds) {
     return column.query(
         "counted",
         connection -> {
-          try (PreparedStatement statement = connection.prepareStatement(query)) {
-            return ids(statement, named);
-          }
+          List<String> ids = new ArrayList<>();
+          new RowQueries(connection)
+              .first(
+                  query,
+                  rows.parameters(),
+                  most,
+                  seconds,
+                  row -> ids.add(text(sql.id().read(row))));
+          return ids;
         });
-  }
-
-  /** Runs a query that selects IDs, and returns them as text. */
-  List<String> ids(PreparedStatement statement, Filter rows) throws SQLException {
-    IdColumns.set(statement, 1, rows.parameters());
-    List<String> ids = new ArrayList<>();
-    try (ResultSet row = statement.executeQuery()) {
-      while (row.next()) {
-        ids.add(text(sql.id().read(row)));
-      }
-    }
-    return ids;
   }
 
   /** Reads and groups the rows of a range, for a database that cannot group them. */

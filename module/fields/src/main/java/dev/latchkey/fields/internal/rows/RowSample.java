@@ -12,10 +12,9 @@ import dev.latchkey.key.KeyState;
 import dev.latchkey.key.internal.KeyIds;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.sql.internal.dialect.Dialects;
+import dev.latchkey.sql.internal.syntax.Filter;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -54,13 +53,14 @@ public final class RowSample {
    * @throws LatchkeyException if there are rows whose key is enabled, and none of them opens
    */
   public static void check(AttributeColumn column, Connection connection) throws SQLException {
-    String values = column.name() + " is not null";
-    RowSample first = of(column, values, FEW, connection);
+
+    RowSample first = of(column, Filter.ALL, FEW, connection);
     RowSample sample = first;
     if (first.opened == 0 && first.read == FEW) {
-      String ciphertexts = Dialects.of(connection).startsWith(column.name(), StoredForm.MARKER);
+      Filter ciphertexts =
+          CiphertextCondition.of(column.name(), column.form(), Dialects.of(connection));
       sample =
-          of(column, column.form() == StoredForm.TEXT ? ciphertexts : values, MORE, connection);
+          of(column, column.form() == StoredForm.TEXT ? ciphertexts : Filter.ALL, MORE, connection);
     }
     if (sample.opened == 0 && sample.unopened > 0) {
       throw sample.refusal();
@@ -106,47 +106,29 @@ public final class RowSample {
   }
 
   private static RowSample of(
-      AttributeColumn column, String condition, int rows, Connection connection)
+      AttributeColumn column, Filter condition, int rows, Connection connection)
       throws SQLException {
     RowSample sample = new RowSample(column);
     AttributeColumn.Index index = column.index();
     String selected =
         Stream.concat(Stream.ofNullable(index).map(AttributeColumn.Index::name), column.columns())
             .collect(joining(", "));
-    String sql = "select %s from %s where %s".formatted(selected, column.table(), condition);
-    read(
-        sql,
-        rows,
-        TIMEOUT_SECONDS,
-        connection,
-        row -> {
-          if (index != null) {
-            sample.takeIndex(row.getBytes(1), index.index().keyset());
-          }
-          sample.take(requireNonNull(column.stored(row)), column.cipher(row));
-        });
+    String sql =
+        "select %s from %s where %s is not null%s"
+            .formatted(selected, column.table(), column.name(), condition.appended());
+    new RowQueries(connection)
+        .first(
+            sql,
+            condition.parameters(),
+            rows,
+            TIMEOUT_SECONDS,
+            row -> {
+              if (index != null) {
+                sample.takeIndex(row.getBytes(1), index.index().keyset());
+              }
+              sample.take(requireNonNull(column.stored(row)), column.cipher(row));
+            });
     return sample;
-  }
-
-  interface Visitor {
-    void visit(ResultSet row) throws SQLException;
-  }
-
-  /** Reads the first rows of a query, for so many seconds at most. */
-  static void read(String sql, int rows, int seconds, Connection connection, Visitor visitor)
-      throws SQLException {
-    try (Statement query = connection.createStatement()) {
-      int timeout = query.getQueryTimeout();
-      query.setMaxRows(rows);
-      query.setQueryTimeout(seconds);
-      try (ResultSet row = query.executeQuery(sql)) {
-        while (row.next()) {
-          visitor.visit(row);
-        }
-      } finally {
-        query.setQueryTimeout(timeout); // a driver may keep it for the session
-      }
-    }
   }
 
   private void takeIndex(byte @Nullable [] index, String keyset) {

@@ -7,7 +7,6 @@ import static java.util.stream.Collectors.joining;
 import dev.latchkey.fields.annotation.Normalization;
 import dev.latchkey.fields.internal.schema.ColumnNeeds;
 import dev.latchkey.fields.internal.value.StoredForm;
-import dev.latchkey.key.internal.KeyIds;
 import dev.latchkey.sql.internal.catalog.CatalogExpressions;
 import dev.latchkey.sql.internal.catalog.Queries;
 import dev.latchkey.sql.internal.catalog.SqlName;
@@ -16,7 +15,6 @@ import dev.latchkey.sql.internal.dialect.Dialects;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -47,30 +45,23 @@ public record RowScan(Connection connection) {
    */
   public record TooLong(long count, List<String> ids, long bytes) {}
 
-  private interface Visitor {
-    void visit(ResultSet row) throws SQLException;
-  }
-
   public TooLong tooLong(ColumnNeeds column, LongPredicate fits) throws SQLException {
     LongSummaryStatistics lengths = new LongSummaryStatistics();
     List<String> ids = new ArrayList<>();
     boolean isText = column.form() == StoredForm.TEXT;
-    each(
-        "select %1$s, %2$s from %3$s where %2$s is not null order by %1$s"
-            .formatted(column.id().get(0), column.name(), column.table()),
-        row -> {
-          long bytes = (isText ? row.getString(2).getBytes(UTF_8) : row.getBytes(2)).length;
-
-          if (!fits.test(column.sizeOf(bytes))
-              && !(isText
-                  ? row.getString(2).startsWith(StoredForm.MARKER)
-                  : StoredForm.BYTES.keyId(row.getBytes(2)) != KeyIds.NONE)) {
-            lengths.accept(bytes);
-            if (ids.size() < NAMED) {
-              ids.add(String.valueOf(row.getString(1)));
-            }
-          }
-        });
+    new RowQueries(connection)
+        .all(
+            "select %1$s, %2$s from %3$s where %2$s is not null order by %1$s"
+                .formatted(column.id().get(0), column.name(), column.table()),
+            row -> {
+              byte[] stored = isText ? row.getString(2).getBytes(UTF_8) : row.getBytes(2);
+              if (!fits.test(column.sizeOf(stored.length)) && !column.form().isCiphertext(stored)) {
+                lengths.accept(stored.length);
+                if (ids.size() < NAMED) {
+                  ids.add(String.valueOf(row.getString(1)));
+                }
+              }
+            });
     return new TooLong(lengths.getCount(), ids, Math.max(0, lengths.getMax()));
   }
 
@@ -133,7 +124,7 @@ public record RowScan(Connection connection) {
   private List<List<String>> duplicates(String sql, List<Normalization> values)
       throws SQLException {
     LongStream.Builder hashes = LongStream.builder();
-    each(sql, row -> hashes.add(hash(normalized(row, values))));
+    new RowQueries(connection).all(sql, row -> hashes.add(hash(normalized(row, values))));
     long[] sorted = hashes.build().sorted().toArray();
     Set<Long> repeated = new HashSet<>();
     for (int i = 1; i < sorted.length; i++) {
@@ -143,16 +134,17 @@ public record RowScan(Connection connection) {
     }
     Map<String, List<String>> groups = new LinkedHashMap<>();
     if (!repeated.isEmpty()) {
-      each(
-          sql,
-          row -> {
-            String value = normalized(row, values);
-            if (repeated.contains(hash(value))) {
-              groups
-                  .computeIfAbsent(value, it -> new ArrayList<>())
-                  .add(String.valueOf(row.getString(1)));
-            }
-          });
+      new RowQueries(connection)
+          .all(
+              sql,
+              row -> {
+                String value = normalized(row, values);
+                if (repeated.contains(hash(value))) {
+                  groups
+                      .computeIfAbsent(value, it -> new ArrayList<>())
+                      .add(String.valueOf(row.getString(1)));
+                }
+              });
     }
     return groups.values().stream().filter(ids -> ids.size() > 1).toList();
   }
@@ -174,16 +166,5 @@ public record RowScan(Connection connection) {
   /** The name of a column's index column, without quotes. */
   public static String indexOf(ColumnNeeds column) {
     return SqlName.of(requireNonNull(column.index()).name()).name();
-  }
-
-  private void each(String sql, Visitor visitor) throws SQLException {
-    try (Statement query = connection.createStatement()) {
-      query.setFetchSize(1000);
-      try (ResultSet row = query.executeQuery(sql)) {
-        while (row.next()) {
-          visitor.visit(row);
-        }
-      }
-    }
   }
 }

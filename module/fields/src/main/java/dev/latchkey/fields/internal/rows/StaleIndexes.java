@@ -7,9 +7,9 @@ import dev.latchkey.internal.Printable;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import javax.sql.DataSource;
 
 /**
@@ -41,22 +41,21 @@ public record StaleIndexes(long count, List<String> ids) {
                 column.table(),
                 column.name(),
                 sharers.stream().map(each -> " and " + each + " is null").collect(joining()));
-    long count = 0;
+    AtomicLong count = new AtomicLong();
     List<String> ids = new ArrayList<>();
-    try (Connection connection = database.getConnection();
-        Statement statement = connection.createStatement()) {
+    try (Connection connection = database.getConnection()) {
       connection.setAutoCommit(false); // so that the driver streams the rows
-      statement.setFetchSize(1000);
-      try (ResultSet row = statement.executeQuery(query)) {
-        while (row.next()) {
-          if (isStale(column, indexes, row) && ++count <= RowScan.NAMED) {
-            ids.add(Printable.name(String.valueOf(row.getString(1))));
-          }
-        }
-      }
+      new RowQueries(connection)
+          .all(
+              query,
+              row -> {
+                if (isStale(column, indexes, row) && count.incrementAndGet() <= RowScan.NAMED) {
+                  ids.add(Printable.name(String.valueOf(row.getString(1))));
+                }
+              });
       connection.rollback();
     }
-    return new StaleIndexes(count, ids);
+    return new StaleIndexes(count.get(), ids);
   }
 
   private static boolean isStale(

@@ -118,7 +118,7 @@ public enum StoredForm {
   }
 
   /** Whether a stored value has the shape of a ciphertext, of any key. */
-  boolean isCiphertext(byte[] stored) {
+  public boolean isCiphertext(byte[] stored) {
     return hasMarker(stored)
         || (this == BYTES && stored.length >= LEAST_OVERHEAD && stored[0] == 1);
   }

@@ -164,8 +164,7 @@ final class IndexCoverage {
       return;
     }
     IndexProbe probe =
-        new IndexProbe(
-            RowGroups.of(place, Pass.FORMAT), keys, (int) ProbeAttempts.TIMEOUT.toSeconds());
+        new IndexProbe(RowGroups.of(place), keys, (int) ProbeAttempts.TIMEOUT.toSeconds());
     List<String> missed = probe.unindexed(SomeRows.NAMED + 1);
     long excused = excused(missed.size());
     if (excused > 0) {

@@ -223,7 +223,7 @@ final class IndexPair implements ColumnPair, Followed {
 
   private PairProbe probe(Column<?> place, KeysetMetadata keys) {
     return new PairProbe(
-        RowGroups.of(place, Pass.FORMAT),
+        RowGroups.of(place),
         next.direct().sql().column(),
         keys,
         (int) ProbeAttempts.TIMEOUT.toSeconds());

@@ -1,7 +1,6 @@
 package dev.latchkey.fields.internal.watch;
 
 import dev.latchkey.fields.internal.rows.RowGroups;
-import dev.latchkey.fields.internal.value.StoredForm;
 import dev.latchkey.reencryption.internal.jdbc.Column;
 import dev.latchkey.reencryption.internal.jdbc.Ranges;
 import dev.latchkey.reencryption.internal.jdbc.RegisteredColumn;
@@ -14,9 +13,6 @@ import org.jspecify.annotations.Nullable;
 
 /** One count of a column, tenant by tenant and range by range. Each step counts one range. */
 final class Pass {
-
-  static final RowGroups.Format FORMAT =
-      new RowGroups.Format(StoredForm.MARKER, StoredForm.LEAST_OVERHEAD);
 
   /** How many rows one statement reads at most. */
   static final int RANGE = 20_000;
@@ -107,7 +103,7 @@ final class Pass {
   }
 
   private <I> Walk<I> begin(Column<I> rows) {
-    RowGroups<I> groups = RowGroups.of(rows, FORMAT);
+    RowGroups<I> groups = RowGroups.of(rows);
     hasAllReferences &= rows.route().tenant() == null && !groups.omitsHistory();
     return new Walk<>(rows, groups);
   }

@@ -32,8 +32,6 @@ import org.springframework.jdbc.core.JdbcTemplate;
 /** The groups that a database forms are those from which the rows were generated. */
 class RowGroupsIntegrationTests {
 
-  private static final RowGroups.Format FORMAT = new RowGroups.Format("lk:", 33);
-
   private static final List<Long> KEYS = List.of(7L, 8L, 0x8000_0000L, 0xFFFF_FFFFL);
 
   enum Database {
@@ -115,7 +113,7 @@ class RowGroupsIntegrationTests {
     assertThat(groups(readByLatchkey)).isEqualTo(indexes);
 
     Set<Long> searched = Set.of(7L, 0xFFFF_FFFFL);
-    IndexProbe probe = new IndexProbe(RowGroups.of(hash, FORMAT), searched, 60);
+    IndexProbe probe = new IndexProbe(RowGroups.of(hash), searched, 60);
     assertThat(probe.indexed(120))
         .containsExactlyInAnyOrderElementsOf(ids(kind -> searched.contains(kind.key)));
     assertThat(probe.unindexed(120))
@@ -174,7 +172,7 @@ class RowGroupsIntegrationTests {
   }
 
   private static Map<Kind, Set<String>> groups(Column<Integer> column) {
-    RowGroups<Integer> groups = RowGroups.of(column, FORMAT);
+    RowGroups<Integer> groups = RowGroups.of(column);
     Map<Kind, Set<String>> found = new HashMap<>();
     for (Ranges<Integer> ranges = Ranges.ofAtMost(50, column); !ranges.hasEnded(); ) {
       List<RowGroups.Group> range = ranges.next(groups::in).orElseThrow();
