@@ -1,5 +1,6 @@
 package dev.latchkey.autoconfigure.key;
 
+import dev.latchkey.LatchkeyException;
 import dev.latchkey.autoconfigure.internal.ChecksAbsentKeysets;
 import dev.latchkey.autoconfigure.internal.EventRelay;
 import dev.latchkey.autoconfigure.internal.EveryBean;
@@ -11,6 +12,10 @@ import dev.latchkey.imports.internal.KeysetImports;
 import dev.latchkey.internal.ApplicationTime;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.KeyReferences;
+import dev.latchkey.key.rotation.KeysetStatus;
+import dev.latchkey.key.rotation.internal.KeysetDefinition;
+import dev.latchkey.key.rotation.internal.KeysetOpener;
+import dev.latchkey.key.rotation.internal.RefreshSchedule;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.property.internal.IgnoredSettings;
@@ -19,7 +24,9 @@ import dev.latchkey.store.Backend;
 import dev.latchkey.store.LatchkeyStoreProperties;
 import dev.latchkey.store.StoreContext;
 import dev.latchkey.store.internal.ImportProblems;
+import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -69,17 +76,20 @@ final class KeysetsConfiguration {
         new KeysetDefinitions(properties, refresh.interval(), applicationName, opened.shared());
     KeysetOpener opener =
         new KeysetOpener(
-            opened,
-            properties,
-            store,
+            new KeysetOpener.Store(
+                opened.type(), opened.shared(), opened.keysets(), opened::keyEncryptionKeys),
+            limits(properties.rotation(), store),
             time,
             events,
-            ProcessPurpose.in(environment),
-            beans.getBeanNamesForType(ChecksAbsentKeysets.class, false, false).length > 0);
+            ProcessPurpose.in(environment));
+    // keys in memory never fit earlier rows
+    boolean checksRows =
+        !opened.isInMemory()
+            && beans.getBeanNamesForType(ChecksAbsentKeysets.class, false, false).length > 0;
     Map<String, ImportFrom> sources = definitions.imports();
     new IgnoredKeysetSettings(new IgnoredSettings(environment), properties, sources).warn(opened);
     if (sources.isEmpty()) {
-      return logged(opener.open(definitions.all()));
+      return logged(open(opener, definitions.all(), properties, checksRows));
     }
     try (KeysetImports imports =
         new KeysetImports(
@@ -87,10 +97,62 @@ final class KeysetsConfiguration {
             opened.keyEncryptionKeys(),
             beans,
             new StoreContext(environment, time.clock(), null))) {
-      RotationService rotation = opener.open(definitions.all().stream().map(imports::add).toList());
+      RotationService rotation =
+          open(
+              opener,
+              definitions.all().stream().map(imports::add).toList(),
+              properties,
+              checksRows);
       imports.report(rotation.registry()::snapshot, problems);
       imports.moveReferences(rotation);
       return logged(rotation);
+    }
+  }
+
+  private static KeysetOpener.Limits limits(
+      KeysetProperties.Rotation rotation, LatchkeyStoreProperties store) {
+    return new KeysetOpener.Limits(
+        rotation.maxStaleness(),
+        rotation.maxClockDifference(),
+        rotation.recentUse(),
+        store.maxDocumentSize().toBytes());
+  }
+
+  private static RotationService open(
+      KeysetOpener opener,
+      List<KeysetDefinition> keysets,
+      KeysetProperties properties,
+      boolean checksRows) {
+    RotationService rotation =
+        opener.open(keysets, each -> checksRows && waitsForRows(each, properties));
+    for (String name : rotation.registry().names()) {
+      if (!rotation.registry().absent().contains(name)) {
+        requireMinimumGeneration(
+            name, rotation.keyset(name).orElseThrow(), properties.keysets().get(name));
+      }
+    }
+    return rotation;
+  }
+
+  /** A ciphertext without a key ID does not show whether its keyset was lost. */
+  private static boolean waitsForRows(KeysetDefinition keyset, KeysetProperties properties) {
+    KeysetProperties.Keyset configured = properties.keysets().get(keyset.id().name());
+    return !keyset.template().isRawVariant()
+        && configured != null
+        && configured.importFrom() == null
+        && configured.create() == KeysetProperties.Create.IF_ABSENT;
+  }
+
+  private static void requireMinimumGeneration(
+      String name, KeysetStatus status, KeysetProperties.@Nullable Keyset keyset) {
+    Long minimum = keyset == null ? null : keyset.minimumGeneration();
+    if (minimum != null && status.generation() < minimum) {
+      throw new LatchkeyException(
+          "Keyset %s has generation %s, but latchkey.keysets.%s.minimum-generation is %s"
+              .formatted(name, status.generation(), name, minimum),
+          "An older document was restored: find out who changed the store, and restore the newest"
+              + " one. Lower the property only if the store was restored from a backup on"
+              + " purpose.");
     }
   }
 
@@ -140,11 +202,12 @@ final class KeysetsConfiguration {
   }
 
   @Bean
-  RefreshSchedule latchkeyRefreshSchedule(
+  RefreshLifecycle latchkeyRefreshSchedule(
       RotationService latchkeyRotationService,
       Followers latchkeyFollowers,
       RefreshProperties refresh) {
-    return new RefreshSchedule(latchkeyRotationService, latchkeyFollowers, refresh.interval());
+    return new RefreshLifecycle(
+        new RefreshSchedule(latchkeyRotationService, latchkeyFollowers, refresh.interval()));
   }
 
   static final class OnKeysets implements Condition {

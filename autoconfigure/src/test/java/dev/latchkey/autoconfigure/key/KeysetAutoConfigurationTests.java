@@ -119,7 +119,7 @@ class KeysetAutoConfigurationTests {
         context ->
             assertThat(context)
                 .doesNotHaveBean(KeysetProperties.class)
-                .doesNotHaveBean(RefreshSchedule.class));
+                .doesNotHaveBean(RefreshLifecycle.class));
   }
 
   @Test
@@ -273,7 +273,7 @@ class KeysetAutoConfigurationTests {
         .withPropertyValues("latchkey.keysets.orders.template=AES256_GCM")
         .run(
             context -> {
-              RefreshSchedule schedule = context.getBean(RefreshSchedule.class);
+              RefreshLifecycle schedule = context.getBean(RefreshLifecycle.class);
               assertThat(schedule.isRunning()).isTrue();
               context.getSourceApplicationContext().close();
               assertThat(schedule.isRunning()).isFalse();

@@ -216,12 +216,12 @@ class WebStackTests {
   static class Drain implements SmartLifecycle {
 
     private final Aead aead;
-    private final RefreshSchedule refreshes;
+    private final RefreshLifecycle refreshes;
     private final EventRelay events;
     private final CountDownLatch asked = new CountDownLatch(1);
     private final CountDownLatch stopped = new CountDownLatch(1);
 
-    Drain(@RotatingKey("orders") Aead aead, RefreshSchedule refreshes, EventRelay events) {
+    Drain(@RotatingKey("orders") Aead aead, RefreshLifecycle refreshes, EventRelay events) {
       this.aead = aead;
       this.refreshes = refreshes;
       this.events = events;

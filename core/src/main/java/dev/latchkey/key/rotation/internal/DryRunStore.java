@@ -1,4 +1,4 @@
-package dev.latchkey.autoconfigure.key;
+package dev.latchkey.key.rotation.internal;
 
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.KeysetStore;

@@ -1,4 +1,4 @@
-package dev.latchkey.autoconfigure.key;
+package dev.latchkey.key.rotation.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

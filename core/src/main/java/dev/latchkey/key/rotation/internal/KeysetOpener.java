@@ -1,11 +1,11 @@
-package dev.latchkey.autoconfigure.key;
+package dev.latchkey.key.rotation.internal;
 
-import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.ApplicationTime;
 import dev.latchkey.internal.Parallel;
 import dev.latchkey.internal.Purpose;
 import dev.latchkey.key.KeysetAccess;
 import dev.latchkey.key.PrimitiveFamily;
+import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.internal.DestructionReceipts;
 import dev.latchkey.key.document.internal.KeysetRepository;
@@ -15,41 +15,55 @@ import dev.latchkey.key.document.internal.PublicHalves;
 import dev.latchkey.key.document.internal.ReferenceNames;
 import dev.latchkey.key.document.internal.UsageTotals;
 import dev.latchkey.key.live.internal.KeysetRegistry;
-import dev.latchkey.key.rotation.KeysetStatus;
-import dev.latchkey.key.rotation.internal.KeysetDefinition;
-import dev.latchkey.key.rotation.internal.KeysetOwner;
-import dev.latchkey.key.rotation.internal.KeysetReader;
-import dev.latchkey.key.rotation.internal.RotationService;
-import dev.latchkey.key.rotation.internal.Rotator;
 import dev.latchkey.key.rotation.internal.plan.ClockTrust;
-import dev.latchkey.store.Backend;
-import dev.latchkey.store.LatchkeyStoreProperties;
 import java.security.SecureRandom;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Opens keysets in a backend, as the properties configure them.
- *
- * @param checksRows whether a module looks at stored rows before a keyset is created
- */
-record KeysetOpener(
-    Backend backend,
-    KeysetProperties properties,
-    LatchkeyStoreProperties store,
-    ApplicationTime time,
-    Consumer<Object> events,
-    Purpose purpose,
-    boolean checksRows) {
+/** Assembles the owner or reader of each keyset in a store, and opens them together. */
+public record KeysetOpener(
+    Store store, Limits limits, ApplicationTime time, Consumer<Object> events, Purpose purpose) {
 
-  RotationService open(List<KeysetDefinition> definitions) {
+  /**
+   * Where the keysets are.
+   *
+   * @param isShared whether other processes use the store
+   * @param keyEncryptionKeys not asked for if only public halves are read
+   */
+  public record Store(
+      String type,
+      boolean isShared,
+      KeysetStore keysets,
+      Supplier<KeyEncryptionKeys> keyEncryptionKeys) {}
+
+  /**
+   * The limits that apply to all keysets.
+   *
+   * @param maxDocumentSize in bytes
+   */
+  public record Limits(
+      @Nullable Duration maxStaleness,
+      Duration maxClockDifference,
+      Duration recentUse,
+      long maxDocumentSize) {}
+
+  /**
+   * Loads the keysets, and creates those that are absent.
+   *
+   * @param waitsForRows whether an absent keyset is created only after stored rows were examined
+   */
+  public RotationService open(
+      List<KeysetDefinition> definitions, Predicate<KeysetDefinition> waitsForRows) {
     Map<String, PrimitiveFamily> families = new LinkedHashMap<>();
     Map<String, KeysetAccess> access = new HashMap<>();
     for (KeysetDefinition each : definitions) {
@@ -59,60 +73,28 @@ record KeysetOpener(
     KeysetRegistry registry = new KeysetRegistry(families, access);
     PolledKeysetStore documents =
         new PolledKeysetStore(
-            backend.keysets(),
+            store.keysets(),
             time.clock(),
             new SecureRandom(),
-            backend.shared() ? properties.rotation().maxStaleness() : null);
+            store.isShared() ? limits.maxStaleness() : null);
     RotationService rotation =
         new RotationService(
             registry,
             definitions.stream().map(each -> rotator(each, documents, registry)).toList(),
-            backend::type,
+            store::type,
             documents::poll);
     Set<String> waiting =
         definitions.stream()
-            .filter(this::waitsForRows)
+            .filter(waitsForRows)
             .map(it -> it.id().name())
             .collect(Collectors.toSet());
     Parallel.withThreads(executor -> rotation.open(executor, waiting::contains));
-    for (String name : registry.names()) {
-      if (!registry.absent().contains(name)) {
-        requireMinimumGeneration(
-            name, rotation.keyset(name).orElseThrow(), properties.keysets().get(name));
-      }
-    }
-
     return rotation;
-  }
-
-  /** Keys in memory never fit earlier rows, and a ciphertext without a key ID shows nothing. */
-  private boolean waitsForRows(KeysetDefinition keyset) {
-    KeysetProperties.Keyset configured = properties.keysets().get(keyset.id().name());
-    return checksRows
-        && !backend.isInMemory()
-        && !keyset.template().isRawVariant()
-        && configured != null
-        && configured.importFrom() == null
-        && configured.create() == KeysetProperties.Create.IF_ABSENT;
-  }
-
-  private static void requireMinimumGeneration(
-      String name, KeysetStatus status, KeysetProperties.@Nullable Keyset keyset) {
-    Long minimum = keyset == null ? null : keyset.minimumGeneration();
-    if (minimum != null && status.generation() < minimum) {
-      throw new LatchkeyException(
-          "Keyset %s has generation %s, but latchkey.keysets.%s.minimum-generation is %s"
-              .formatted(name, status.generation(), name, minimum),
-          "An older document was restored: find out who changed the store, and restore the newest"
-              + " one. Lower the property only if the store was restored from a backup on"
-              + " purpose.");
-    }
   }
 
   private Rotator rotator(
       KeysetDefinition keyset, PolledKeysetStore documents, KeysetRegistry registry) {
     Clock clock = time.clock();
-    KeysetProperties.Rotation rotation = properties.rotation();
     return switch (keyset.access()) {
       case OWN ->
           new KeysetOwner(
@@ -121,18 +103,14 @@ record KeysetOpener(
               registry,
               clock,
               new ClockTrust(
-                  clock,
-                  time::nanoTime,
-                  rotation.maxClockDifference(),
-                  documents,
-                  backend.shared()),
-              rotation.recentUse(),
+                  clock, time::nanoTime, limits.maxClockDifference(), documents, store.isShared()),
+              limits.recentUse(),
               purpose,
               events);
       case READ ->
           new KeysetReader(
               keyset,
-              new KeysetRepository(documents, backend.keyEncryptionKeys()),
+              new KeysetRepository(documents, store.keyEncryptionKeys().get()),
               registry,
               clock,
               events);
@@ -145,12 +123,12 @@ record KeysetOpener(
     KeysetStore companions = documents.readingOnlyChanges();
     return new OwnedDocuments(
         documents,
-        backend.keyEncryptionKeys(),
-        store.maxDocumentSize().toBytes(),
+        store.keyEncryptionKeys().get(),
+        limits.maxDocumentSize(),
         UsageTotals.nextTo(unlessInspecting(companions)),
         PublicHalves.nextTo(companions),
         DestructionReceipts.nextTo(companions),
-        new ReferenceNames(unlessInspecting(backend.keysets())));
+        new ReferenceNames(unlessInspecting(store.keysets())));
   }
 
   private KeysetStore unlessInspecting(KeysetStore written) {

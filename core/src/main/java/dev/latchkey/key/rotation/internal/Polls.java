@@ -1,4 +1,4 @@
-package dev.latchkey.autoconfigure.key;
+package dev.latchkey.key.rotation.internal;
 
 import java.time.Duration;
 import java.util.function.BooleanSupplier;

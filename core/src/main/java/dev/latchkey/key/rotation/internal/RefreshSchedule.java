@@ -1,17 +1,11 @@
-package dev.latchkey.autoconfigure.key;
+package dev.latchkey.key.rotation.internal;
 
-import dev.latchkey.autoconfigure.internal.EventRelay;
 import dev.latchkey.follow.internal.Followed;
 import dev.latchkey.follow.internal.Followers;
 import dev.latchkey.follow.internal.Following;
 import dev.latchkey.follow.internal.Pacing;
 import dev.latchkey.follow.internal.Step;
 import dev.latchkey.internal.Parallel;
-import dev.latchkey.key.rotation.internal.KeysetOwner;
-import dev.latchkey.key.rotation.internal.RotationService;
-import dev.latchkey.key.rotation.internal.Rotator;
-import dev.latchkey.key.rotation.internal.SharedUsage;
-import dev.latchkey.property.internal.ActionLifecycle;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
@@ -38,13 +32,7 @@ import org.slf4j.LoggerFactory;
  * store never delays another. Steps that wait for the application's databases are taken apart from
  * the refresh.
  */
-final class RefreshSchedule implements ActionLifecycle {
-
-  /**
-   * Starts before and stops after everything that may use a key, such as web servers that still
-   * answer accepted requests, listeners and executors.
-   */
-  static final int PHASE = EventRelay.PHASE + 1;
+public final class RefreshSchedule {
 
   private static final Logger logger = LoggerFactory.getLogger(RefreshSchedule.class);
 
@@ -69,7 +57,7 @@ final class RefreshSchedule implements ActionLifecycle {
   private final Set<String> unfollowed = ConcurrentHashMap.newKeySet();
   private boolean started;
 
-  RefreshSchedule(RotationService rotation, Followers followers, Duration interval) {
+  public RefreshSchedule(RotationService rotation, Followers followers, Duration interval) {
     this(rotation, followers, interval, USAGE_INTERVAL, USAGE_TIMEOUT);
   }
 
@@ -86,7 +74,6 @@ final class RefreshSchedule implements ActionLifecycle {
     this.usageTimeout = usageTimeout;
   }
 
-  @Override
   public synchronized void start() {
     if (isRunning()) {
       return;
@@ -221,7 +208,6 @@ final class RefreshSchedule implements ActionLifecycle {
     return following;
   }
 
-  @Override
   public synchronized void stop() {
     started = false;
     CompletableFuture<?>[] last =
@@ -240,19 +226,8 @@ final class RefreshSchedule implements ActionLifecycle {
     }
   }
 
-  @Override
   public synchronized boolean isRunning() {
     return started;
-  }
-
-  @Override
-  public boolean writes() {
-    return true;
-  }
-
-  @Override
-  public int getPhase() {
-    return PHASE;
   }
 
   /** Shares uses immediately, at intervals, and in between if a crash could soon lose some. */
