@@ -103,7 +103,7 @@ public final class UnknownProperties implements BeanDefinitionRegistryPostProces
    * Refuses what startup would refuse with any modules, for a command that has other ones. It
    * ignores environment variables.
    */
-  public void refuseInOwnGroups() {
+  void refuseInOwnGroups() {
     if (known.obtain().all().isEmpty()) {
       return;
     }

@@ -2,22 +2,17 @@ package dev.latchkey.command;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
+import dev.latchkey.check.internal.ConfigurationCheck;
 import dev.latchkey.check.internal.ConfiguredPolicies;
 import dev.latchkey.check.internal.ModuleChecks;
 import dev.latchkey.check.internal.RequiredLibrary;
-import dev.latchkey.check.internal.UnknownProperties;
 import dev.latchkey.command.encryptcolumn.internal.RefusedMappings;
 import dev.latchkey.command.internal.Advice;
 import dev.latchkey.command.internal.Console;
+import dev.latchkey.command.internal.Environments;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.env.internal.ConfiguredReferences;
 import dev.latchkey.internal.Shell;
-import dev.latchkey.key.KeysetAccess;
-import dev.latchkey.key.document.internal.KeysetLoader;
-import dev.latchkey.key.document.internal.KeysetReading;
-import dev.latchkey.key.document.internal.KeysetRepository;
-import dev.latchkey.key.document.internal.PublicHalves;
-import dev.latchkey.key.rotation.internal.remote.SigningRehearsal;
 import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretSource;
@@ -82,8 +77,8 @@ final class CheckCommand implements Callable<Integer> {
     check(
         "properties",
         () -> {
-          new UnknownProperties(references.environment(), getClass().getClassLoader())
-              .refuseInOwnGroups();
+          ConfigurationCheck.requireKnownProperties(
+              references.environment(), getClass().getClassLoader());
           return "";
         });
     RequiredLibrary.problemsIn(classPath, references.environment())
@@ -137,11 +132,18 @@ final class CheckCommand implements Callable<Integer> {
       for (Connection each : connections) {
         check("login", each::checkLogin);
       }
+      ConfigurationCheck configuration =
+          new ConfigurationCheck(
+              project.directory(),
+              values -> Environments.overridden(environment, values),
+              () -> project.openEmbedded(project.embeddedStore(environment)));
       for (Keyset each : ConfiguredPolicies.accessIn(environment, backend.shared()).keysets()) {
         Access access = new Access(List.of(each), List.of());
-        ImportedKeys imported = new ImportedKeys(each, project, environment);
         check(
-            "keyset " + each.id().name(), access, connections, () -> load(each, imported, backend));
+            "keyset " + each.id().name(),
+            access,
+            connections,
+            () -> configuration.keyset(each, backend));
       }
       check(references, connections, project.sources(environment, backend));
       for (ModuleChecks.Check each : ofModules) {
@@ -243,36 +245,6 @@ final class CheckCommand implements Callable<Integer> {
       console.line("PROBLEM  %s: %s", subject, problem);
       action.lines().forEach(line -> console.line(line.isBlank() ? "" : "         %s", line));
     }
-  }
-
-  private static String load(Keyset keyset, ImportedKeys imported, Backend backend) {
-    SigningRehearsal kms = new SigningRehearsal(keyset.id(), backend.keyEncryptionKeys());
-    Optional.ofNullable(keyset.signsInKms()).ifPresent(kms::requireSupported);
-    KeysetLoader keysets =
-        keyset.access() == KeysetAccess.PUBLIC
-            ? PublicHalves.nextTo(backend.keysets())
-            : new KeysetRepository(backend.keysets(), backend.keyEncryptionKeys());
-    return keysets
-        .load(keyset.id(), null)
-        .map(KeysetReading::snapshot)
-        .map(
-            held ->
-                "generation "
-                    + held.generation()
-                    + (keyset.access().owns() && kms.signs(held) ? ", signs in the KMS" : "")
-                    + imported.requireIn(held))
-        .or(
-            () ->
-                keyset.createIfAbsent() ? Optional.of(imported.origin(backend)) : Optional.empty())
-        .orElseThrow(
-            () ->
-                new LatchkeyException(
-                    "Keyset %s does not exist".formatted(keyset.id()),
-                    keyset.access().owns()
-                        ? "Restore it from a backup. If it never existed, remove latchkey.keysets."
-                            + keyset.id().name()
-                            + ".create=never for the first startup."
-                        : "Start the application that owns it, or correct its name and owner."));
   }
 
   /** If Vault is unavailable, nothing else can be checked. */

@@ -1,10 +1,7 @@
-package dev.latchkey.command;
+package dev.latchkey.check.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.annotation.internal.ConfiguredKeysets;
-import dev.latchkey.check.internal.ConfiguredPolicies;
-import dev.latchkey.command.internal.Environments;
-import dev.latchkey.command.internal.Project;
 import dev.latchkey.imports.internal.ImportFrom;
 import dev.latchkey.imports.internal.ImportOutcome;
 import dev.latchkey.imports.internal.ImportRehearsal;
@@ -36,20 +33,19 @@ import org.springframework.util.StringUtils;
 final class ImportedKeys {
 
   private final Keyset keyset;
-  private final Project project;
-  private final ConfigurableEnvironment environment;
+  private final CheckedApplication application;
 
   /** The properties as the application sees them in its directory, with unresolved references. */
   private final Environment properties;
 
-  ImportedKeys(Keyset keyset, Project project, ConfigurableEnvironment environment) {
+  ImportedKeys(Keyset keyset, CheckedApplication application) {
     this.keyset = keyset;
-    this.project = project;
-    this.environment = environment;
+    this.application = application;
     this.properties =
         ConfiguredPolicies.withoutLookups(
-            Environments.overridden(
-                environment, Map.of("user.dir", project.directory().toString())));
+            application
+                .environmentWith()
+                .apply(Map.of("user.dir", application.directory().toString())));
   }
 
   /**
@@ -121,7 +117,7 @@ final class ImportedKeys {
   }
 
   private boolean isInEmbeddedStore() {
-    try (Backend store = project.openEmbedded(project.embeddedStore(environment))) {
+    try (Backend store = application.embeddedStore().get()) {
       KeysetRepository keysets = new KeysetRepository(store.keysets(), store.keyEncryptionKeys());
       KeysetId unnamed = new KeysetId(UnnamedApplication.OWNER, keyset.id().name());
       return keysets.load(keyset.id(), null).or(() -> keysets.load(unnamed, null)).isPresent();
@@ -152,7 +148,7 @@ final class ImportedKeys {
       return Optional.empty();
     }
     ConfigurableEnvironment withoutServer =
-        Environments.overridden(environment, Map.of("latchkey.vault.uri", ""));
+        application.environmentWith().apply(Map.of("latchkey.vault.uri", ""));
     StoreContext context = new StoreContext(withoutServer, Clock.systemUTC(), null);
     return ImportFrom.of(
             prefix(),
@@ -168,7 +164,7 @@ final class ImportedKeys {
                 bind("import-short-secret", Bindable.of(Boolean.class)).orElse(false),
                 sample.orElse(null)),
             keyset.access().owns())
-        .map(from -> new ImportRehearsal(from, project.directory(), context));
+        .map(from -> new ImportRehearsal(from, application.directory(), context));
   }
 
   private Optional<String> text(String name) {
