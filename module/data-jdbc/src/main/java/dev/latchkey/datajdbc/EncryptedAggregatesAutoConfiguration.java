@@ -3,14 +3,8 @@ package dev.latchkey.datajdbc;
 import dev.latchkey.autoconfigure.internal.ChecksAbsentKeysets;
 import dev.latchkey.fields.FieldCipherAutoConfiguration;
 import dev.latchkey.fields.internal.value.ColumnCiphers;
-import dev.latchkey.fields.internal.watch.KnownColumns;
-import dev.latchkey.fields.internal.watch.TableProblems;
-import dev.latchkey.fields.internal.write.WriteChecks;
 import dev.latchkey.key.rotation.internal.RotationService;
-import dev.latchkey.reencryption.ReencryptionRegistry;
 import dev.latchkey.reencryption.ReencryptionSource;
-import dev.latchkey.reencryption.internal.TenantRoutes;
-import java.util.List;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -18,7 +12,6 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.data.jdbc.autoconfigure.DataJdbcRepositoriesAutoConfiguration;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Import;
 import org.springframework.data.relational.core.mapping.RelationalMappingContext;
 
 /**
@@ -29,23 +22,14 @@ import org.springframework.data.relational.core.mapping.RelationalMappingContext
 @AutoConfiguration(
     after = {FieldCipherAutoConfiguration.class, DataJdbcRepositoriesAutoConfiguration.class})
 @ConditionalOnBean(RelationalMappingContext.class)
-@Import(TableProblems.class)
 public final class EncryptedAggregatesAutoConfiguration {
 
   @Bean
   static EncryptingConverter latchkeyEncryptingConverter(
-      ObjectProvider<ColumnCiphers> ciphers,
-      ObjectProvider<ReencryptionRegistry> registry,
-      ObjectProvider<WriteChecks> checks,
-      ObjectProvider<TableProblems> problems,
-      ListableBeanFactory beans) {
+      ObjectProvider<ColumnCiphers> ciphers, ListableBeanFactory beans) {
+
     EncryptedProperties properties = new EncryptedProperties(ciphers::getIfAvailable);
-    KnownColumns known =
-        new KnownColumns(
-            late -> registry.ifAvailable(it -> it.register(late)),
-            checks::getObject,
-            problems::getObject);
-    return new EncryptingConverter(properties, new EncryptedDatabases(beans, properties, known));
+    return new EncryptingConverter(properties, new EncryptedDatabases(beans, properties));
   }
 
   @Bean
@@ -86,8 +70,7 @@ public final class EncryptedAggregatesAutoConfiguration {
 
   /** When the tables exist. */
   @Bean
-  SmartInitializingSingleton latchkeyEncryptedAggregateColumns(
-      EncryptingConverter converter, ObjectProvider<TenantRoutes> tenants) {
-    return () -> converter.databases().check(tenants.getIfAvailable(() -> database -> List.of()));
+  SmartInitializingSingleton latchkeyEncryptedAggregateColumns(EncryptingConverter converter) {
+    return converter.databases()::check;
   }
 }

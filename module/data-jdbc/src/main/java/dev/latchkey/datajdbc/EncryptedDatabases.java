@@ -1,9 +1,8 @@
 package dev.latchkey.datajdbc;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.fields.internal.watch.KnownColumns;
+import dev.latchkey.fields.internal.watch.EncryptedColumns;
 import dev.latchkey.reencryption.Reencryption;
-import dev.latchkey.reencryption.internal.TenantRoutes;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -24,14 +23,13 @@ final class EncryptedDatabases {
 
   private final ListableBeanFactory beans;
   private final EncryptedProperties properties;
-  private final KnownColumns known;
+  private final EncryptedColumns columns;
   private final Map<DataSource, EncryptedTables> databases = new ConcurrentHashMap<>();
 
-  EncryptedDatabases(
-      ListableBeanFactory beans, EncryptedProperties properties, KnownColumns known) {
+  EncryptedDatabases(ListableBeanFactory beans, EncryptedProperties properties) {
     this.beans = beans;
     this.properties = properties;
-    this.known = known;
+    this.columns = new EncryptedColumns(beans);
   }
 
   /** The tables to which a strategy writes. */
@@ -43,7 +41,7 @@ final class EncryptedDatabases {
           "Create it with a JdbcTemplate.");
     }
     return databases.computeIfAbsent(
-        database, it -> new EncryptedTables(it, strategy.getDialect(), properties, known));
+        database, it -> new EncryptedTables(it, strategy.getDialect(), properties, columns.in(it)));
   }
 
   /** Returns the encrypted tables of a strategy's database, if any are known. */
@@ -61,14 +59,13 @@ final class EncryptedDatabases {
   /** Creates the jobs that re-encrypt the columns of all aggregates that are known at startup. */
   List<Reencryption<?>> reencryptions() {
     addAll();
-    return known.collect();
+    return columns.reencryptions();
   }
 
   /** Compares the encrypted columns with their databases, once the tables exist. */
-  void check(TenantRoutes tenants) {
+  void check() {
     addAll();
-    databases.values().forEach(each -> each.checkAbsentKeysets(tenants));
-    databases.values().forEach(EncryptedTables::check);
+    columns.check();
   }
 
   private void addAll() {

@@ -4,12 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import dev.latchkey.fields.internal.mapping.AttributeColumn;
 import dev.latchkey.fields.internal.mapping.DeclaredEncryption;
-import dev.latchkey.fields.internal.watch.ColumnChecks;
-import dev.latchkey.fields.internal.watch.ForeignRows;
-import dev.latchkey.fields.internal.watch.KnownColumns;
+import dev.latchkey.fields.internal.watch.EncryptedColumns;
 import dev.latchkey.fields.internal.write.ColumnGuard;
 import dev.latchkey.fields.internal.write.Writer;
-import dev.latchkey.reencryption.internal.TenantRoutes;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -39,17 +36,19 @@ final class EncryptedTables {
   private final DataSource database;
   private final Dialect dialect;
   private final EncryptedProperties properties;
-  private final KnownColumns known;
-  private final Map<String, AttributeColumn> columns = new LinkedHashMap<>();
+  private final EncryptedColumns.InDatabase columns;
   private final Map<String, ColumnGuard> watched = new ConcurrentHashMap<>();
   private final Set<Class<?>> used = ConcurrentHashMap.newKeySet();
 
   EncryptedTables(
-      DataSource database, Dialect dialect, EncryptedProperties properties, KnownColumns known) {
+      DataSource database,
+      Dialect dialect,
+      EncryptedProperties properties,
+      EncryptedColumns.InDatabase columns) {
     this.database = database;
     this.dialect = dialect;
     this.properties = properties;
-    this.known = known;
+    this.columns = columns;
   }
 
   /**
@@ -89,18 +88,15 @@ final class EncryptedTables {
     Map<String, List<AggregatePath>> attributes =
         declared.keySet().stream()
             .collect(Collectors.groupingBy(this::name, LinkedHashMap::new, Collectors.toList()));
-    List<AttributeColumn> added = new ArrayList<>();
     attributes.forEach(
         (name, paths) -> {
-          if (!columns.containsKey(name)) {
+          if (!watched.containsKey(name)) {
             AttributeColumn column = column(paths, requireNonNull(declared.get(paths.get(0))));
-            columns.put(name, column);
-            watched.put(name, new ColumnGuard(column, database, known.checks()));
-            added.add(column);
+            watched.put(name, columns.add(column));
           }
         });
-    ForeignRows.refuse(added, database);
-    known.add(added, database);
+    columns.checkAbsentKeysets();
+    columns.register();
     roots.stream().flatMap(EncryptedTables::types).forEach(used::add);
   }
 
@@ -136,20 +132,6 @@ final class EncryptedTables {
 
   private String sql(SqlIdentifier name) {
     return name.toSql(dialect.getIdentifierProcessing());
-  }
-
-  synchronized void checkAbsentKeysets(TenantRoutes tenants) {
-    ForeignRows.refuse(List.copyOf(columns.values()), database, tenants);
-  }
-
-  /** Compares the known columns with the database. */
-  synchronized void check() {
-    List<AttributeColumn> all = List.copyOf(columns.values());
-    ColumnChecks.checkDefinitions(
-        columns.keySet().stream().map(it -> requireNonNull(watched.get(it))).toList(),
-        database,
-        known.problems());
-    ColumnChecks.checkRows(all, database);
   }
 
   /** The columns of a table whose written rows must be read back. */

@@ -1,30 +1,24 @@
 package dev.latchkey.fields;
 
-import dev.latchkey.autoconfigure.internal.RefreshProperties;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import dev.latchkey.fields.internal.value.ColumnCiphers;
 import dev.latchkey.fields.internal.value.FieldProperties;
 import dev.latchkey.fields.internal.value.PlaintextPolicy;
-import dev.latchkey.fields.internal.watch.KnownRows;
-import dev.latchkey.fields.internal.watch.TwinKeys;
-import dev.latchkey.fields.internal.write.WriteChecks;
-import dev.latchkey.follow.internal.Followers;
 import dev.latchkey.key.live.internal.KeysetRegistry;
-import dev.latchkey.key.rotation.internal.RotationService;
-import dev.latchkey.key.rotation.internal.Rotator;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.binder.MeterBinder;
-import java.time.Clock;
 import java.util.concurrent.atomic.LongAdder;
 import org.springframework.beans.factory.ListableBeanFactory;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.ImportSelector;
 import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.type.AnnotationMetadata;
 import org.springframework.data.mapping.context.MappingContext;
 
 /**
@@ -36,6 +30,7 @@ import org.springframework.data.mapping.context.MappingContext;
 @AutoConfiguration(after = KeysetAutoConfiguration.class)
 @ConditionalOnBean(KeysetRegistry.class)
 @EnableConfigurationProperties(FieldProperties.class)
+@Import(FieldCipherAutoConfiguration.Watch.class)
 public final class FieldCipherAutoConfiguration {
 
   /** The property source that Spring Boot adds to the context of every test. */
@@ -60,29 +55,6 @@ public final class FieldCipherAutoConfiguration {
   }
 
   @Bean
-  KnownRows latchkeyKnownRows(
-      ColumnCiphers ciphers,
-      Followers followers,
-      ObjectProvider<RotationService> rotation,
-      ObjectProvider<TwinKeys> twins,
-      FieldProperties properties,
-      RefreshProperties refresh) {
-    return new KnownRows(
-        ciphers,
-        followers,
-        keyset -> rotation.getObject().find(keyset).filter(Rotator::confirmKeys).isPresent(),
-        () -> twins.stream().findFirst(),
-        properties.countInterval(),
-        refresh.interval(),
-        Clock.systemUTC());
-  }
-
-  @Bean
-  WriteChecks latchkeyWriteChecks(FieldProperties properties) {
-    return WriteChecks.of(properties.readBack());
-  }
-
-  @Bean
   FieldCiphers latchkeyFieldCiphers(ColumnCiphers ciphers) {
     return new FieldCiphers(ciphers);
   }
@@ -90,6 +62,15 @@ public final class FieldCipherAutoConfiguration {
   @Bean
   BlindIndexes latchkeyBlindIndexes(KeysetRegistry keysets) {
     return new BlindIndexes(keysets);
+  }
+
+  /** Imports the checks by name, since their package depends on this one. */
+  static class Watch implements ImportSelector {
+
+    @Override
+    public String[] selectImports(AnnotationMetadata metadata) {
+      return new String[] {"dev.latchkey.fields.internal.watch.WatchConfiguration"};
+    }
   }
 
   @Configuration(proxyBeanMethods = false)

@@ -6,21 +6,15 @@ import dev.latchkey.fields.FieldCipherAutoConfiguration;
 import dev.latchkey.fields.FieldCiphers;
 import dev.latchkey.fields.internal.EncryptedTypes;
 import dev.latchkey.fields.internal.value.ColumnCiphers;
-import dev.latchkey.fields.internal.watch.KnownColumns;
-import dev.latchkey.fields.internal.watch.KnownRows;
-import dev.latchkey.fields.internal.watch.TableProblems;
-import dev.latchkey.fields.internal.write.WriteChecks;
+import dev.latchkey.fields.internal.watch.EncryptedColumns;
 import dev.latchkey.jpa.internal.EncryptedAttributes;
 import dev.latchkey.jpa.internal.EncryptedFactories;
 import dev.latchkey.jpa.query.internal.GuardedTranslatorFactory;
 import dev.latchkey.jpa.query.internal.RepositoryMethods;
 import dev.latchkey.key.rotation.RotationEvent;
-import dev.latchkey.reencryption.ReencryptionRegistry;
 import dev.latchkey.reencryption.ReencryptionSource;
 import dev.latchkey.reencryption.Tenants;
-import dev.latchkey.reencryption.internal.TenantRoutes;
 import jakarta.persistence.EntityManagerFactory;
-import java.util.List;
 import org.hibernate.cfg.QuerySettings;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -32,7 +26,6 @@ import org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfigur
 import org.springframework.boot.hibernate.autoconfigure.HibernatePropertiesCustomizer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.Import;
 import org.springframework.context.event.EventListener;
 import org.springframework.data.jpa.repository.support.JpaRepositoryFactoryBean;
 import org.springframework.orm.jpa.AbstractEntityManagerFactoryBean;
@@ -47,17 +40,11 @@ import org.springframework.orm.jpa.AbstractEntityManagerFactoryBean;
     before = HibernateJpaAutoConfiguration.class)
 @ConditionalOnClass(HibernatePropertiesCustomizer.class)
 @ConditionalOnBean(FieldCiphers.class)
-@Import(TableProblems.class)
 public final class EncryptedEntitiesAutoConfiguration {
 
   private final EncryptedFactories factories;
 
-  EncryptedEntitiesAutoConfiguration(
-      ListableBeanFactory beans,
-      ObjectProvider<ReencryptionRegistry> registry,
-      KnownRows rows,
-      WriteChecks checks,
-      TableProblems problems) {
+  EncryptedEntitiesAutoConfiguration(ListableBeanFactory beans) {
     this.factories =
         new EncryptedFactories(
             () ->
@@ -69,11 +56,7 @@ public final class EncryptedEntitiesAutoConfiguration {
                     == 1
                 && beans.getBeanNamesForType(ChecksAbsentKeysets.class, false, false).length == 1
                 && beans.getBeanNamesForType(Tenants.class, false, false).length == 0,
-            new KnownColumns(
-                late -> registry.ifAvailable(it -> it.register(late)),
-                () -> checks,
-                () -> problems),
-            rows);
+            new EncryptedColumns(beans));
   }
 
   /** Each session factory gets its own, since it has its own entities. */
@@ -89,8 +72,8 @@ public final class EncryptedEntitiesAutoConfiguration {
 
   /** When the tables exist. */
   @Bean
-  SmartInitializingSingleton latchkeyEncryptedColumns(ObjectProvider<TenantRoutes> tenants) {
-    return () -> factories.check(tenants.getIfAvailable(() -> database -> List.of()));
+  SmartInitializingSingleton latchkeyEncryptedColumns() {
+    return factories::check;
   }
 
   @Bean

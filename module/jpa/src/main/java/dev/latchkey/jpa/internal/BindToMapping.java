@@ -13,7 +13,10 @@ import org.hibernate.mapping.Property;
 import org.hibernate.mapping.Value;
 import org.springframework.util.ClassUtils;
 
-/** Finds the columns that {@code bindTo} names, and everything that writes them. */
+/**
+ * Resolves {@code @Encrypted(bindTo = "id")}, which ties a ciphertext to its row. Finds the column
+ * of the named attribute, and all other attributes that write that column.
+ */
 record BindToMapping(Metadata metadata, PersistentClass entity) {
 
   /** Types whose values the application and the database write alike. */

@@ -10,9 +10,9 @@ import dev.latchkey.fields.internal.mapping.AttributeColumn;
 import dev.latchkey.fields.internal.mapping.AttributeRules;
 import dev.latchkey.fields.internal.mapping.Searchable;
 import dev.latchkey.fields.internal.value.ColumnCiphers;
+import dev.latchkey.fields.internal.watch.EncryptedColumns;
 import dev.latchkey.jpa.column.internal.BulkWrites;
 import dev.latchkey.jpa.column.internal.ColumnNames;
-import dev.latchkey.jpa.index.internal.UnindexedRows;
 import jakarta.persistence.EntityManagerFactory;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -48,7 +48,7 @@ public final class EncryptedAttributes implements EncryptedTypes {
   private final BulkWrites bulk = new BulkWrites();
   private final Map<Member, EncryptedAttribute> shown = new HashMap<>();
   private final Set<String> refusedInQueries = ConcurrentHashMap.newKeySet();
-  private final UnindexedRows unindexed;
+  private volatile EncryptedColumns.@Nullable InDatabase searched;
   private ColumnNames names = new ColumnNames(List.of());
   private @Nullable LatchkeyException refusal;
   private @Nullable Writes writes;
@@ -60,7 +60,6 @@ public final class EncryptedAttributes implements EncryptedTypes {
     this.ciphers = ciphers;
     this.indexes = indexes;
     this.factories = factories;
-    this.unindexed = new UnindexedRows(factories.rows());
   }
 
   @Override
@@ -142,8 +141,21 @@ public final class EncryptedAttributes implements EncryptedTypes {
     return names;
   }
 
-  public UnindexedRows unindexed() {
-    return unindexed;
+  void searchIn(EncryptedColumns.InDatabase columns) {
+    searched = columns;
+  }
+
+  /** Fails if the index of an attribute is not ready for the searches of a session. */
+  public void requireSearchable(
+      EncryptedAttribute attribute, SharedSessionContractImplementor session) {
+    EncryptedColumns.InDatabase columns = searched;
+    if (columns != null) {
+      columns.requireSearchable(
+          attribute.declared(),
+          FactoryDataSource.isPerTenant(session.getFactory())
+              ? session.getTenantIdentifier()
+              : null);
+    }
   }
 
   /** Notes an attribute without the annotation that reads the column of an encrypted one. */

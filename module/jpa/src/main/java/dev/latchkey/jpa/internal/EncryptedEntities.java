@@ -2,6 +2,7 @@ package dev.latchkey.jpa.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.internal.mapping.AttributeRules;
+import dev.latchkey.fields.internal.watch.EncryptedColumns;
 import dev.latchkey.jpa.column.internal.Leaves;
 import dev.latchkey.jpa.hibernate.internal.InterceptedAccess;
 import java.util.Collection;
@@ -87,8 +88,9 @@ public final class EncryptedEntities implements Integrator {
       new IndexWriter().register(steps, listeners);
     }
     steps.add(rows);
-    GuardedTables watched =
-        new GuardedTables(mapped, FactoryDataSource.of(factory), attributes.factories().checks());
+    EncryptedColumns.InDatabase columns =
+        attributes.factories().columns().in(FactoryDataSource.of(factory));
+    GuardedTables watched = new GuardedTables(mapped, columns);
     SessionWrites sessions = new SessionWrites();
     WriteGuard writes = new WriteGuard(metadata, watched, sessions);
     steps.add(writes);
@@ -100,26 +102,25 @@ public final class EncryptedEntities implements Integrator {
     }
     attributes.readFrom(mapped.readable());
 
-    EncryptedFactory encrypted =
-        new EncryptedFactory(
-            factory,
-            mapped.stored(),
-            mapped.readable(),
-            watched.all(),
-            attributes.factories().problems());
-    encrypted.checkAbsentKeysets();
+    attributes.searchIn(columns);
+    Action schema = ActionGrouping.interpret(factory.getProperties()).databaseAction();
+    if (schema != Action.CREATE && schema != Action.CREATE_DROP) { // which drop the rows
+      columns.checkAbsentKeysets();
+    }
     FirstKeysets.register(factory, mapped.readable(), attributes.factories().hasOneDatabase());
     new WrittenRows(metadata, watched, sessions).register(listeners);
-    if (ActionGrouping.interpret(factory.getProperties()).databaseAction() == Action.VALIDATE) {
-      encrypted
-          .checkDefinitions(); // before Hibernate refuses a type without saying how to alter it
+    if (schema == Action.VALIDATE) {
+      columns.checkDefinitions(); // before Hibernate refuses a type without saying how to alter it
     }
     factory.addObserver(
         new SessionFactoryObserver() {
           @Override
           public void sessionFactoryCreated(SessionFactory created) {
             rows.check(factory);
-            attributes.factories().add(encrypted, attributes.unindexed());
+            attributes
+                .factories()
+                .add(new EncryptedFactory(factory, mapped.stored(), mapped.readable()));
+            columns.register();
           }
         });
   }

@@ -1,16 +1,10 @@
 package dev.latchkey.jpa.internal;
 
 import dev.latchkey.fields.internal.mapping.AttributeColumn;
-import dev.latchkey.fields.internal.watch.KnownColumns;
-import dev.latchkey.fields.internal.watch.KnownRows;
-import dev.latchkey.fields.internal.watch.TableProblems;
-import dev.latchkey.fields.internal.write.WriteChecks;
-import dev.latchkey.jpa.index.internal.UnindexedRows;
+import dev.latchkey.fields.internal.watch.EncryptedColumns;
 import dev.latchkey.reencryption.Reencryption;
-import dev.latchkey.reencryption.internal.TenantRoutes;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import javax.sql.DataSource;
 
 /**
  * The session factories that encrypt attributes. Each adds itself, so that whatever encrypts is
@@ -21,8 +15,7 @@ public final class EncryptedFactories {
   private final List<EncryptedFactory> factories = new CopyOnWriteArrayList<>();
   private final Runnable awaitBeans;
   private final boolean hasOneDatabase;
-  private final KnownColumns columns;
-  private final KnownRows rows;
+  private final EncryptedColumns columns;
 
   /**
    * Creates an empty list.
@@ -31,49 +24,34 @@ public final class EncryptedFactories {
    * @param hasOneDatabase whether the application has one factory, no tenants, and no other module
    *     with encrypted rows
    */
-  public EncryptedFactories(
-      Runnable awaitBeans, boolean hasOneDatabase, KnownColumns columns, KnownRows rows) {
+  public EncryptedFactories(Runnable awaitBeans, boolean hasOneDatabase, EncryptedColumns columns) {
     this.awaitBeans = awaitBeans;
     this.hasOneDatabase = hasOneDatabase;
     this.columns = columns;
-    this.rows = rows;
-  }
-
-  KnownRows rows() {
-    return rows;
   }
 
   boolean hasOneDatabase() {
     return hasOneDatabase;
   }
 
-  WriteChecks checks() {
-    return columns.checks();
+  EncryptedColumns columns() {
+    return columns;
   }
 
-  TableProblems problems() {
-    return columns.problems();
-  }
-
-  void add(EncryptedFactory factory, UnindexedRows searches) {
-    DataSource database = FactoryDataSource.of(factory.factory());
-    searches.watch(factory.stored(), database, FactoryDataSource.isPerTenant(factory.factory()));
+  void add(EncryptedFactory factory) {
     factories.add(factory);
-    columns.add(factory.stored(), database);
   }
 
   /** Returns the jobs that re-encrypt the columns of all factories. */
   public List<Reencryption<?>> reencryptions() {
     awaitBeans.run();
-    return columns.collect();
+    return columns.reencryptions();
   }
 
   /** Compares all factories with their databases, once their tables exist. */
-  public void check(TenantRoutes tenants) {
+  public void check() {
     awaitBeans.run();
-    factories.forEach(each -> each.checkAbsentKeysets(tenants));
-    factories.forEach(EncryptedFactory::checkDefinitions);
-    factories.forEach(EncryptedFactory::checkRows);
+    columns.check();
   }
 
   /** The encrypted columns of the factories that map an entity. */

@@ -3,11 +3,10 @@ package dev.latchkey.jpa.internal;
 import static java.util.Objects.requireNonNull;
 
 import dev.latchkey.fields.internal.mapping.AttributeColumn;
+import dev.latchkey.fields.internal.watch.EncryptedColumns;
 import dev.latchkey.fields.internal.write.ColumnGuard;
-import dev.latchkey.fields.internal.write.WriteChecks;
 import java.util.IdentityHashMap;
 import java.util.List;
-import javax.sql.DataSource;
 import org.hibernate.mapping.PersistentClass;
 
 /** The one {@link ColumnGuard} of each mapped column, which all checks of a factory share. */
@@ -16,13 +15,10 @@ final class GuardedTables {
   private final MappedTables tables;
   private final IdentityHashMap<AttributeColumn, ColumnGuard> columns = new IdentityHashMap<>();
 
-  GuardedTables(MappedTables tables, DataSource database, WriteChecks checks) {
+  GuardedTables(MappedTables tables, EncryptedColumns.InDatabase database) {
     this.tables = tables;
-    tables.stored().forEach(each -> columns.put(each, new ColumnGuard(each, database, checks)));
-  }
-
-  List<ColumnGuard> all() {
-    return watched(tables.stored());
+    tables.stored().forEach(each -> columns.put(each, database.add(each)));
+    tables.readable().stream().filter(AttributeColumn::isOfQuery).forEach(database::addQueried);
   }
 
   List<ColumnGuard> writtenBy(PersistentClass entity) {

@@ -2,6 +2,7 @@ package dev.latchkey.jpa.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.internal.mapping.AttributeRules;
+import dev.latchkey.fields.internal.mapping.SqlUses;
 import dev.latchkey.jpa.column.internal.Leaves;
 import dev.latchkey.sql.internal.syntax.Assignments;
 import dev.latchkey.sql.internal.syntax.QueryUse;
@@ -23,6 +24,7 @@ import org.hibernate.mapping.OneToMany;
 import org.hibernate.mapping.PersistentClass;
 import org.hibernate.mapping.Property;
 import org.hibernate.mapping.Selectable;
+import org.hibernate.mapping.Table;
 import org.hibernate.mapping.ToOne;
 import org.hibernate.mapping.Value;
 import org.jspecify.annotations.Nullable;
@@ -174,7 +176,7 @@ record SqlFragments(Property property, EncryptedAttribute attribute) {
                 each ->
                     each instanceof Formula formula
                         ? formula.getFormula() != null && uses().isColumn(formula.getFormula())
-                        : each.equals(uses().column()));
+                        : each.equals(property.getColumns().get(0)));
   }
 
   private void checkOwn(Collection collection, PersistentClass element) {
@@ -213,9 +215,7 @@ record SqlFragments(Property property, EncryptedAttribute attribute) {
         judge(
             each.source,
             use.then(
-                SqlUses.testsMarker(each.sql, uses().column().getName())
-                    ? Use.UNRECOGNIZED
-                    : Use.COMPUTES));
+                SqlUses.testsMarker(each.sql, uses().column()) ? Use.UNRECOGNIZED : Use.COMPUTES));
       }
     }
   }
@@ -270,13 +270,13 @@ record SqlFragments(Property property, EncryptedAttribute attribute) {
   }
 
   private boolean keeps(Sql value) {
-    String column = uses().column().getName();
+    String column = uses().column();
     return Assignments.keeps(value, it -> it.kind() == Token.Kind.PARAMETER || it.isNamed(column));
   }
 
   /** The expressions that a statement assigns to the column. */
   private List<Sql> assigned(String source, @Nullable String sql) {
-    String column = uses().column().getName();
+    String column = uses().column();
     Sql statement = sql == null ? null : Sql.read(sql).orElse(null);
     if (sql != null && statement == null && Sql.mayName(sql, column)) {
       judge(source, Use.UNRECOGNIZED);
@@ -285,7 +285,8 @@ record SqlFragments(Property property, EncryptedAttribute attribute) {
   }
 
   private SqlUses uses() {
-    return new SqlUses(property.getValue().getTable(), property.getColumns().get(0));
+    Table table = property.getValue().getTable();
+    return new SqlUses(table.getSchema(), table.getName(), property.getColumns().get(0).getName());
   }
 
   private LatchkeyException refusal(String source) {

@@ -27,7 +27,9 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A column that stores an encrypted attribute, as SQL names it.
+ * The column of one {@code @Encrypted} attribute: where its ciphertexts are, how their rows are
+ * identified, and which blind index belongs to them. An adapter creates it from its framework's
+ * mapping. All checks and jobs work with this description, and know no framework.
  *
  * @param table with its schema and quotes, where it has them
  * @param id columns that identify a row
@@ -280,8 +282,13 @@ public record AttributeColumn(
     return declared.in(values::get).uncounted();
   }
 
+  /** Whether its table is a query in parentheses, as with {@code @Subselect}. */
+  public boolean isOfQuery() {
+    return table.startsWith("(");
+  }
+
   @Override
   public String toString() {
-    return table.startsWith("(") ? declared.cipher().name() : table + "." + name; // of a query
+    return isOfQuery() ? declared.cipher().name() : table + "." + name;
   }
 }

@@ -9,7 +9,7 @@ import dev.latchkey.fields.internal.mapping.DeclaredEncryption;
 import dev.latchkey.fields.internal.rows.KeylessCounter;
 import dev.latchkey.fields.internal.value.ColumnCiphers;
 import dev.latchkey.fields.internal.value.Conventions;
-import dev.latchkey.fields.internal.watch.ColumnChecks;
+import dev.latchkey.fields.internal.watch.StartupChecks;
 import dev.latchkey.reencryption.Progress;
 import dev.latchkey.reencryption.Reencryption;
 import dev.latchkey.reencryption.Reencryption.KeyCounts;
@@ -84,7 +84,7 @@ record RowRewriter(KeylessCounter stored, AttributeColumn column) {
 
   /** Counts the rows, and separately those with ciphertexts of other keys. */
   KeylessCounter.Counts count() throws SQLException {
-    ColumnChecks.checkRows(List.of(column), stored.database()); // else its names are wrong
+    StartupChecks.checkRows(List.of(column), stored.database()); // else its names are wrong
     KeylessCounter.Counts byLook = stored.count();
     KeyCounts counts = encryption().countByKey();
     long encrypted = counts.counts().values().stream().mapToLong(Long::longValue).sum();

@@ -8,10 +8,10 @@ import java.util.function.BiConsumer;
 import javax.sql.DataSource;
 
 /** Checks columns on one connection, and skips the columns that cannot be read. */
-public final class CheckLoop {
+final class CheckLoop {
 
   /** A check of one column. */
-  public interface Check<C> {
+  interface Check<C> {
     void run(C column, Connection connection) throws SQLException;
   }
 
@@ -22,7 +22,7 @@ public final class CheckLoop {
    *
    * @param skipped receives a message that names the unchecked columns, and the cause
    */
-  public static <C> void run(
+  static <C> void run(
       List<C> columns, DataSource database, Check<C> check, BiConsumer<String, Exception> skipped) {
     if (columns.isEmpty()) {
       return;

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * Prevents the creation of a keyset whose rows were written with keys of another store. An import
  * fills only a keyset that does not exist, so no keyset would open the old and the new rows.
  */
-public final class ForeignRows {
+final class ForeignRows {
 
   private static final Logger logger = LoggerFactory.getLogger(ForeignRows.class);
 
@@ -46,13 +46,12 @@ public final class ForeignRows {
    *
    * @throws LatchkeyException if a row names a key that no existing keyset has
    */
-  public static void refuse(List<AttributeColumn> columns, DataSource database) {
+  static void refuse(List<AttributeColumn> columns, DataSource database) {
     checkNowOrLater(columns, column -> refuse(column, Route.to(database)));
   }
 
   /** Fails if the rows of a declared tenant are encrypted with unknown keys. */
-  public static void refuse(
-      List<AttributeColumn> columns, DataSource database, TenantRoutes tenants) {
+  static void refuse(List<AttributeColumn> columns, DataSource database, TenantRoutes tenants) {
     checkNowOrLater(
         columns,
         column -> routes(column, database, tenants).forEach(route -> refuse(column, route)));

@@ -24,7 +24,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,14 +43,13 @@ final class IndexPair implements ColumnPair, Followed {
    *
    * @param refresh reads a keyset from its store again, and returns whether it is confirmed as
    *     current
-   * @param twins empty in an application without entities
    * @param interval the least time between two probes
    * @param isRegular whether probes are repeated while nothing is wrong
    */
   record Setting(
       KeysetRegistry registry,
       Predicate<String> refresh,
-      Supplier<Optional<TwinKeys>> twins,
+      TableProblems tables,
       Duration interval,
       boolean isRegular,
       Clock clock) {}
@@ -238,14 +236,7 @@ final class IndexPair implements ColumnPair, Followed {
                   .formatted(what()),
               "Store both indexes in binary columns of 21 bytes, and remove asText from their beans."));
     }
-    TwinKeys judge = setting.twins.get().orElse(null);
-    if (judge == null) {
-      return Optional.of(
-          new Block(
-              "the unique keys for the %s are not checked".formatted(next.what()),
-              "Map the table with an entity whose @BlindIndex has this nextColumn."));
-    }
-    List<String> twins = judge.obstacles(next);
+    List<String> twins = setting.tables.obstacles(next);
     if (!twins.isEmpty()) {
       return Optional.of(
           new Block(

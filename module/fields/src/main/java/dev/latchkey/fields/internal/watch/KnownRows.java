@@ -32,7 +32,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.SmartLifecycle;
@@ -79,11 +78,11 @@ public final class KnownRows
    * @param interval the least time between two regular counts; zero to count only on request
    * @param soonest the same while something is wrong
    */
-  public KnownRows(
+  KnownRows(
       ColumnCiphers ciphers,
       Followers followers,
       Predicate<String> refresh,
-      Supplier<Optional<TwinKeys>> twins,
+      TableProblems tables,
       Duration interval,
       Duration soonest,
       Clock clock) {
@@ -92,7 +91,7 @@ public final class KnownRows
     this.followers = followers;
     this.clock = clock;
     this.pairing =
-        new IndexPair.Setting(registry, refresh, twins, soonest, !interval.isZero(), clock);
+        new IndexPair.Setting(registry, refresh, tables, soonest, !interval.isZero(), clock);
     this.schedule =
         interval.isZero()
             ? null
@@ -172,7 +171,7 @@ public final class KnownRows
    *
    * @param tenant whose own tables are searched; null if that is unknown
    */
-  public boolean blocksSearches(String keyset, Column<?> index, @Nullable String tenant) {
+  boolean blocksSearches(String keyset, Column<?> index, @Nullable String tenant) {
     return coverageOf(keyset, index).blocksSearches(Optional.ofNullable(tenant));
   }
 
@@ -274,7 +273,7 @@ public final class KnownRows
   @Override
   public void inspect() {
     List<RegisteredColumn> registered = columns.stream().map(WatchedColumn::column).toList();
-    pairing.twins().get().ifPresent(judge -> judge.judgeSkippedTables(registered));
+    pairing.tables().judgeSkippedTables(registered);
     pairs.keySet().forEach(IndexPair::step);
     for (WatchedColumn each : columns) {
       for (int attempt = 0; attempt < 2 && (each.isOutdated() || each.failures() == 1); attempt++) {
@@ -315,7 +314,7 @@ public final class KnownRows
   }
 
   private Following watch(IndexPair pair) {
-    pairing.twins().get().ifPresent(judge -> judge.watch(pair.next()));
+    pairing.tables().watch(pair.next());
     Following probe = followers.follow(pair);
     probe.start(pairing.interval());
     return probe;

@@ -36,7 +36,7 @@ import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
  * is judged again in the background, so that running its statements needs no restart. A table with
  * a next column is judged for each tenant.
  */
-public final class TableProblems implements ProblemSource, TwinKeys, Inspectable, AutoCloseable {
+public final class TableProblems implements ProblemSource, Inspectable, AutoCloseable {
 
   private static final Logger logger = LoggerFactory.getLogger(TableProblems.class);
 
@@ -89,8 +89,13 @@ public final class TableProblems implements ProblemSource, TwinKeys, Inspectable
     keep(table, verdict, Route.to(database));
   }
 
-  @Override
-  public List<String> obstacles(RegisteredColumn next) {
+  /**
+   * Reads the catalog of each tenant now, and lists what is wrong as problems.
+   *
+   * @return why a step of an index with this next column could admit duplicates, in sentences
+   *     without the last full stop
+   */
+  List<String> obstacles(RegisteredColumn next) {
     List<? extends WatchedTable> candidates = tablesOf(next);
     List<Route> routes;
     try {
@@ -213,8 +218,8 @@ public final class TableProblems implements ProblemSource, TwinKeys, Inspectable
     }
   }
 
-  @Override
-  public synchronized void watch(RegisteredColumn next) {
+  /** Checks a next column in the background from now on. The tenants must be available. */
+  synchronized void watch(RegisteredColumn next) {
     watched.add(next);
     startTimer();
     if (timer != null && !isClosed) {
@@ -240,8 +245,10 @@ public final class TableProblems implements ProblemSource, TwinKeys, Inspectable
     watched.forEach(this::obstacles);
   }
 
-  @Override
-  public void judgeSkippedTables(List<RegisteredColumn> columns) {
+  /**
+   * Judges the tables that startup could not reach, for the tenants of their registered columns.
+   */
+  void judgeSkippedTables(List<RegisteredColumn> columns) {
     skipped.forEach(
         (table, database) -> {
           try {

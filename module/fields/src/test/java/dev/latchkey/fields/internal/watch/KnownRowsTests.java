@@ -391,7 +391,7 @@ class KnownRowsTests {
                   .untilAsserted(
                       () -> {
                         assertThat(endpoint.rotation().attention())
-                            .anyMatch(it -> it.contains("held back: the unique keys"));
+                            .anyMatch(it -> it.contains("held back: the table must be altered"));
                       });
             });
   }

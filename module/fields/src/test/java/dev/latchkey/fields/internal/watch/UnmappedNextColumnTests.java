@@ -116,8 +116,7 @@ class UnmappedNextColumnTests {
                 KeysetAutoConfiguration.class,
                 RotatingKeyAutoConfiguration.class,
                 FieldCipherAutoConfiguration.class,
-                ReencryptionAutoConfiguration.class,
-                TableProblemsAutoConfiguration.class))
+                ReencryptionAutoConfiguration.class))
         .withUserConfiguration(indexes)
         .withPropertyValues(
             "latchkey.store.type=memory", "latchkey.keysets.index.template=HMAC_SHA256_PRF");

@@ -22,7 +22,7 @@ public final class ColumnNames {
     String sql = statement.toLowerCase(Locale.ROOT);
     for (AttributeColumn column : columns) {
       AttributeColumn.Index index = column.index();
-      boolean isQuery = column.table().startsWith("("); // of @Subselect
+      boolean isQuery = column.isOfQuery();
       if ((isQuery || names(sql, column.table()))
           && (names(sql, column.name())
               || (index != null && index.columns().stream().anyMatch(each -> names(sql, each)))

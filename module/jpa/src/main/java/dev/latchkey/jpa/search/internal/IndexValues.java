@@ -74,8 +74,7 @@ final class IndexValues implements Placeholders.Values {
   public List<@Nullable Object> of(
       QueryParameterBindings bindings, SharedSessionContractImplementor session) {
     requireNonNull(EncryptedAttributes.of(session.getFactory()))
-        .unindexed()
-        .requireNone(attribute.declared(), session);
+        .requireSearchable(attribute, session);
     List<@Nullable Object> values = new ArrayList<>(count());
     for (Argument argument : arguments) {
       Object value = argument.valueFor(attribute, bindings);

@@ -1,4 +1,4 @@
-package dev.latchkey.jpa.internal;
+package dev.latchkey.fields.internal.mapping;
 
 import dev.latchkey.sql.internal.syntax.Expressions;
 import dev.latchkey.sql.internal.syntax.QueryUse;
@@ -10,14 +10,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.hibernate.mapping.Column;
-import org.hibernate.mapping.Table;
+import org.jspecify.annotations.Nullable;
 
 /** Finds what SQL in a mapping does with an encrypted column. */
-record SqlUses(Table table, Column column) {
+public record SqlUses(@Nullable String schema, String table, String column) {
 
   /** Whether an expression is the column itself, perhaps with casts. */
-  boolean isColumn(String expression) {
+  public boolean isColumn(String expression) {
     return Sql.read(expression).filter(sql -> isInRow(sql.withoutCasts().only())).isPresent();
   }
 
@@ -25,19 +24,19 @@ record SqlUses(Table table, Column column) {
    * Whether SQL names the column and the marker, as it does to distinguish ciphertexts from
    * plaintext.
    */
-  static boolean testsMarker(String text, String column) {
+  public static boolean testsMarker(String text, String column) {
     return Sql.read(text)
         .filter(sql -> sql.names(column) && sql.all().anyMatch(Token::isMarker))
         .isPresent();
   }
 
   /** The use by an expression about the column's own row. */
-  Use inRow(String expression) {
+  public Use inRow(String expression) {
     return read(expression, true, Expressions.in(scope(this::isInRow))::of);
   }
 
   /** The use by the subqueries of an expression about any other row. */
-  Use inSubqueries(String expression) {
+  public Use inSubqueries(String expression) {
     return read(expression, false, Expressions.in(scope(token -> false))::of);
   }
 
@@ -46,14 +45,14 @@ record SqlUses(Table table, Column column) {
    *
    * @param attributes the names that refer to the column besides its own
    */
-  Use inOrder(String order, List<String> attributes) {
+  public Use inOrder(String order, List<String> attributes) {
     Scope scope = scope(token -> isInRow(token) || attributes.stream().anyMatch(token::isNamed));
     return read(order, true, Expressions.in(scope)::ofOrder);
   }
 
   /** The use by a query that Hibernate sends as it is. */
-  QueryUse inQuery(String query) {
-    Scope scope = new Scope(column.getName(), this::isTable, token -> false, false);
+  public QueryUse inQuery(String query) {
+    Scope scope = new Scope(column, this::isTable, token -> false, false);
     return Sql.read(query)
         .map(sql -> QueryUse.of(sql, scope))
         .orElseGet(() -> new QueryUse(unrecognized(query, false), List.of()));
@@ -64,27 +63,25 @@ record SqlUses(Table table, Column column) {
   }
 
   private Use unrecognized(String text, boolean isOwn) {
-    return Sql.mayName(text, column.getName()) && (isOwn || Sql.mayName(text, table.getName()))
+    return Sql.mayName(text, column) && (isOwn || Sql.mayName(text, table))
         ? Use.UNRECOGNIZED
         : Use.NONE;
   }
 
   private Scope scope(Predicate<Token> isColumn) {
-    return new Scope(column.getName(), this::isTable, isColumn, true);
+    return new Scope(column, this::isTable, isColumn, true);
   }
 
   private boolean isInRow(Token token) {
     String qualifier = token.qualifier();
     return token.isName()
-        && token.isNamed(column.getName())
-        && (qualifier.isEmpty()
-            || qualifier.startsWith("{")
-            || qualifier.equalsIgnoreCase(table.getName()));
+        && token.isNamed(column)
+        && (qualifier.isEmpty() || qualifier.startsWith("{") || qualifier.equalsIgnoreCase(table));
   }
 
   private boolean isTable(Token token) {
-    String schema = Objects.requireNonNullElse(table.getSchema(), "public");
-    return token.isNamed(table.getName())
-        && (token.qualifier().isEmpty() || token.qualifier().equalsIgnoreCase(schema));
+    String own = Objects.requireNonNullElse(schema, "public");
+    return token.isNamed(table)
+        && (token.qualifier().isEmpty() || token.qualifier().equalsIgnoreCase(own));
   }
 }

@@ -1,57 +1,45 @@
-package dev.latchkey.jpa.index.internal;
+package dev.latchkey.fields.internal.watch;
 
 import static java.util.Objects.requireNonNull;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.internal.mapping.AttributeColumn;
 import dev.latchkey.fields.internal.mapping.DeclaredEncryption;
-import dev.latchkey.fields.internal.watch.KnownRows;
 import dev.latchkey.reencryption.internal.Route;
 import dev.latchkey.reencryption.internal.jdbc.CiphertextEncoding;
 import dev.latchkey.reencryption.internal.jdbc.Column;
 import dev.latchkey.reencryption.internal.jdbc.IdColumns;
 import dev.latchkey.reencryption.internal.jdbc.JdbcColumnSql;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
-import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses a search whose ciphertexts are known to lack their index, as after an index was added to
  * an encrypted column. Sends no query: {@link KnownRows} looks at the rows outside of requests.
  */
-public final class UnindexedRows {
+final class UnindexedRows {
 
   private record Indexed(AttributeColumn column, String keyset, Column<?> index) {}
 
-  private record Tables(List<Indexed> indexed, boolean isPerTenant) {}
+  private final DataSource database;
+  private final Supplier<KnownRows> rows;
+  private final List<Indexed> indexed = new CopyOnWriteArrayList<>();
 
-  private final KnownRows rows;
-
-  private volatile @Nullable Tables tables;
-
-  /** Creates the check for one session factory. */
-  public UnindexedRows(KnownRows rows) {
+  UnindexedRows(DataSource database, Supplier<KnownRows> rows) {
+    this.database = database;
     this.rows = rows;
   }
 
-  /**
-   * Sets the columns of the factory.
-   *
-   * @param database the one with which they are registered
-   * @param isPerTenant whether each tenant has tables of its own
-   */
-  public void watch(List<AttributeColumn> stored, DataSource database, boolean isPerTenant) {
-    tables =
-        new Tables(
-            stored.stream()
-                .filter(each -> each.index() != null)
-                .map(each -> indexed(each, database))
-                .toList(),
-            isPerTenant);
+  void add(AttributeColumn column) {
+    if (column.index() != null) {
+      indexed.add(indexed(column));
+    }
   }
 
-  private static Indexed indexed(AttributeColumn column, DataSource database) {
+  private Indexed indexed(AttributeColumn column) {
     AttributeColumn.Index index = requireNonNull(column.index());
     JdbcColumnSql<Object> sql =
         JdbcColumnSql.of(
@@ -64,26 +52,20 @@ public final class UnindexedRows {
   }
 
   /** Fails if a search of an attribute is known to miss more than stray rows. */
-  public void requireNone(DeclaredEncryption attribute, SharedSessionContractImplementor session) {
-    Tables known = tables;
-    if (known == null) {
-      return;
-    }
-    String tenant = known.isPerTenant ? session.getTenantIdentifier() : null;
-    for (Indexed each : known.indexed) {
-      if (stores(each.column, attribute, known)
-          && rows.blocksSearches(each.keyset, each.index, tenant)) {
+  void requireNone(DeclaredEncryption attribute, @Nullable String tenant) {
+    for (Indexed each : indexed) {
+      if (stores(each.column, attribute)
+          && rows.get().blocksSearches(each.keyset, each.index, tenant)) {
         throw refusal(attribute, each.column);
       }
     }
   }
 
   /** The rows of a view or a query are in the table whose ciphertexts have the same context. */
-  private static boolean stores(
-      AttributeColumn column, DeclaredEncryption attribute, Tables known) {
+  private boolean stores(AttributeColumn column, DeclaredEncryption attribute) {
     return isOf(column, attribute)
         || (column.declared().context().equalsIgnoreCase(attribute.context())
-            && known.indexed.stream()
+            && indexed.stream()
                 .map(Indexed::column)
                 .noneMatch(each -> isOf(each, attribute) && each.mapping().isWritten()));
   }

@@ -20,11 +20,11 @@ import org.slf4j.LoggerFactory;
  * Compares encrypted columns with their database at startup. Startup fails only if every write
  * would fail or lose data, or if no row can be read. Everything else is a warning.
  */
-public final class ColumnChecks {
+public final class StartupChecks {
 
-  private static final Logger logger = LoggerFactory.getLogger(ColumnChecks.class);
+  private static final Logger logger = LoggerFactory.getLogger(StartupChecks.class);
 
-  private ColumnChecks() {}
+  private StartupChecks() {}
 
   /**
    * Lets each table be judged. The columns also keep what they learn for their writes.
@@ -32,7 +32,7 @@ public final class ColumnChecks {
    * @param problems receives the findings that do not fail startup
    * @throws LatchkeyException with the statements for all tables that cannot be written
    */
-  public static void checkDefinitions(
+  static void checkDefinitions(
       List<ColumnGuard> columns, DataSource database, TableProblems problems) {
     List<Verdict> refused = new ArrayList<>();
     List<GuardedTable> tables = GuardedTable.of(columns);

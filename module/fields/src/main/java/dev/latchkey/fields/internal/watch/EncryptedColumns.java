@@ -1,0 +1,129 @@
+package dev.latchkey.fields.internal.watch;
+
+import dev.latchkey.fields.internal.mapping.AttributeColumn;
+import dev.latchkey.fields.internal.mapping.DeclaredEncryption;
+import dev.latchkey.fields.internal.write.ColumnGuard;
+import dev.latchkey.fields.internal.write.WriteChecks;
+import dev.latchkey.reencryption.Reencryption;
+import dev.latchkey.reencryption.ReencryptionRegistry;
+import dev.latchkey.reencryption.internal.TenantRoutes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CopyOnWriteArraySet;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * The entry for a mapping framework, such as JPA or Spring Data JDBC. Its adapter adds the columns
+ * that it finds, and gets a guard for the writes to each. From then on, the columns are checked,
+ * counted and re-encrypted.
+ */
+public final class EncryptedColumns {
+
+  private final BeanFactory beans;
+  private final Set<InDatabase> databases = new CopyOnWriteArraySet<>();
+  private final List<Reencryption<?>> reencryptions = new ArrayList<>();
+  private boolean isCollected;
+
+  /** Creates the entry for one adapter. It looks up no bean yet, so a post-processor can own it. */
+  public EncryptedColumns(BeanFactory beans) {
+    this.beans = beans;
+  }
+
+  /** Begins a group of columns that one data source leads to. */
+  public InDatabase in(DataSource database) {
+    return new InDatabase(database);
+  }
+
+  /**
+   * Compares the registered columns with their databases, once the tables exist. Reading a row can
+   * create a keyset, so all databases are first searched for rows of other keys.
+   */
+  public void check() {
+    TenantRoutes tenants =
+        beans.getBeanProvider(TenantRoutes.class).getIfAvailable(() -> database -> List.of());
+    databases.forEach(each -> ForeignRows.refuse(each.readable, each.database, tenants));
+    databases.forEach(InDatabase::checkDefinitions);
+    databases.forEach(each -> StartupChecks.checkRows(each.readable, each.database));
+  }
+
+  /** Returns the jobs of the columns so far. Later columns hand in their jobs themselves. */
+  public synchronized List<Reencryption<?>> reencryptions() {
+    isCollected = true;
+    return List.copyOf(reencryptions);
+  }
+
+  private synchronized void addJob(Reencryption<?> job) {
+    reencryptions.add(job);
+    if (isCollected) {
+      beans.getBeanProvider(ReencryptionRegistry.class).ifAvailable(it -> it.register(job));
+    }
+  }
+
+  /** The columns in one database. One thread at a time adds columns, and then registers them. */
+  public final class InDatabase {
+
+    private final DataSource database;
+    private final List<ColumnGuard> guards = new CopyOnWriteArrayList<>();
+    private final List<AttributeColumn> readable = new CopyOnWriteArrayList<>();
+    private final List<AttributeColumn> unregistered = new ArrayList<>();
+    private final UnindexedRows searches;
+
+    private InDatabase(DataSource database) {
+      this.database = database;
+      this.searches =
+          new UnindexedRows(database, SingletonSupplier.of(() -> beans.getBean(KnownRows.class)));
+    }
+
+    /** Adds the column of a table or view, and returns the guard of its writes. */
+    public ColumnGuard add(AttributeColumn column) {
+      ColumnGuard guard = new ColumnGuard(column, database, beans.getBean(WriteChecks.class));
+      guards.add(guard);
+      addQueried(column);
+      return guard;
+    }
+
+    /** Adds the column of a mapped query, which is only read. */
+    public void addQueried(AttributeColumn column) {
+      readable.add(column);
+      unregistered.add(column);
+    }
+
+    /** Fails if the added columns have rows of other keys, before a write creates their keysets. */
+    public void checkAbsentKeysets() {
+      ForeignRows.refuse(unregistered, database);
+    }
+
+    /** Judges the tables, and fails once with the statements for all that cannot be written. */
+    public void checkDefinitions() {
+      if (!guards.isEmpty()) {
+        StartupChecks.checkDefinitions(guards, database, beans.getBean(TableProblems.class));
+      }
+    }
+
+    /** Counts and re-encrypts the added columns from now on. */
+    public void register() {
+      List<AttributeColumn> stored =
+          unregistered.stream().filter(each -> !each.isOfQuery()).toList();
+      unregistered.clear();
+      databases.add(this);
+      stored.forEach(searches::add);
+      stored.stream()
+          .flatMap(each -> each.reencryptions(database, stored))
+          .forEach(EncryptedColumns.this::addJob);
+    }
+
+    /**
+     * Fails if the index of an attribute is not ready for searches.
+     *
+     * @param tenant whose own tables are searched; null if all tenants share them
+     */
+    public void requireSearchable(DeclaredEncryption attribute, @Nullable String tenant) {
+      searches.requireNone(attribute, tenant);
+    }
+  }
+}

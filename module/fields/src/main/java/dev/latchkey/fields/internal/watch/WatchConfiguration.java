@@ -1,0 +1,46 @@
+package dev.latchkey.fields.internal.watch;
+
+import dev.latchkey.autoconfigure.internal.RefreshProperties;
+import dev.latchkey.fields.internal.value.ColumnCiphers;
+import dev.latchkey.fields.internal.value.FieldProperties;
+import dev.latchkey.fields.internal.write.WriteChecks;
+import dev.latchkey.follow.internal.Followers;
+import dev.latchkey.key.rotation.internal.RotationService;
+import dev.latchkey.key.rotation.internal.Rotator;
+import java.time.Clock;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** The beans that check tables, rows and writes, with or without a mapping framework. */
+@Configuration(proxyBeanMethods = false)
+class WatchConfiguration {
+
+  @Bean
+  TableProblems latchkeyTableProblems() {
+    return new TableProblems();
+  }
+
+  @Bean
+  KnownRows latchkeyKnownRows(
+      ColumnCiphers ciphers,
+      Followers followers,
+      ObjectProvider<RotationService> rotation,
+      TableProblems tables,
+      FieldProperties properties,
+      RefreshProperties refresh) {
+    return new KnownRows(
+        ciphers,
+        followers,
+        keyset -> rotation.getObject().find(keyset).filter(Rotator::confirmKeys).isPresent(),
+        tables,
+        properties.countInterval(),
+        refresh.interval(),
+        Clock.systemUTC());
+  }
+
+  @Bean
+  WriteChecks latchkeyWriteChecks(FieldProperties properties) {
+    return WriteChecks.of(properties.readBack());
+  }
+}
