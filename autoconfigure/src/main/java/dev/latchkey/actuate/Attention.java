@@ -40,7 +40,14 @@ final class Attention {
     }
     secrets.forEach(
         (name, each) ->
-            problems.addAll(SecretProblems.of(name, null, each.problem(), each.stale())));
+            problems.addAll(
+                SecretProblems.of(
+                    name,
+                    null,
+                    each.problem() == null
+                        ? null
+                        : SecretProblems.REFRESH_FAILED.failureOfStore(each.problem()),
+                    each.stale())));
     certificates.forEach(
         (name, each) ->
             reported(each.problems().stream())
@@ -57,6 +64,6 @@ final class Attention {
   }
 
   private static List<Problem> reported(Stream<String> texts) {
-    return texts.map(REPORTED::problem).toList();
+    return texts.map(REPORTED::reported).toList();
   }
 }

@@ -2,6 +2,7 @@ package dev.latchkey.actuate;
 
 import dev.latchkey.actuate.internal.text.Markup;
 import dev.latchkey.actuate.internal.text.PageText;
+import dev.latchkey.internal.problem.Request;
 import dev.latchkey.key.rotation.internal.column.ColumnStatus;
 import dev.latchkey.key.rotation.internal.column.ColumnStatus.Count;
 import dev.latchkey.key.rotation.internal.column.ColumnStatus.Mode;
@@ -20,7 +21,7 @@ record ColumnRows(String keyset, PageText text) {
   }
 
   private Markup column(ColumnStatus column) {
-    String request = column.request();
+    Request request = column.request();
     return Markup.of(
         """
         <li class="column"><div>%s <span class="tag %s">%s</span>%s</div>

@@ -5,6 +5,7 @@ import dev.latchkey.actuate.RotationDescriptor.Next;
 import dev.latchkey.actuate.internal.text.KeysetNotes;
 import dev.latchkey.actuate.internal.text.Markup;
 import dev.latchkey.actuate.internal.text.PageText;
+import dev.latchkey.internal.problem.Request;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus.Data;
@@ -61,6 +62,7 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
     boolean columnsAdvise =
         keyset.data().stream().filter(Data::acceptsPlaintext).allMatch(this::hasOwnRow);
     return Suggestion.of(keyset, text.now()).stream()
+        .filter(each -> !(notes.runProceeds() && each.request().equals(Request.reencrypt())))
         .filter(each -> !(columnsAdvise && each.equals(Suggestion.ENCRYPT_ROWS)));
   }
 
@@ -114,9 +116,7 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
     String obstacle = notes.obstacle();
     return obstacle == null
         ? Markup.NONE
-        : Markup.of(
-            "<p><b>This keyset does not rotate automatically:</b> %s</p>",
-            text.advice(name, obstacle));
+        : Markup.of("<p><b>This keyset does not rotate automatically:</b> %s</p>", obstacle);
   }
 
   private boolean hasOwnRow(Data data) {
@@ -153,7 +153,7 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
                 each ->
                     Markup.of(
                         "<span class=\"step\">%s %s</span> ",
-                        each.getKey().equals("pending") ? "created" : TimeLine.word(each.getKey()),
+                        each.getKey().equals("pending") ? "created" : PageText.word(each.getKey()),
                         text.time(each.getValue())))
             .toList();
     return Markup.of(
@@ -163,7 +163,7 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
         """,
         key.id(),
         state,
-        TimeLine.word(state),
+        PageText.word(state),
         key.compromised() && key.state() != KeyState.COMPROMISED
             ? Markup.of(" <span class=\"tag compromised\">compromised</span>")
             : Markup.NONE,

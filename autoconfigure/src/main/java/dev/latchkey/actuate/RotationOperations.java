@@ -12,6 +12,9 @@ import dev.latchkey.actuate.internal.text.PageText;
 import dev.latchkey.internal.NearestName;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemList;
+import dev.latchkey.internal.problem.Remedy;
+import dev.latchkey.internal.problem.Request;
+import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus;
@@ -93,17 +96,21 @@ public final class RotationOperations {
     return rotation.find(keyset).map(it -> KeysetNotes.of(it, columns)).orElse(KeysetNotes.NONE);
   }
 
-  /** The open tasks that the page shows for a keyset, apart from those of its columns. */
+  /**
+   * The open tasks that the page shows for a keyset, apart from those of its columns and its
+   * problems.
+   */
   public List<String> tasks(String name, RotationDescriptor.Keyset keyset, PageText text) {
+    List<String> offered =
+        problems.peek().stream().flatMap(it -> it.remedy().commands().stream()).toList();
     return new KeysetBox(name, keyset, notes(name), text)
         .tasks()
+        .filter(each -> !offered.contains(text.commands().request(name, each.request())))
         .map(
             each ->
                 "%s. %s Run `%s`."
                     .formatted(
-                        each.title(),
-                        text.commands().advice(name, each.effect()),
-                        text.commands().request(name, each.request())))
+                        each.title(), each.effect(), text.commands().request(name, each.request())))
         .toList();
   }
 
@@ -114,16 +121,17 @@ public final class RotationOperations {
         .map(
             owner ->
                 DestructionProcedure.of(
-                    owner.status(), owner.erasureSteps(), body -> commands.request(name, body)))
-        .map(text -> commands.advice(name, text));
+                    owner.status(), owner.erasureSteps(), body -> commands.request(name, body)));
   }
 
   /** Why there is no state for a name. */
   public LatchkeyException unknown(String name) {
     if (secrets.names().contains(name)) {
-      return new LatchkeyException(
-          "Secret %s has not been read: nothing uses it yet".formatted(name),
-          "To read it now, send {\"action\": \"rotate\"}.");
+      return Remedy.act(Text.of("To read it now, %s.", Request.rotate()))
+          .failure(
+              fix ->
+                  new LatchkeyException(
+                      "Secret %s has not been read: nothing uses it yet".formatted(name), fix));
     }
     Set<String> names = new TreeSet<>(rotation.keysets().keySet());
     names.addAll(secrets.names());

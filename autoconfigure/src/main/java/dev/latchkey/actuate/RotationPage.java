@@ -7,7 +7,10 @@ import dev.latchkey.actuate.internal.text.KeysetNotes;
 import dev.latchkey.actuate.internal.text.Markup;
 import dev.latchkey.actuate.internal.text.PageStyle;
 import dev.latchkey.actuate.internal.text.PageText;
+import dev.latchkey.actuate.internal.text.ProblemText;
 import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.Remedy;
+import dev.latchkey.internal.problem.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,6 +19,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -59,7 +63,7 @@ final class RotationPage {
   }
 
   private Markup page() {
-    String summary = problems.isEmpty() ? "OK" : problems.size() + " to resolve";
+    String summary = problems.isEmpty() ? "OK" : ProblemText.summary(problems);
     String title =
         status.application() == null ? "Latchkey" : "Latchkey in " + status.application();
     return Markup.of(
@@ -137,24 +141,25 @@ final class RotationPage {
 
   private Markup problem(Problem problem) {
     List<Markup> parts = new ArrayList<>();
-    parts.add(PageText.withCode(problem.message()));
-    String separator = " ";
-    for (String each : problem.commands()) {
-      parts.add(Markup.of("%s%s", separator, PageText.command(each)));
-      separator = ", ";
+    Remedy remedy = problem.remedy();
+    parts.add(text.draw(problem.message()));
+    if (!remedy.text().isEmpty()) {
+      parts.add(step(remedy.waits() ? "Wait" : "Do", text.draw(remedy.text())));
     }
-    String name = problem.name();
-    String request = problem.request();
-    if (request != null) {
-      parts.add(
-          Markup.of(" %s", name == null ? PageText.command(request) : text.request(name, request)));
-    }
+    remedy.risks().forEach(each -> parts.add(step("Risk", each)));
+    remedy.commands().forEach(each -> parts.add(step("Run", PageText.command(each))));
+    String name = Objects.requireNonNullElse(problem.name(), "KEYSET");
+    remedy.requests().forEach(each -> parts.add(step("Send", text.request(name, each))));
     return Markup.of(
         "<li class=\"%s\"><span class=\"tag\">%s: %s</span> %s</li>\n",
         problem.severity().text(),
         problem.severity().text(),
         problem.kind().name(),
         Markup.join(parts));
+  }
+
+  private static Markup step(String label, Object content) {
+    return Markup.of("<div><b>%s:</b> %s</div>", label, content);
   }
 
   private Markup keyset(String name, Keyset keyset) {
@@ -237,12 +242,12 @@ final class RotationPage {
         ? Markup.NONE
         : Markup.of(
             "<p class=\"soft\">This page is read-only. %s%s</p>",
-            PageText.withCode(text.commands().requirements()), procedure());
+            text.draw(text.commands().requirements()), procedure());
   }
 
   private Markup procedure() {
     return status.keysets().values().stream().allMatch(each -> each.policy() == null)
         ? Markup.NONE
-        : PageText.withCode(" " + text.commands().destructionSteps());
+        : text.draw(Text.of(" %s", text.commands().destructionSteps()));
   }
 }

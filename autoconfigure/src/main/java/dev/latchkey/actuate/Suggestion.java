@@ -3,6 +3,7 @@ package dev.latchkey.actuate;
 import dev.latchkey.actuate.RotationDescriptor.Keyset;
 import dev.latchkey.actuate.internal.text.Markup;
 import dev.latchkey.actuate.internal.text.PageText;
+import dev.latchkey.internal.problem.Request;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus.Data;
@@ -11,31 +12,31 @@ import dev.latchkey.key.rotation.KeysetStatus.References;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
  * An action that is to be done now.
  *
  * @param effect what it does, in whole sentences
- * @param request the body to send to the endpoint
  */
-record Suggestion(String title, String effect, String request) {
+record Suggestion(String title, String effect, Request request) {
 
   static final Suggestion READ_SECRET =
-      of(KeyAction.ROTATE, "Read it now", "A leased secret gets a new lease.");
+      of(Request.rotate(), "Read it now", "A leased secret gets a new lease.");
 
   static final Suggestion RENEW_CERTIFICATE =
-      of(KeyAction.ROTATE, "Renew it now", "Only this instance gets a new certificate.");
+      of(Request.rotate(), "Renew it now", "Only this instance gets a new certificate.");
 
   static final Suggestion COUNT =
       of(
-          KeyAction.COUNT,
+          Request.count(),
           "To count the rows of each key",
           "This reads the tables, and changes nothing.");
 
   static final Suggestion ENCRYPT_ROWS =
       of(
-          KeyAction.REENCRYPT,
+          Request.reencrypt(),
           "Encrypt existing rows",
           "Replaces the plaintext that is left, in the background.");
 
@@ -44,7 +45,7 @@ record Suggestion(String title, String effect, String request) {
   Markup draw(String name, PageText text) {
     return Markup.of(
         "<li class=\"action\"><b>%s.</b> %s<br>%s</li>\n",
-        title, text.advice(name, effect), text.request(name, request));
+        title, effect, text.request(name, request));
   }
 
   /** Draws an action that is possible, but not necessary. Its command shows on request. */
@@ -58,7 +59,10 @@ record Suggestion(String title, String effect, String request) {
   static List<Suggestion> of(Keyset keyset, Instant now) {
     Reencryption run = keyset.reencryption();
     boolean isRunning = run != null && !run.complete() && !run.outdated() && run.problem() == null;
-    if (keyset.policy() == null || keyset.problem() != null || isRunning) {
+    if (keyset.policy() == null
+        || keyset.problem() != null
+        || isRunning
+        || keys(keyset, KeyState.ACTIVE).anyMatch(RotationDescriptor.Key::compromised)) {
       return List.of();
     }
     return Stream.of(erasure(keyset, now), reencryption(keyset), destruction(keyset))
@@ -80,10 +84,14 @@ record Suggestion(String title, String effect, String request) {
     if (keyset.data().stream().noneMatch(Data::reencryptable)) {
       return Optional.empty();
     }
-    if (older(keyset).anyMatch(key -> !isUnused(key, keyset))) {
+    if (older(keyset)
+        .anyMatch(
+            key ->
+                !isUnused(key, keyset)
+                    && !key.times().keySet().equals(Set.of("pending", "compromised")))) {
       return Optional.of(
           of(
-              KeyAction.REENCRYPT,
+              Request.reencrypt(),
               "Re-encrypt",
               "Moves all rows to the active key in the background, so that older keys can be destroyed."));
     }
@@ -106,8 +114,7 @@ record Suggestion(String title, String effect, String request) {
         .map(
             key ->
                 of(
-                    KeyAction.DESTROY,
-                    key,
+                    Request.destroy(key.id()),
                     "Destroy key " + key.id(),
                     "Its waiting time is over. You can still keep the key with the action \"cancel-destroy\". Destroying it cannot be undone."));
   }
@@ -124,8 +131,7 @@ record Suggestion(String title, String effect, String request) {
         .map(
             key ->
                 of(
-                    KeyAction.SCHEDULE_DESTROY,
-                    key,
+                    Request.scheduleDestroy(key.id()),
                     "Schedule key %s for destruction".formatted(key.id()),
                     "Latchkey counts its rows again first. Backups may still need the key. You can cancel until it is destroyed."));
   }
@@ -153,13 +159,7 @@ record Suggestion(String title, String effect, String request) {
     return keyset.keys().stream().filter(key -> key.state() == state);
   }
 
-  private static Suggestion of(KeyAction action, String title, String effect) {
-    return new Suggestion(title, effect, "{\"action\": \"%s\"}".formatted(action.text()));
-  }
-
-  private static Suggestion of(
-      KeyAction action, RotationDescriptor.Key key, String title, String effect) {
-    return new Suggestion(
-        title, effect, "{\"action\": \"%s\", \"key\": \"%s\"}".formatted(action.text(), key.id()));
+  private static Suggestion of(Request request, String title, String effect) {
+    return new Suggestion(title, effect, request);
   }
 }

@@ -97,15 +97,6 @@ record TimeLine(Instant from, Instant to, Instant now) {
         meaning);
   }
 
-  /** What the page calls a state. */
-  static String word(String state) {
-    return switch (state) {
-      case "pending" -> "next";
-      case "destroy-scheduled" -> "scheduled for destruction";
-      default -> state;
-    };
-  }
-
   private Markup bar(String type, Instant start, Instant end) {
     double x = x(start);
     return Markup.of(

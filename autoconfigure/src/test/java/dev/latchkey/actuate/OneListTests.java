@@ -17,6 +17,7 @@ import dev.latchkey.internal.problem.ProblemKind;
 import dev.latchkey.internal.problem.ProblemList;
 import dev.latchkey.internal.problem.ProblemSource;
 import dev.latchkey.internal.problem.Subject;
+import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.key.rotation.internal.data.ReferenceSource;
 import dev.latchkey.store.Backend;
@@ -51,9 +52,9 @@ final class OneListTests {
 
   private static final Problem FULL =
       ProblemKind.critical("disk-full")
-          .problem("its disk is full. Run")
-          .about(Subject.keyset("orders"))
-          .withCommands(List.of("df"));
+          .of("its disk is full")
+          .run(List.of("df"))
+          .about(Subject.keyset("orders"));
 
   private final List<Problem> found = new CopyOnWriteArrayList<>();
 
@@ -89,7 +90,7 @@ final class OneListTests {
 
           assertThat(shown.inGauge().values()).as("the very first scrape").containsExactly(1L);
           assertThat(shown.attention())
-              .containsExactly("Keyset orders: its disk is full. Run `df`");
+              .containsExactly("Keyset orders: its disk is full. Run `df`.");
           assertThat(shown.inGauge()).isEqualTo(Map.of("critical disk-full", 1L));
           assertThat(shown.health().health()).extracting("status").isEqualTo(Status.UP);
           assertThat(page(context)).contains("critical: disk-full", "<code>df</code>");
@@ -131,12 +132,12 @@ final class OneListTests {
               assertThat(context)
                   .hasSingleBean(ProblemList.class)
                   .doesNotHaveBean(RotationEndpoint.class);
-              found.add(FULL.withText("it is \u001b[2J 98% full"));
+              found.add(FULL.withFinding(Text.valueOf("it is \u001b[2J 98% full")));
               await().until(() -> output.getAll().contains("it is <U+001B>[2J 98% full"));
-              found.set(0, FULL.withText("it is \u001b[2J 99% full"));
-              found.add(ProblemKind.info("step").problem("Continue."));
+              found.set(0, FULL.withFinding(Text.valueOf("it is \u001b[2J 99% full")));
+              found.add(ProblemKind.info("step").reported("Continue."));
               await().until(() -> output.getAll().contains("(info, step): Continue."));
-              found.set(1, ProblemKind.info("step").problem("Finish."));
+              found.set(1, ProblemKind.info("step").reported("Finish."));
               await().until(() -> output.getAll().contains("(info, step): Finish."));
               found.clear();
               await().until(() -> output.getAll().contains("No longer listed (disk-full)"));
@@ -176,7 +177,7 @@ final class OneListTests {
 
   @Test
   void treatsAStoresWarningAgainstARestartAsCritical() {
-    found.add(ProblemKind.warning("rows-failed").problem("Row 'DO NOT RESTART' failed."));
+    found.add(ProblemKind.warning("rows-failed").reported("Row 'DO NOT RESTART' failed."));
     found.add(
         ProblemKind.warning("refresh-failed")
             .failureOfStore("The KMS lost its key. DO NOT RESTART."));
@@ -233,7 +234,10 @@ final class OneListTests {
                       text ->
                           assertThat(text)
                               .containsSubsequence(
-                                  "still active", "pause writes", "To replace it now"));
+                                  "is compromised",
+                                  "Pause writes",
+                                  "force",
+                                  "Risk: A unique index"));
             });
   }
 

@@ -124,10 +124,11 @@ class RotationEndpointWebTests {
     JsonNode troubled = get("/actuator/rotation", 200);
     assertThat(troubled.at("/status").asString()).isEqualTo("attention");
     assertThat(troubled.at("/attention/0").asString())
-        .isEqualTo("Keyset orders: The store is out. Wait.");
+        .isEqualTo(
+            "Keyset orders: the active key %s is compromised. Resolve the failure of its store or KMS first, which can hold back the replacement.",
+            key);
     assertThat(troubled.at("/attention/1").asString())
-        .startsWith("Keyset orders: key %s is compromised and still active".formatted(key))
-        .endsWith("send {\"action\": \"rotate\", \"force\": true}.");
+        .isEqualTo("Keyset orders: The store is out. Wait.");
   }
 
   @Test
@@ -143,7 +144,7 @@ class RotationEndpointWebTests {
 
     assertThat(get("/actuator/rotation", 200).at("/attention/0").asString())
         .contains("is past its usage limit (max-operations is 1000)")
-        .endsWith("send {\"action\": \"rotate\", \"force\": true}.");
+        .contains("Send {\"action\": \"rotate\", \"force\": true}. Risk: ");
 
     post("/actuator/rotation/orders", "{\"action\": \"rotate\", \"force\": true}", 200);
     assertThat(get("/actuator/rotation", 200).at("/attention")).isEmpty();

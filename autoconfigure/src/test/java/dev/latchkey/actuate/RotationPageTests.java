@@ -14,7 +14,9 @@ import dev.latchkey.actuate.internal.text.KeysetNotes;
 import dev.latchkey.actuate.internal.text.PageText;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemKind;
+import dev.latchkey.internal.problem.Request;
 import dev.latchkey.internal.problem.Subject;
+import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.KeysetStatus.Reencryption;
@@ -43,18 +45,12 @@ class RotationPageTests {
 
   private static final List<Problem> PROBLEMS =
       List.of(
-          new Problem(
-              Subject.secret("payments"),
-              KIND,
-              "Secret payments: Vault at vault:8200 is unavailable: sealed. Unseal it: `vault operator unseal`.",
-              List.of(),
-              null),
-          new Problem(
-              Subject.keyset("receipts"),
-              KIND,
-              "Keyset receipts: key 3080677441 is compromised and still active. To replace it now, send",
-              List.of(),
-              "{\"action\": \"rotate\", \"force\": true}"));
+          KIND.of("Vault at vault:8200 is unavailable: sealed")
+              .act("Unseal it: `vault operator unseal`.")
+              .about(Subject.secret("payments")),
+          KIND.of("the active key 3080677441 is compromised")
+              .send(Request.rotate().forced("Reads may fail."))
+              .about(Subject.keyset("receipts")));
 
   @Test
   void beginsWithProblemsAndTheCommandsThatHelp() {
@@ -62,9 +58,10 @@ class RotationPageTests {
 
     assertThat(page)
         .containsSubsequence(
-            "2 to resolve",
+            "2 warnings",
             "Requires attention",
             "<code>vault operator unseal</code>",
+            "<b>Risk:</b> Reads may fail.",
             "<code>curl <span>-H</span> &#39;Content-Type: application/json&#39; <span>-d</span>"
                 + " &#39;{&quot;action&quot;: &quot;rotate&quot;, &quot;force&quot;: true}&#39;"
                 + " https://shop.example/actuator/rotation/receipts</code>",
@@ -74,18 +71,15 @@ class RotationPageTests {
   }
 
   @Test
-  void showsCommandsWholeAndKeepsABacktickWithoutAPartner() {
+  void showsCommandsWholeAndLeavesTheBackticksOfAUsersTextAlone() {
     Problem problem =
-        new Problem(
-            Subject.keyset("orders"),
-            KIND,
-            "rows of `a wait. Run",
-            List.of("drop `a`", "erase"),
-            null);
+        KIND.of("rows of %s wait", "`a`")
+            .run(List.of("drop `a`", "erase"))
+            .about(Subject.keyset("orders"));
 
     assertThat(page(problem, example()))
         .contains(
-            "Keyset orders: rows of `a wait. Run <code>drop `a`</code>, <code>erase</code></li>");
+            "Keyset orders: rows of `a` wait<div><b>Run:</b> <code>drop `a`</code></div><div><b>Run:</b> <code>erase</code></div></li>");
   }
 
   @Test
@@ -93,7 +87,7 @@ class RotationPageTests {
     assertThat(page(example()))
         .contains(
             "Next: key 1298982588 becomes active, <time datetime=\"2027-02-22T22:58:32Z\">22 Feb"
-                + " 2027</time> (in 90d). Blocked: the store is away");
+                + " 2027 22:58 UTC</time> (in 90 days). Blocked: the store is away");
   }
 
   @Test
@@ -177,8 +171,8 @@ class RotationPageTests {
   void showsTheMostUrgentProblemFirst() {
     List<Problem> problems =
         List.of(
-            ProblemKind.info("step").problem("Continue."),
-            ProblemKind.critical("loss").problem("Act now."));
+            ProblemKind.info("step").reported("Continue."),
+            ProblemKind.critical("loss").reported("Act now."));
 
     assertThat(RotationPage.of(example(), problems, name -> KeysetNotes.NONE, TEXT))
         .containsSubsequence(
@@ -191,12 +185,17 @@ class RotationPageTests {
   void showsTheModeThePlaintextRowsAndTheNextStepOfEachColumn() {
     List<ColumnStatus> columns =
         List.of(
-            new ColumnStatus("rows of a.<b>", Mode.WRITE, null, "Set `<accept>`.", null),
+            new ColumnStatus("rows of a.<b>", Mode.WRITE, null, Text.of("Set `<accept>`."), null),
             new ColumnStatus(
-                "rows of a.c", Mode.ACCEPT, new Count(12, NOW, false), "Encrypt them.", "{}"),
-            new ColumnStatus("rows of a.d", Mode.REFUSE, new Count(0, NOW, true), "Done.", null));
+                "rows of a.c",
+                Mode.ACCEPT,
+                new Count(12, NOW, false),
+                Text.of("Encrypt them."),
+                Request.reencrypt()),
+            new ColumnStatus(
+                "rows of a.d", Mode.REFUSE, new Count(0, NOW, true), Text.of("Done."), null));
 
-    assertThat(pageWith(new KeysetNotes(columns, null, null, Set.of())))
+    assertThat(pageWith(new KeysetNotes(columns, null, null, Set.of(), false)))
         .containsSubsequence(
             "a.&lt;b&gt;", "WRITE", "not counted", "<code>&lt;accept&gt;</code>", "a.c")
         .containsSubsequence(
@@ -246,12 +245,12 @@ class RotationPageTests {
     Keyset keyset = keyset(html, html);
     String page =
         page(
-            new Problem(
-                Subject.keyset(html),
-                KIND,
-                "Keyset %s: `%s` %s".formatted(html, html, html),
-                List.of(html),
-                html),
+            KIND.of("`%s` %s", html, html)
+                .act("%s", html)
+                .run(List.of(html))
+                .send(Request.forget(html))
+                .risking(html)
+                .about(Subject.keyset(html)),
             new RotationDescriptor(
                 "attention",
                 List.of(html),
@@ -274,7 +273,7 @@ class RotationPageTests {
     }
     String page =
         page(
-            new Problem(Subject.keyset("keyset-500"), KIND, "it is frozen", List.of(), null),
+            KIND.reported("it is frozen").about(Subject.keyset("keyset-500")),
             new RotationDescriptor(
                 "attention",
                 List.of("it is frozen"),

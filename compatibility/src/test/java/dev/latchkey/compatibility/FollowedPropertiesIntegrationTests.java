@@ -147,9 +147,9 @@ final class FollowedPropertiesIntegrationTests {
           .asString()
           .contains(
               "(app.password, imported.password, spring.mail.password)",
-              "still hold the old value: field, imported-%s, mailSender."
+              "still hold the old value: field, imported-%s, mailSender;"
                   .formatted(Imported.class.getName()),
-              "cannot determine whether these readers of the property kept the old value: copy, fromScope.");
+              "these readers of the property may have kept the old value: copy, fromScope.");
       assertThat(
               context
                   .getBean(MeterRegistry.class)

@@ -21,6 +21,7 @@ import dev.latchkey.internal.Purpose;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemList;
 import dev.latchkey.internal.problem.ProblemLog;
+import dev.latchkey.internal.problem.Remedy;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus;
@@ -140,7 +141,7 @@ final class Action {
       new ProblemLog(logger).update(open); // the JSON for one name has no list of problems
     }
     String text =
-        statusText().of(status, it -> name == null || name.equals(it), open)
+        statusText().of(status, name, open)
             + arguments.get(Option.PAGE).map(file -> savePage(file, application)).orElse("");
     return new Report(
         open.isEmpty() ? ExitCode.DONE : ExitCode.ATTENTION,
@@ -259,15 +260,17 @@ final class Action {
 
   private Report report(String name, Performed performed, ExitCode code, String message) {
     Keyset keyset = (Keyset) Objects.requireNonNull(operations.named(name));
-    String risk = performed.risk() == null ? null : advice(performed.risk());
-    Performed now = new Performed(performed.action(), keyset, risk, message);
+
+    Performed now = new Performed(performed.action(), keyset, performed.risk(), message);
     return new Report(code, statusText().of(name, now, openProblems()), now);
   }
 
   private Report unknown(String name) {
     LatchkeyException unknown = operations.unknown(name);
     return Report.error(
-        ExitCode.INVALID, String.valueOf(unknown.getMessage()), advice(unknown.action()));
+        ExitCode.INVALID,
+        String.valueOf(unknown.getMessage()),
+        advice(Remedy.of(unknown)).toString());
   }
 
   /** The problems of the action's subject, and those of the application as a whole. */
@@ -280,8 +283,8 @@ final class Action {
         .toList();
   }
 
-  private String advice(String text) {
-    return commands.advice(arguments.name().orElse("KEYSET"), text);
+  private Remedy advice(Remedy remedy) {
+    return commands.advice(arguments.name().orElse("KEYSET"), remedy);
   }
 
   private StatusText statusText() {

@@ -1,6 +1,7 @@
 package dev.latchkey.action.internal;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.TimeText;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus.NextStep;
@@ -44,7 +45,7 @@ record ReplacementWatch(KeysetOwner keyset, KeysetStore store, Clock clock) {
     }
     System.err.printf(
         "The compromise is stored. Waiting until %s, to activate key %s. If you stop this process, the instances do that later.%n",
-        due, next.key());
+        TimeText.of(due, clock.instant()), next.key());
     while (isCompromised() && clock.instant().isBefore(due.plus(GRACE))) {
       Thread.sleep(INTERVAL.toMillis());
       if (keyset.isStepDue() && tryToPromote(by)) {

@@ -3,6 +3,8 @@ package dev.latchkey.action.internal;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.actuate.internal.text.InvalidRequestException;
+import dev.latchkey.internal.TimeText;
+import dev.latchkey.internal.problem.Remedy;
 import dev.latchkey.key.rotation.RotationRefusedException;
 import java.time.Instant;
 import java.util.function.UnaryOperator;
@@ -25,12 +27,12 @@ record Report(ExitCode code, String text, Object body) {
   }
 
   /** The report of a failure, with its fix in the words of {@code advice}. */
-  static Report of(LatchkeyException failure, UnaryOperator<String> advice) {
+  static Report of(LatchkeyException failure, UnaryOperator<Remedy> advice) {
     return of(
         ExitCode.of(failure),
         new Refusal(
-            advice.apply(String.valueOf(failure.getMessage())),
-            advice.apply(failure.action()),
+            String.valueOf(failure.getMessage()),
+            advice.apply(Remedy.of(failure)).toString(),
             failure instanceof RotationRefusedException refused ? refused.allowedFrom() : null));
   }
 
@@ -41,7 +43,9 @@ record Report(ExitCode code, String text, Object body) {
         refusal.error()
             + "\n\n"
             + refusal.fix()
-            + (from == null ? "" : "\n\nThe action is allowed from %s.".formatted(from)),
+            + (from == null
+                ? ""
+                : "\n\nThe action is allowed from %s.".formatted(TimeText.of(from, Instant.now()))),
         refusal);
   }
 

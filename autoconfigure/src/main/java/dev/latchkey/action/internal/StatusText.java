@@ -8,7 +8,11 @@ import dev.latchkey.actuate.internal.StartupSummary;
 import dev.latchkey.actuate.internal.text.Commands;
 import dev.latchkey.actuate.internal.text.KeysetNotes;
 import dev.latchkey.actuate.internal.text.PageText;
+import dev.latchkey.actuate.internal.text.ProblemText;
+import dev.latchkey.internal.TimeText;
 import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.Severity;
+import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.KeyDestruction;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.rotation.KeyAction;
@@ -16,16 +20,14 @@ import dev.latchkey.key.rotation.KeysetStatus.Reencryption;
 import dev.latchkey.key.rotation.KeysetStatus.References;
 import dev.latchkey.key.rotation.internal.column.ColumnStatus;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Lays out the status for a terminal. Its findings and its advice are those of the page. */
 final class StatusText {
@@ -40,27 +42,28 @@ final class StatusText {
   }
 
   /**
-   * The status of everything with a matching name. The verdict is last, where a terminal shows it.
+   * The status, with the most urgent first.
+   *
+   * @param only the name of the one subject to show, with its details; or null
    */
-  String of(RotationDescriptor status, Predicate<String> isShown, List<Problem> problems) {
-    new TreeMap<>(status.keysets())
-        .forEach(
-            (name, keyset) -> {
-              if (isShown.test(name)) {
-                keys(name, keyset);
-                steps(name, keyset);
-                line("");
-              }
-            });
+  String of(RotationDescriptor status, @Nullable String only, List<Problem> problems) {
+    Predicate<String> isShown = name -> only == null || only.equals(name);
+    Map<String, Keyset> keysets = new TreeMap<>(status.keysets());
+    keysets.keySet().removeIf(isShown.negate());
+    line(
+        Objects.requireNonNullElse(status.application(), "application")
+            + ": "
+            + ProblemText.summary(problems));
+    problems(problems);
+    keysets.forEach((name, keyset) -> steps(name, keyset, problems));
+    table(keysets);
+    keysets.forEach(only == null ? this::progress : this::details);
+    paragraph();
     named("Secret", status.secrets(), isShown, StartupSummary::describe);
     named("Certificate", status.certificates(), isShown, StartupSummary::describe);
     status.lookups().stream()
         .filter(it -> isShown.test(it.property()))
         .forEach(it -> line("Lookup " + StartupSummary.describe(it)));
-    problems(problems);
-    line(
-        "Status: "
-            + (problems.isEmpty() ? "ok" : "attention, %s to resolve".formatted(problems.size())));
     return text.toString();
   }
 
@@ -70,14 +73,13 @@ final class StatusText {
     if (performed.risk() != null) {
       line("Risk: " + performed.risk());
     }
-    line("");
-    keys(name, performed.keyset());
+    problems(problems);
     if (performed.keyset().keys().stream()
         .anyMatch(it -> it.state() == KeyState.ACTIVE && it.references() != null)) {
-      steps(name, performed.keyset());
+      steps(name, performed.keyset(), problems);
     }
-    line("");
-    problems(problems);
+    table(Map.of(name, performed.keyset()));
+    details(name, performed.keyset());
     return text.toString();
   }
 
@@ -89,10 +91,26 @@ final class StatusText {
             it -> line("%s %s: %s".formatted(type, it.getKey(), describe.apply(it.getValue()))));
   }
 
-  private void keys(String name, Keyset keyset) {
-    line(
-        "Keyset %s: %s, generation %s"
-            .formatted(name, StartupSummary.describe(keyset), keyset.generation()));
+  private void table(Map<String, Keyset> keysets) {
+    paragraph();
+    new KeyTable(page.now()).lines(keysets).forEach(this::line);
+    paragraph();
+  }
+
+  private void progress(String name, Keyset keyset) {
+    Reencryption run = keyset.reencryption();
+    if (run != null && !run.complete() && !run.outdated()) {
+      line(name + ": " + of(run));
+    }
+    if (keyset.next().blockedBy() != null
+        && keyset.next().at() != null
+        && keyset.next().at().isBefore(page.now())) {
+      line(name + ": its next step waits: " + keyset.next().blockedBy());
+    }
+  }
+
+  private void details(String name, Keyset keyset) {
+    line("Keyset %s: %s, generation %s".formatted(name, keyset.template(), keyset.generation()));
     keyset.keys().forEach(this::key);
     if (keyset.next().blockedBy() != null) {
       line("  Its next step waits: " + keyset.next().blockedBy());
@@ -111,7 +129,7 @@ final class StatusText {
       line(
           "  Last run, started %s%s, requested by %s: %s"
               .formatted(
-                  run.startedAt().truncatedTo(ChronoUnit.SECONDS),
+                  TimeText.of(run.startedAt()),
                   run.key() == null ? "" : " with key " + run.key(),
                   run.by(),
                   of(run)));
@@ -119,70 +137,67 @@ final class StatusText {
   }
 
   private void key(RotationDescriptor.Key key) {
-    List<String> facts =
-        new ArrayList<>(List.of(key.state().name().toLowerCase(Locale.ROOT).replace('_', '-')));
-    if (key.compromised() && key.state() != KeyState.COMPROMISED) {
-      facts.add("compromised");
-    }
+    List<String> facts = new ArrayList<>();
     References counted = key.references();
     if (counted != null) {
-      new TreeMap<>(counted.byData()).forEach((data, rows) -> facts.add(rows + " " + data));
+      new TreeMap<>(counted.byData())
+          .forEach((data, rows) -> facts.add(Text.number(rows) + " " + data));
       if (!counted.complete()) {
         facts.add("not all data is counted");
       }
     }
-    if (key.destroyableFrom() != null) {
-      facts.add("can be destroyed from " + key.destroyableFrom());
-    }
+
     RotationDescriptor.Destruction destruction = key.destruction();
     if (destruction != null) {
       facts.add("destruction requested by " + destruction.by());
     }
-    line("  Key %-10s  %s".formatted(key.id(), String.join(", ", facts)));
+    if (!facts.isEmpty()) {
+      line("  Key %s: %s".formatted(key.id(), String.join(", ", facts)));
+    }
     KeyDestruction.Receipt receipt = destruction == null ? null : destruction.receipt();
     if (receipt != null) {
       line(
           "    Verified at %s. %s"
-              .formatted(receipt.verifiedAt(), String.join(" ", receipt.evidence())));
+              .formatted(TimeText.of(receipt.verifiedAt()), String.join(" ", receipt.evidence())));
       receipt.beyondReach().forEach(it -> line("    Copies may remain: " + it));
     }
   }
 
-  private void steps(String name, Keyset keyset) {
+  /** Shows the routine steps of a keyset, unless it has something more urgent. */
+  private void steps(String name, Keyset keyset, List<Problem> problems) {
+    if (problems.stream()
+        .anyMatch(it -> name.equals(it.name()) && it.severity() != Severity.INFO)) {
+      return;
+    }
     Commands commands = page.commands();
     KeysetNotes notes = operations.notes(name);
-    if (notes.steps() != null) {
-      line("  It rotates in two steps: " + commands.advice(name, notes.steps()));
-    }
+    List<String> offered =
+        problems.stream().flatMap(it -> it.remedy().commands().stream()).toList();
     for (ColumnStatus column : notes.columns()) {
-      ColumnStatus.Count count = column.plaintext();
-      line(
-          "  The %s: mode %s, plaintext rows: %s"
-              .formatted(
-                  column.data(),
-                  column.mode(),
-                  count == null || !count.complete() ? "unknown" : count.rows()));
-      line(
-          "    "
-              + commands.advice(name, column.nextStep())
-              + (column.request() == null
-                  ? ""
-                  : " Run `%s`.".formatted(commands.request(name, column.request()))));
+      String command = column.request() == null ? null : commands.request(name, column.request());
+      if (!column.isFinished()
+          && (command == null || !(offered.contains(command) || notes.runProceeds()))) {
+        line("NEXT      %s: the %s are in mode %s".formatted(name, column.data(), column.mode()));
+        line("          Do: " + commands.advice(name, column.nextStep()));
+        if (command != null) {
+          line("          Run: " + command);
+        }
+      }
     }
-    operations.tasks(name, keyset, page).forEach(it -> line("  " + it));
+    operations
+        .tasks(name, keyset, page)
+        .forEach(it -> line("OPTIONAL  %s: %s".formatted(name, it)));
   }
 
   private void problems(List<Problem> problems) {
-    problems.stream()
-        .sorted(Comparator.comparing(Problem::severity))
-        .forEach(
-            each -> {
-              line(
-                  "Requires attention (%s, %s): %s"
-                      .formatted(each.severity().text(), each.kind().name(), each.message()));
-              each.commands().forEach(it -> line("    " + it));
-              line("");
-            });
+    paragraph();
+    problems.forEach(each -> ProblemText.lines(each, page.now()).forEach(this::line));
+  }
+
+  private void paragraph() {
+    if (!text.toString().endsWith("\n\n")) {
+      line("");
+    }
   }
 
   /** The progress of a run, in one line. */

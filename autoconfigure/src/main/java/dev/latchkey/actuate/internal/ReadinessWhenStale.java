@@ -74,9 +74,9 @@ public final class ReadinessWhenStale implements ProblemSource {
   public List<Problem> problems() {
     return lastRefusal == this
         ? List.of(
-            OUT_OF_SERVICE.problem(
-                "This instance refuses traffic while a keyset or a secret is stale. Restore its"
-                    + " connection to the store."))
+            OUT_OF_SERVICE
+                .of("This instance refuses traffic while a keyset or a secret is stale")
+                .act("Restore its connection to the store."))
         : List.of();
   }
 }

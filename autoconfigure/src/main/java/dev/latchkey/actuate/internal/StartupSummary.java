@@ -6,19 +6,19 @@ import dev.latchkey.actuate.RotationDescriptor.Key;
 import dev.latchkey.actuate.RotationDescriptor.Keyset;
 import dev.latchkey.actuate.RotationDescriptor.Lookup;
 import dev.latchkey.actuate.SecretDescriptor;
+import dev.latchkey.actuate.internal.text.ProblemText;
 import dev.latchkey.annotation.RotatingKey;
+import dev.latchkey.internal.TimeText;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemList;
 import dev.latchkey.key.KeyState;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -43,9 +43,6 @@ import org.springframework.util.ClassUtils;
 public final class StartupSummary implements ApplicationListener<ApplicationReadyEvent> {
 
   private static final Logger logger = LoggerFactory.getLogger(StartupSummary.class);
-
-  private static final DateTimeFormatter TIME =
-      DateTimeFormatter.ofPattern("d MMM uuuu HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   /** What a reader calls the values of {@code latchkey.store.type}. */
   private static final Map<String, String> STORES =
@@ -94,7 +91,13 @@ public final class StartupSummary implements ApplicationListener<ApplicationRead
     }
     Map<String, String> users = users();
     StringBuilder text = new StringBuilder("Latchkey: " + String.join(", ", places));
-    append(text, "attention", problems.current().stream().map(Problem::asText).toList());
+    List<Problem> open = problems.current();
+    if (!open.isEmpty()) {
+      append(
+          text,
+          "attention",
+          List.of(ProblemText.summary(open) + ", logged by dev.latchkey.attention"));
+    }
     append(text, "keysets", table(now.keysets(), StartupSummary::describe, users));
     append(text, "secrets", table(now.secrets(), StartupSummary::describe, users));
     append(text, "tls", table(now.certificates(), StartupSummary::describe, Map.of()));
@@ -160,7 +163,7 @@ public final class StartupSummary implements ApplicationListener<ApplicationRead
         .formatted(
             keyset.template(),
             active.id(),
-            since == null ? "" : " since " + TIME.format(since),
+            since == null ? "" : " since " + TimeText.of(since),
             active.compromised() ? " (compromised)" : "",
             next(keyset));
   }
@@ -175,14 +178,16 @@ public final class StartupSummary implements ApplicationListener<ApplicationRead
     }
     String action = keyset.next().action();
     return ", next %s %s"
-        .formatted("promote".equals(action) ? "rotation" : "step " + action, TIME.format(at));
+        .formatted("promote".equals(action) ? "rotation" : "step " + action, TimeText.of(at));
   }
 
   /** Describes a secret in one line. */
   public static String describe(SecretDescriptor secret) {
     SecretDescriptor.Lease lease = secret.lease();
     return secret.reference()
-        + (lease == null ? "" : ", lease until " + TIME.format(lease.times().get("ends")));
+        + (lease == null
+            ? ""
+            : ", lease until " + TimeText.of(Objects.requireNonNull(lease.times().get("ends"))));
   }
 
   /** Describes a certificate in one line. */
@@ -197,8 +202,8 @@ public final class StartupSummary implements ApplicationListener<ApplicationRead
                 certificate.subject(),
                 certificate.signedBy(),
                 certificate.serial(),
-                TIME.format(expires),
-                TIME.format(renewal),
+                TimeText.of(expires),
+                TimeText.of(renewal),
                 trusts);
   }
 

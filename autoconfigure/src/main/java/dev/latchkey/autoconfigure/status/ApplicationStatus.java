@@ -33,7 +33,7 @@ final class ApplicationStatus {
             .flatMap(
                 each ->
                     each.getValue().problems().stream()
-                        .map(CERTIFICATE::problem)
+                        .map(CERTIFICATE::reported)
                         .map(it -> it.about(Subject.certificate(each.getKey()))))
             .toList();
   }

@@ -31,7 +31,7 @@ final class PinnedProblems {
               List<String> properties = propertiesOf(path, lookups.get());
               if (properties.isEmpty()
                   || !properties.stream().allMatch(ONLY_AT_STARTUP.asMatchPredicate())) {
-                problems.add(LOOKUP_EXPIRING.problem(text(path, properties, reason)));
+                problems.add(expiring(path, properties, reason));
               }
             });
     return problems;
@@ -46,12 +46,14 @@ final class PinnedProblems {
         .toList();
   }
 
-  private static String text(SecretReference path, List<String> properties, String reason) {
-    return ("Lookup %s%s was read once, and %s. Clients that use these credentials fail"
-            + " from then on. Restart the application, or use a rotating secret for them.")
-        .formatted(
+  private static Problem expiring(SecretReference path, List<String> properties, String reason) {
+    return LOOKUP_EXPIRING
+        .of(
+            "Lookup %s%s was read once, and %s",
             path,
             properties.isEmpty() ? "" : " (%s)".formatted(String.join(", ", properties)),
-            reason);
+            reason)
+        .act(
+            "Restart the application: clients that use these credentials fail from then on. A rotating secret needs no restart.");
   }
 }

@@ -9,6 +9,7 @@ import dev.latchkey.autoconfigure.internal.RefreshProperties;
 import dev.latchkey.env.internal.PropertyLookups;
 import dev.latchkey.follow.internal.Followers;
 import dev.latchkey.internal.Purpose;
+import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemList;
 import dev.latchkey.internal.problem.ProblemSource;
 import dev.latchkey.key.rotation.internal.RotationService;
@@ -17,7 +18,6 @@ import dev.latchkey.property.internal.ProcessPurpose;
 import dev.latchkey.secret.rotating.internal.RotatingSecrets;
 import dev.latchkey.store.Backend;
 import java.util.List;
-import java.util.function.UnaryOperator;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -59,9 +59,10 @@ final class ProblemsConfiguration {
             secrets,
             ApplicationStatus.problemsOf(ApplicationStatus.certificates(certificates)),
             ApplicationStatus.lookupProblems(lookups, holder)),
-        takesRequests
-            ? UnaryOperator.identity()
-            : problem -> JarCommands.in(environment).advise(problem));
+        problem -> {
+          Problem due = rotation.unlessRunProceeds(problem);
+          return takesRequests ? due : JarCommands.in(environment).advise(due);
+        });
   }
 
   /** Creates the operations lazily. Only an action from the command line needs this bean. */

@@ -10,6 +10,7 @@ import dev.latchkey.internal.DaemonThreads;
 import dev.latchkey.internal.Parallel;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemKind;
+import dev.latchkey.internal.problem.Text;
 import dev.latchkey.secret.AbsentSecretException;
 import dev.latchkey.secret.LookupStatus;
 import dev.latchkey.secret.SecretReference;
@@ -52,9 +53,6 @@ import org.springframework.util.function.SingletonSupplier;
  * looked up, applies their changes on a thread of its own, and says what still holds an old value.
  */
 public final class FollowedLookups {
-
-  private static final ProblemKind LOOKUP_STUCK = ProblemKind.warning("lookup-stuck");
-  private static final ProblemKind LOOKUP_OUTDATED = ProblemKind.warning("lookup-outdated");
 
   private static final Logger logger = LoggerFactory.getLogger(FollowedLookups.class);
 
@@ -267,7 +265,6 @@ public final class FollowedLookups {
 
   private void report() {
     listeners.forEach(values.holders().lasting()::forEach);
-    outdated().forEach(each -> logger.warn("{}", each.text()));
   }
 
   /** Passes all holders to a listener, now and after each change. */
@@ -287,7 +284,7 @@ public final class FollowedLookups {
     return problem(path).isPresent();
   }
 
-  private Optional<String> problem(SecretReference path) {
+  private Optional<Problem> problem(SecretReference path) {
     return Optional.ofNullable(paths.get(path))
         .flatMap(FollowedPath::problem)
         .or(() -> changes.problem(path));
@@ -331,12 +328,18 @@ public final class FollowedLookups {
   private List<Problem> currentProblems() {
     List<Problem> problems = new ArrayList<>();
     for (SecretReference path : paths.keySet()) {
-      problem(path)
-          .map(text -> "Lookup %s keeps its last value: %s".formatted(path, text))
-          .map(LOOKUP_STUCK::failureOfStore)
-          .ifPresent(problems::add);
+      problem(path).map(cause -> stuck(path, cause)).ifPresent(problems::add);
     }
-    outdated().forEach(each -> problems.add(LOOKUP_OUTDATED.problem(each.text())));
+    outdated().forEach(each -> problems.add(each.problem()));
     return problems;
+  }
+
+  private static Problem stuck(SecretReference path, Problem cause) {
+    return new Problem(
+        null,
+        cause.kind().equals(ProblemKind.DO_NOT_RESTART) ? cause.kind() : PathChanges.LOOKUP_STUCK,
+        Text.of("Lookup %s keeps its last value: %s", path, cause.finding()),
+        cause.remedy(),
+        cause.outage());
   }
 }

@@ -3,6 +3,8 @@ package dev.latchkey.env.internal;
 import dev.latchkey.env.internal.follow.BeanRefresh;
 import dev.latchkey.env.internal.follow.PropertyChange;
 import dev.latchkey.env.internal.follow.RefreshFailure;
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.ProblemKind;
 import dev.latchkey.secret.SecretReference;
 import java.util.HashMap;
 import java.util.List;
@@ -19,6 +21,8 @@ import org.slf4j.LoggerFactory;
  * keeps the version that is in use. One thread at a time may apply versions.
  */
 final class PathChanges {
+
+  static final ProblemKind LOOKUP_STUCK = ProblemKind.warning("lookup-stuck");
 
   private static final Logger logger = LoggerFactory.getLogger(PathChanges.class);
 
@@ -52,7 +56,6 @@ final class PathChanges {
               remaining.remove(path);
             } catch (RefreshFailure failure) {
               rejected.put(path, new Rejection(version, failure));
-              logger.warn("Lookup {} keeps its last value: {}", path, problem(failure));
             }
           }
         });
@@ -111,13 +114,13 @@ final class PathChanges {
   }
 
   /** Why the newest version of a path is not in use, and how to fix that. */
-  Optional<String> problem(SecretReference path) {
+  Optional<Problem> problem(SecretReference path) {
     return Optional.ofNullable(rejected.get(path)).map(each -> problem(each.failure()));
   }
 
-  private static String problem(RefreshFailure failure) {
-    return ("Bean %s does not accept the newest version: %s. Write a version that the application"
-            + " can use: until then, a restart would fail.")
-        .formatted(failure.bean(), failure.getMessage());
+  private static Problem problem(RefreshFailure failure) {
+    return LOOKUP_STUCK
+        .of("Bean %s does not accept the newest version: %s", failure.bean(), failure.getMessage())
+        .act("Write a version that the application can use: until then, a restart would fail.");
   }
 }

@@ -17,12 +17,12 @@ public final class ImportProblems implements ProblemSource {
 
   /** Adds an import, or a setting of one, that startup had to leave out. */
   public void add(String problem) {
-    found.add(IMPORT_IGNORED.problem(problem));
+    found.add(IMPORT_IGNORED.reported(problem));
   }
 
   /** Adds a reason why a keyset may have imported the wrong key. */
   public void addDoubt(String keyset, String doubt) {
-    found.add(IMPORT_UNCERTAIN.problem(doubt).about(Subject.keyset(keyset)));
+    found.add(IMPORT_UNCERTAIN.reported(doubt).about(Subject.keyset(keyset)));
   }
 
   @Override

@@ -67,7 +67,7 @@ final class ActionTests {
         .content()
         .contains("Latchkey in shop", "" + key, "java ")
         .doesNotContain("curl");
-    assertThat(shop.act("action=count", "keyset=orders").out()).contains("active, 7 ");
+    assertThat(shop.act("action=count", "keyset=orders").out()).containsPattern("active +7 ");
     assertThat(shop.written).isEmpty();
   }
 
@@ -80,7 +80,7 @@ final class ActionTests {
 
     assertThat(status.code()).isEqualTo(4);
     assertThat(status.out())
-        .contains("cannot be counted", "Status: attention")
+        .contains("cannot be counted", "shop: 2 warnings")
         .doesNotContain("canary");
     assertThat(shop.act("action=count", "keyset=orders").code()).isEqualTo(4);
   }
@@ -96,7 +96,7 @@ final class ActionTests {
     Result status = shop.act("action=status");
 
     assertThat(status.out()).contains("key-unusable");
-    assertThat(follow(status.out().replace("KEY_ID", "" + key), "enable").code()).isZero();
+    assertThat(follow(status.out(), "enable").code()).isZero();
     assertThat(shop.act("action=status").code()).isZero();
   }
 
@@ -156,10 +156,12 @@ final class ActionTests {
 
     assertThat(left.out()).contains("active until every instance knows");
     assertThat(left.out())
-        .containsSubsequence(
-            "when Latchkey replaces it", "cannot decrypt", "--latchkey.force=true");
+        .contains("Wait: Latchkey replaces it at", "(in 10 minutes)")
+        .doesNotContain("force");
     assertThat(left.code()).isZero();
-    assertThat(kept.out()).contains("still active").doesNotContain("when Latchkey replaces it");
+    assertThat(kept.out())
+        .containsSubsequence("still active", "Risk: ", "--latchkey.force=true")
+        .doesNotContain("Wait:");
     assertThat(kept.code()).isEqualTo(4);
     assertThat(follow(kept.out(), "rotate").code()).isZero();
   }
@@ -182,7 +184,9 @@ final class ActionTests {
 
     Result kept = shop.act("action=compromise", "keyset=search", "key=" + active);
 
-    assertThat(kept.out()).contains("next step disable", "compromised and still active. ");
+    assertThat(kept.out())
+        .contains("disabled in 30 days", "Do: Replace the key.")
+        .doesNotContain("Wait:");
   }
 
   @Test
@@ -262,7 +266,7 @@ final class ActionTests {
                   "server.port=" + web.getLocalPort(),
                   "management.server.port=" + management.getLocalPort());
 
-      assertThat(Shop.run(application, "shop.jar", STATUS).out()).contains("Status: ok");
+      assertThat(Shop.run(application, "shop.jar", STATUS).out()).contains("shop: ok");
     }
   }
 
@@ -277,7 +281,7 @@ final class ActionTests {
                         Jvm.class, InstanceSupplier.of(new Jvm("", hook -> {}, code -> {}))));
 
     assertThat(Shop.run(shop.configure(parent.child()), "shop.jar", STATUS).out())
-        .contains("Status: ok");
+        .contains("shop: ok");
     assertThat(parent.context().isActive()).isFalse();
   }
 

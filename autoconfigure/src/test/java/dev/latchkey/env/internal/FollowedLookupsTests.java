@@ -269,18 +269,16 @@ final class FollowedLookupsTests {
     assertThat(problems())
         .singleElement()
         .asString()
-        .startsWith("Lookup own@db#password (app.password) has changed.")
+        .startsWith("Lookup own@db#password (app.password) has changed;")
         .contains(
-            "still hold the old value: app-" + Login.class.getName() + ", field, owner.",
-            "cannot determine whether these readers of the property kept the old value: FollowedLookupsTests.readOnce().",
-            "names only the copies that Latchkey knows",
-            "Restart",
-            "@RefreshScope",
-            "RotatingValue");
+            "still hold the old value: app-" + Login.class.getName() + ", field, owner;",
+            "these readers of the property may have kept the old value: FollowedLookupsTests.readOnce().",
+            "other copies may exist",
+            "Restart");
     assertThat(problems() + output.toString()).doesNotContain("first-password", "second-password");
 
     readOnce(context.getEnvironment());
-    assertThat(problems()).singleElement().asString().doesNotContain("cannot determine");
+    assertThat(problems()).singleElement().asString().doesNotContain("may have kept");
 
     source.put("db", Map.of("user", "user-1", "password", "first-password"));
     awaitValue("app.password", "first-password");

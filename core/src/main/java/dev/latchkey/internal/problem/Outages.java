@@ -1,11 +1,12 @@
 package dev.latchkey.internal.problem;
 
-import dev.latchkey.internal.Outage;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Reports a server that is unavailable once, however much depends on it. */
 final class Outages {
@@ -19,33 +20,46 @@ final class Outages {
   static List<Problem> merged(List<Problem> problems) {
     Map<Object, List<Problem>> groups = new LinkedHashMap<>();
     for (Problem each : problems) {
-      Outage outage =
-          each.severity() == Severity.WARNING
-                  && each.request() == null
-                  && each.commands().isEmpty()
-                  && each.text().lines().count() == 1
-              ? Outage.in(each.text()).orElse(null)
-              : null;
+      Outage outage = each.severity() == Severity.WARNING ? outageOf(each, problems) : null;
       groups.computeIfAbsent(outage != null ? outage : each, key -> new ArrayList<>()).add(each);
     }
     List<Problem> merged = new ArrayList<>();
     groups.forEach(
         (cause, group) ->
-            merged.add(
-                cause instanceof Outage outage && group.size() > 1
-                    ? of(outage, group)
-                    : group.get(0)));
+            merged.add(cause instanceof Outage outage ? of(outage, group) : group.get(0)));
     return merged;
   }
 
+  /** A source reports the state of its login only as text, which may quote a known outage. */
+  private static @Nullable Outage outageOf(Problem problem, List<Problem> all) {
+    if (!problem.remedy().toString().isEmpty()) {
+      return problem.outage();
+    }
+    return all.stream()
+        .flatMap(each -> Stream.ofNullable(each.outage()))
+        .filter(each -> problem.text().contains(each.text()))
+        .findFirst()
+        .orElse(null);
+  }
+
   private static Problem of(Outage outage, List<Problem> group) {
-    List<String> names =
-        group.stream().flatMap(each -> Stream.ofNullable(each.name())).distinct().toList();
-    String text =
+    Problem first =
+        group.stream().filter(each -> each.outage() != null).findFirst().orElse(group.get(0));
+    if (group.size() == 1 || first.outage() == null) {
+      return first;
+    }
+    String names =
+        group.stream()
+            .flatMap(each -> Stream.ofNullable(each.name()))
+            .distinct()
+            .collect(Collectors.joining(", "));
+    Text effect =
         names.isEmpty()
-            ? outage.text()
-            : "%s Until then, these are not refreshed: %s."
-                .formatted(outage.text(), String.join(", ", names));
-    return group.get(0).kind().problem(text);
+            ? Text.NONE
+            : Text.of("What is in memory stays in use, but these are not refreshed: %s.", names);
+    return first
+        .kind()
+        .of("%s", outage.text())
+        .with(first.remedy().withText(it -> it.then(effect)));
   }
 }

@@ -4,42 +4,46 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that requires a person. Create it with {@link ProblemKind#problem(String)}.
+ * Something that a person should know: what is wrong, and whether to wait or to act. Create it with
+ * {@link ProblemKind#of}. Background and alternatives belong on the manual's page of problems.
  *
  * @param subject what it concerns, or null for the application as a whole
- * @param text what is wrong, and the fix; may have code between backticks. Never contains a secret
- * @param commands the shell commands or statements that help, in order
- * @param request the body of a request to the endpoint that helps, or null
+ * @param finding what is wrong, in one sentence without its period. Never contains a secret
+ * @param outage the outage that causes it, or null
  */
 public record Problem(
     @Nullable Subject subject,
     ProblemKind kind,
-    String text,
-    List<String> commands,
-    @Nullable String request) {
+    Text finding,
+    Remedy remedy,
+    @Nullable Outage outage) {
 
-  public Problem {
-    commands = List.copyOf(commands);
-  }
-
-  /** This problem with a subject, which {@link #message()} puts before the text. */
+  /** This problem with a subject, which {@link #message()} puts before the finding. */
   public Problem about(Subject subject) {
-    return new Problem(subject, kind, text, commands, request);
+    return new Problem(subject, kind, finding, remedy, outage);
   }
 
-  /** This problem with commands. Its text leads up to them, as in "To remove it, run". */
-  public Problem withCommands(List<String> commands) {
-    return new Problem(subject, kind, text, commands, request);
+  /** This problem with shell commands or statements that follow its instruction. */
+  public Problem run(List<String> commands) {
+    return with(remedy.run(commands));
   }
 
-  /** This problem with a request. Its text leads up to it, as in "To replace it now, send". */
-  public Problem withRequest(String request) {
-    return new Problem(subject, kind, text, commands, request);
+  /** This problem with a request that follows its instruction. */
+  public Problem send(Request request) {
+    return with(remedy.send(request));
   }
 
-  /** This problem in other words. */
-  public Problem withText(String text) {
-    return new Problem(subject, kind, text, commands, request);
+  /** This problem with the risk of its commands, as a sentence. */
+  public Problem risking(String risk) {
+    return with(remedy.risking(risk));
+  }
+
+  public Problem with(Remedy remedy) {
+    return new Problem(subject, kind, finding, remedy, outage);
+  }
+
+  public Problem withFinding(Text finding) {
+    return new Problem(subject, kind, finding, remedy, outage);
   }
 
   public Severity severity() {
@@ -51,14 +55,42 @@ public record Problem(
     return subject == null ? null : subject.name();
   }
 
-  /** The subject and the text. */
-  public String message() {
-    return subject == null || text.startsWith(subject.text()) ? text : subject.text() + ": " + text;
+  /** The subject and the finding. */
+  public Text message() {
+    return subject == null || finding.toString().startsWith(subject.text())
+        ? finding
+        : Text.of("%s: %s", subject.text(), finding);
   }
 
-  /** The message, the commands and the request in one text, as {@code attention} has it. */
+  /** The finding and the remedy, without the subject. */
+  public String text() {
+    return withRemedy(finding);
+  }
+
+  /** The whole problem in one text, as {@code attention} has it. */
   public String asText() {
-    String run = commands.isEmpty() ? "" : " `%s`".formatted(String.join("`, `", commands));
-    return message() + run + (request == null ? "" : " %s.".formatted(request));
+    return withRemedy(message());
+  }
+
+  private String withRemedy(Text start) {
+    String end = remedy.toString();
+    return end.isEmpty()
+        ? start.toString()
+        : start + (start.toString().endsWith(".") ? " " : ". ") + end;
+  }
+
+  /** This problem with commands. Use {@link #run}. */
+  public Problem withCommands(List<String> commands) {
+    return run(commands);
+  }
+
+  /** This problem with the request to re-encrypt. Use {@link #send}. */
+  public Problem withRequest(String request) {
+    return send(Request.reencrypt());
+  }
+
+  /** This problem in other words. Use {@link #withFinding}. */
+  public Problem withText(String text) {
+    return kind.problem(text);
   }
 }

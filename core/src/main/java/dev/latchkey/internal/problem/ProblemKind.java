@@ -1,17 +1,23 @@
 package dev.latchkey.internal.problem;
 
+import com.google.errorprone.annotations.CompileTimeConstant;
+import dev.latchkey.LatchkeyException;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A kind of problem. Declare it as a constant of the class that finds the problem: there is no
- * registry of kinds.
+ * A kind of problem. Declare it as a constant of the class that finds the problem: a test of the
+ * manual finds it there, and requires its description.
  *
  * @param name a fixed name such as {@code rows-failed}, which becomes the tag of a meter
  */
 public record ProblemKind(String name, Severity severity) {
 
-  /** The kind of a failure with a {@link RestartWarning}. */
+  /** The kind of a failure that warns against a restart. */
   public static final ProblemKind DO_NOT_RESTART = critical("do-not-restart");
+
+  /** The kind of data whose key does not decrypt on every instance. */
+  public static final ProblemKind KEY_UNUSABLE = critical("key-unusable");
 
   public static ProblemKind critical(String name) {
     return new ProblemKind(name, Severity.CRITICAL);
@@ -26,15 +32,83 @@ public record ProblemKind(String name, Severity severity) {
   }
 
   /**
-   * The problem for a failure that a store or KMS reports. It has this kind, unless the failure
-   * warns against a restart. Not for a text that quotes a row or a tenant.
+   * Says what is wrong, in one sentence without its period.
+   *
+   * @see Text#of
    */
-  public Problem failureOfStore(String text) {
-    return (RestartWarning.isIn(text) ? DO_NOT_RESTART : this).problem(text);
+  public Finding of(@CompileTimeConstant String template, @Nullable Object... values) {
+    return new Finding(this, Text.of(template, values));
   }
 
-  /** A problem of this kind, without a subject and without commands. */
+  /** The problem for a failure, with its message and its fix. */
+  public Problem failure(LatchkeyException failure) {
+    return of("").because(failure);
+  }
+
+  /** The problem for a text that a released interface reports, which includes its fix. */
+  public Problem reported(String text) {
+    return of("%s", text).act("");
+  }
+
+  /**
+   * The problem for a failure of a store or KMS. It has this kind, unless it warns against a
+   * restart. Not for a failure that quotes a row or a tenant.
+   */
+  public Problem failureOfStore(LatchkeyException failure) {
+    return unlessWarnedBy(failure.getMessage() + failure.action()).failure(failure);
+  }
+
+  /** The problem for a failure that a store or KMS reports as text. */
+  public Problem failureOfStore(String text) {
+    return unlessWarnedBy(text).reported(text);
+  }
+
+  /**
+   * This kind, or {@link #DO_NOT_RESTART}. A store or KMS, which may be the application's own, can
+   * give that warning only in the text of a failure.
+   */
+  public ProblemKind unlessWarnedBy(String textOfStore) {
+    return textOfStore.contains("DO NOT RESTART") ? DO_NOT_RESTART : this;
+  }
+
+  /** What is wrong. It becomes a problem only with a remedy. */
+  public record Finding(ProblemKind kind, Text text) {
+
+    /** Says what Latchkey does, and when. */
+    public Problem waitFor(@CompileTimeConstant String template, @Nullable Object... values) {
+      return with(Remedy.waitFor(Text.of(template, values)));
+    }
+
+    /** Says what the person does now. Commands and requests can follow. */
+    public Problem act(@CompileTimeConstant String template, @Nullable Object... values) {
+      return with(Remedy.act(Text.of(template, values)));
+    }
+
+    public Problem send(Request request) {
+      return act("").send(request);
+    }
+
+    public Problem run(List<String> commands) {
+      return act("").run(commands);
+    }
+
+    /** Adds the message of a failure, and takes its fix. */
+    public Problem because(LatchkeyException failure) {
+      return new Problem(
+          null,
+          kind,
+          text.plus(text.isEmpty() ? "" : ": ").plus(failure.getMessage()),
+          Remedy.of(failure),
+          Outage.of(failure).orElse(null));
+    }
+
+    public Problem with(Remedy remedy) {
+      return new Problem(null, kind, text, remedy, null);
+    }
+  }
+
+  /** A problem whose text includes its fix. Use {@link #of}. */
   public Problem problem(String text) {
-    return new Problem(/* subject= */ null, this, text, List.of(), /* request= */ null);
+    return reported(text);
   }
 }

@@ -1,6 +1,7 @@
 package dev.latchkey.internal.problem;
 
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -44,7 +45,7 @@ public final class ProblemList {
     listeners.add(listener);
   }
 
-  /** The problems of all sources, in their order. Sends no query and no request. */
+  /** The problems of all sources, the most urgent first. Sends no query and no request. */
   public List<Problem> current() {
     List<Problem> problems = peek();
     listeners.forEach(each -> each.accept(problems));
@@ -57,6 +58,7 @@ public final class ProblemList {
             sources.stream().flatMap(source -> problemsOf(source).stream()).distinct().toList())
         .stream()
         .map(wording)
+        .sorted(Comparator.comparing(Problem::severity).thenComparing(it -> it.remedy().waits()))
         .toList();
   }
 
@@ -67,12 +69,12 @@ public final class ProblemList {
     } catch (RuntimeException ex) {
       StackTraceElement[] stack = ex.getStackTrace();
       return List.of(
-          CHECK_FAILED.problem(
-              ("A check failed with %s in %s, so this list may be incomplete. Correct that code, or"
-                      + " report the failure if the code is Latchkey's.")
-                  .formatted(
-                      ex.getClass().getName(),
-                      stack.length > 0 ? stack[0] : source.getClass().getName())));
+          CHECK_FAILED
+              .of(
+                  "A check failed with %s in %s, so this list may be incomplete",
+                  ex.getClass().getName(),
+                  stack.length > 0 ? stack[0] : source.getClass().getName())
+              .act("Correct that code, or report the failure if the code is Latchkey's."));
     }
   }
 }

@@ -1,9 +1,11 @@
 package dev.latchkey.internal.problem;
 
 import dev.latchkey.internal.Printable;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -11,18 +13,29 @@ import org.slf4j.Logger;
 import org.slf4j.event.Level;
 
 /**
- * Logs a problem when it appears, and when it leaves the list. A text that only changes, such as
- * one with an age or a count, is not logged again.
+ * Logs a problem when it appears, when it begins to need a person, and when it leaves the list. A
+ * finding whose counts or times change is not logged again.
  */
 public final class ProblemLog {
 
   /** Counts, times and durations such as {@code 1h20m}, but no digit within a name. */
-  private static final Pattern FIGURES = Pattern.compile("(?<![\\w./-])\\d[\\w:.-]*");
+  private static final Pattern FIGURES = Pattern.compile("(?<![\\w./-])\\d[\\w:.,-]*");
 
   private final Logger logger;
   private Map<Topic, List<Problem>> known = Map.of();
 
-  private record Topic(@Nullable Subject subject, ProblemKind kind, String words) {}
+  private record Topic(@Nullable Subject subject, ProblemKind kind, String words) {
+
+    static Topic of(Problem problem) {
+      Text timeless = problem.finding().replace(Instant.class, time -> Text.NONE);
+      return new Topic(
+          problem.subject(), problem.kind(), FIGURES.matcher(timeless.toString()).replaceAll(""));
+    }
+
+    boolean isLike(Topic other) {
+      return kind.equals(other.kind) && Objects.equals(subject, other.subject);
+    }
+  }
 
   public ProblemLog(Logger logger) {
     this.logger = logger;
@@ -32,36 +45,34 @@ public final class ProblemLog {
   public synchronized void update(List<Problem> problems) {
     Map<Topic, List<Problem>> now =
         problems.stream()
-            .collect(
-                Collectors.groupingBy(
-                    each ->
-                        new Topic(
-                            each.subject(),
-                            each.kind(),
-                            FIGURES.matcher(each.text()).replaceAll("")),
-                    LinkedHashMap::new,
-                    Collectors.toList()));
+            .collect(Collectors.groupingBy(Topic::of, LinkedHashMap::new, Collectors.toList()));
     now.forEach(
         (topic, group) -> {
           List<Problem> before = known.getOrDefault(topic, List.of());
-          if (group.size() > before.size()) {
+          if (group.size() > before.size() || toActOn(group) > toActOn(before)) {
             group.stream().filter(each -> !before.contains(each)).forEach(this::appeared);
           }
         });
+    List<Topic> added = now.keySet().stream().filter(each -> !known.containsKey(each)).toList();
     known.forEach(
         (topic, group) -> {
-          if (!now.containsKey(topic)) {
-            group.stream()
-                .filter(each -> problems.stream().noneMatch(it -> isSameFinding(it, each)))
-                .forEach(this::left);
+          if (!now.containsKey(topic) && added.stream().noneMatch(topic::isLike)) {
+            group.forEach(this::left);
           }
         });
     known = now;
   }
 
+  private static long toActOn(List<Problem> group) {
+    return group.stream().filter(each -> !each.remedy().waits()).count();
+  }
+
   private void appeared(Problem problem) {
+    boolean isRoutine =
+        problem.severity() == Severity.INFO
+            || (problem.severity() == Severity.WARNING && problem.remedy().waits());
     logger
-        .atLevel(problem.severity() == Severity.INFO ? Level.INFO : Level.WARN)
+        .atLevel(isRoutine ? Level.INFO : Level.WARN)
         .log(
             "Requires attention ({}, {}): {}",
             problem.severity().text(),
@@ -71,15 +82,8 @@ public final class ProblemLog {
 
   private void left(Problem problem) {
     logger.info(
-        "No longer listed ({}): {}", problem.kind().name(), Printable.text(finding(problem)));
-  }
-
-  /** Whether two problems differ at most in their advice. */
-  private static boolean isSameFinding(Problem one, Problem other) {
-    return one.kind().equals(other.kind()) && finding(one).equals(finding(other));
-  }
-
-  private static String finding(Problem problem) {
-    return problem.message().split("\\. |\\R", 2)[0];
+        "No longer listed ({}): {}",
+        problem.kind().name(),
+        Printable.text(problem.message().toString()));
   }
 }

@@ -9,6 +9,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -217,5 +218,10 @@ public final class KeyLife {
     Map<KeyState, Instant> times = new EnumMap<>(KeyState.class);
     times.putAll(key.times());
     return times;
+  }
+
+  /** Whether a key was compromised before its promotion, so that it has protected no data. */
+  public static boolean wasOnlySpare(KeyMetadata key) {
+    return key.times().keySet().equals(Set.of(KeyState.PENDING, KeyState.COMPROMISED));
   }
 }

@@ -1,6 +1,8 @@
 package dev.latchkey.secret.internal;
 
 import dev.latchkey.internal.Durations;
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.Request;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretValue;
 import java.time.Clock;
@@ -38,18 +40,22 @@ public final class LostPrivileges {
     missing = new Report(value, clock.instant());
   }
 
-  public Optional<String> problem(SecretReference secret, SecretValue inUse) {
+  public Optional<Problem> problem(SecretReference secret, SecretValue inUse) {
     return Optional.ofNullable(missing)
         .filter(last -> last.value().equals(inUse))
         .filter(last -> Durations.isWithin(MEMORY, last.at(), clock.instant()))
         .map(
             last ->
-                "the database denies statements: the user from %s has no privilege on any table. %s"
-                    .formatted(
-                        secret,
-                        inUse.lease().isPresent()
-                            ? "Grant the privileges in the creation_statements of the role, and"
-                                + " send the action 'rotate' to the secret, or restart the instance."
-                            : "Grant the privileges to that user."));
+                SecretProblems.REJECTED.of(
+                    "the database denies statements: the user from %s has no privilege on any table",
+                    secret))
+        .map(
+            found ->
+                inUse.lease().isPresent()
+                    ? found
+                        .act(
+                            "Grant the privileges in the creation_statements of the role. Then restart the instance, or request a new lease.")
+                        .send(Request.rotate().onInstance())
+                    : found.act("Grant the privileges to that user."));
   }
 }

@@ -2,6 +2,7 @@ package dev.latchkey.secret.internal;
 
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemKind;
+import dev.latchkey.internal.problem.Request;
 import dev.latchkey.internal.problem.Subject;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /** Lists the problems of a rotating secret. */
 public final class SecretProblems {
 
-  private static final ProblemKind REJECTED = ProblemKind.critical("credentials-rejected");
-  private static final ProblemKind REFRESH_FAILED = ProblemKind.warning("refresh-failed");
+  public static final ProblemKind REJECTED = ProblemKind.critical("credentials-rejected");
+  public static final ProblemKind REFRESH_FAILED = ProblemKind.warning("refresh-failed");
   private static final ProblemKind STALE = ProblemKind.critical("secret-stale");
 
   private SecretProblems() {}
@@ -23,19 +24,20 @@ public final class SecretProblems {
    * @param failure why the last refresh failed, or null
    */
   public static List<Problem> of(
-      String name, @Nullable String rejections, @Nullable String failure, boolean stale) {
+      String name, @Nullable Problem rejections, @Nullable Problem failure, boolean stale) {
     List<Problem> problems = new ArrayList<>();
     if (rejections != null) {
-      problems.add(REJECTED.problem(rejections));
+      problems.add(rejections);
     }
     if (failure != null) {
-      problems.add(REFRESH_FAILED.failureOfStore(failure));
+      problems.add(failure);
     }
     if (stale) {
       problems.add(
           STALE
-              .problem("stale, and no longer served. To read it now, send")
-              .withRequest("{\"action\": \"rotate\"}"));
+              .of("stale, and no longer served")
+              .act("Restore access to its source. Latchkey retries automatically, or on request.")
+              .send(Request.rotate().onInstance()));
     }
     return problems.stream().map(each -> each.about(Subject.secret(name))).toList();
   }

@@ -2,60 +2,65 @@ package dev.latchkey.internal.problem;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.latchkey.internal.Outage;
+import dev.latchkey.StoreUnavailableException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 class OutagesTests {
 
   private static final String VAULT = "Vault at https://vault:8200";
+  private static final Outage SEALED = Outage.unavailable(VAULT, "sealed");
+  private static final ProblemKind FAILED = ProblemKind.warning("refresh-failed");
 
-  @ParameterizedTest
-  @EnumSource(Outage.Kind.class)
-  void reportsOneOutageOnceInThePlaceOfItsFirstProblem(Outage.Kind kind) {
-    String outage = new Outage(VAULT, kind, "status 503: down. Start it.").text();
-    Problem other = problem("tokens", "Keyset tokens: key 1 is compromised.");
+  @Test
+  void reportsOneOutageOnceInThePlaceOfItsFirstProblem() {
+    Problem other = FAILED.of("key 1 is compromised").act("Replace it.");
 
     List<Problem> merged =
         Outages.merged(
             List.of(
-                problem("orders", "Keyset orders: Cannot read secret/latchkey/orders: " + outage),
+                FAILED.failureOfStore("Cannot log in: " + SEALED.text()),
+                problem("orders", SEALED),
                 other,
-                problem("payments", outage)));
+                FAILED
+                    .failure(new StoreUnavailableException(SEALED.text(), "Start it."))
+                    .about(Subject.secret("payments"))));
 
     assertThat(merged)
         .map(Problem::text)
         .containsExactly(
-            outage + " Until then, these are not refreshed: orders, payments.", other.text());
+            SEALED.text()
+                + ". Start it. What is in memory stays in use, but these are not refreshed: orders, payments.",
+            other.text());
   }
 
   @Test
   void keepsTheOutagesOfDifferentServersAndReasonsApart() {
     List<Problem> problems =
         List.of(
-            problem("a", "Keyset a: " + Outage.unavailable(VAULT, "sealed.").text()),
-            problem("b", "Keyset b: " + Outage.unavailable(VAULT, "rate limited.").text()),
-            problem("c", "Keyset c: " + Outage.unavailable("The HSM", "sealed.").text()));
+            problem("a", SEALED),
+            problem("b", Outage.unavailable(VAULT, "rate limited")),
+            problem("c", Outage.unavailable("The HSM", "sealed")));
 
     assertThat(Outages.merged(problems)).isEqualTo(problems);
   }
 
   @Test
-  void keepsAProblemThatSaysMoreThanTheOutage() {
-    String outage = Outage.unavailable(VAULT, "sealed.").text();
+  void keepsAProblemThatSaysMoreThanTheOutageOrOnlyQuotesIt() {
     List<Problem> problems =
         List.of(
-            problem("a", outage),
-            problem("b", outage + "\nDO NOT RESTART."),
-            problem("c", outage).withCommands(List.of("vault operator unseal")),
-            ProblemKind.critical("signing-failed").problem("Cannot sign: " + outage));
+            problem("a", SEALED),
+            FAILED.failureOfStore(SEALED.failureOf("Cannot read b", "DO NOT RESTART.")),
+            ProblemKind.warning("rows-failed").of("ID %s", SEALED.text()).act("Repair it."),
+            ProblemKind.critical("signing-failed")
+                .failure(SEALED.failureOf("Cannot sign", "Start it.")));
 
     assertThat(Outages.merged(problems)).isEqualTo(problems);
   }
 
-  private static Problem problem(String name, String text) {
-    return ProblemKind.warning("refresh-failed").problem(text).about(Subject.keyset(name));
+  private static Problem problem(String name, Outage outage) {
+    return FAILED
+        .failureOfStore(outage.failureOf("Cannot read " + name, "Start it."))
+        .about(Subject.keyset(name));
   }
 }

@@ -2,6 +2,7 @@ package dev.latchkey.internal.problem;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
@@ -20,11 +21,22 @@ class ProblemLogTests {
 
   @Test
   void keepsAProblemListedWhenOnlyItsAdviceChanges() {
-    log.update(List.of(FULL.problem("The disk is full. Wait.")));
-    log.update(List.of(FULL.problem("The disk is full. Delete files.")));
+    log.update(List.of(FULL.of("The disk is full").waitFor("It is cleaned.")));
+    log.update(List.of(FULL.of("The disk is full").act("Delete files.")));
     assertThat(events).hasSize(2).noneMatch(it -> it.getMessage().startsWith("No longer listed"));
 
     log.update(List.of());
     assertThat(events).anyMatch(it -> it.getMessage().startsWith("No longer listed"));
+  }
+
+  @Test
+  void logsAProblemOnceWhileItsCountsAndTimesChange() {
+    log.update(List.of(FULL.of("%s files since %s", 999, Instant.EPOCH).waitFor("It is checked.")));
+    log.update(
+        List.of(
+            FULL.of("%s files since %s", Text.number(1000), Instant.parse("2027-03-03T00:00:00Z"))
+                .waitFor("It is cleaned.")));
+
+    assertThat(events).hasSize(1);
   }
 }

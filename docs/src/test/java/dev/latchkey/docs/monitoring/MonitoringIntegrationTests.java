@@ -93,7 +93,7 @@ class MonitoringIntegrationTests {
       List<Problem> problems = new CopyOnWriteArrayList<>();
       application.getBean(ProblemList.class).add(() -> problems);
       for (Severity each : Severity.values()) {
-        problems.add(new ProblemKind("new-kind", each).problem("Act."));
+        problems.add(new ProblemKind("new-kind", each).reported("Act."));
         assertThat(meters.scrape())
             .as("the first scrape")
             .contains("severity=\"%s\"} 1.0".formatted(each.text()));

@@ -301,8 +301,8 @@ class FieldCipherTests {
     assertThatExceptionOfType(IllegalStateException.class)
         .isThrownBy(() -> older.column("customer", "email", String.class).fromText(stored))
         .withMessageContaining("Its key is unknown");
-    assertThat(restored.rejections("orders").get(keys.primaryKeyId()))
-        .contains("this keyset does not have", "'restore'");
+    assertThat(restored.rejections("orders").get(keys.primaryKeyId()).text())
+        .contains("this keyset does not have", "\"restore\"");
 
     restored.publish("orders", keys.registry().snapshot("orders"));
     assertThatExceptionOfType(IllegalStateException.class)
@@ -322,13 +322,14 @@ class FieldCipherTests {
     assertThatExceptionOfType(IllegalStateException.class)
         .isThrownBy(() -> column.fromText(stored))
         .withMessageContainingAll("DESTROY_SCHEDULED", "cancel-destroy");
-    assertThat(keys.registry().rejections("orders").get(key)).contains("cancel-destroy");
+    assertThat(keys.registry().rejections("orders").get(key).text()).contains("cancel-destroy");
 
     keys.edit(editor -> editor.destroy(key, "alice", ""));
     assertThatExceptionOfType(IllegalStateException.class)
         .isThrownBy(() -> column.fromText(stored))
         .withMessageContaining("DESTROYED");
-    assertThat(keys.registry().rejections("orders").get(key)).contains("DESTROYED", "'restore'");
+    assertThat(keys.registry().rejections("orders").get(key).text())
+        .contains("DESTROYED", "{\"action\": \"restore\"}");
   }
 
   @Test

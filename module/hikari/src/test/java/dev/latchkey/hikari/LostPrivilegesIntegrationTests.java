@@ -54,7 +54,8 @@ class LostPrivilegesIntegrationTests {
           assertDenied(READ);
           return application.rotations() == 2 && application.problem() != null;
         });
-    assertThat(application.problem()).contains("no privilege on any table", "'rotate'");
+    assertThat(application.problem())
+        .contains("no privilege on any table", "{\"action\": \"rotate\"}");
 
     createUsers("IN ROLE " + PostgresServer.READERS);
     application.rotate();

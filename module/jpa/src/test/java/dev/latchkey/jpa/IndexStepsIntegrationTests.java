@@ -438,7 +438,7 @@ class IndexStepsIntegrationTests {
           send(KeyAction.ROTATE, application);
           awaitProblem("rotation-blocked", "email_next", application);
           application.rotate("index");
-          awaitProblem("writes-paused", "keep writes", application);
+          awaitProblem("writes-paused", "Keep writes", application);
         });
   }
 

@@ -84,7 +84,8 @@ class KnownRowsIntegrationTests {
         version(),
         application -> {
           assertThat(search("admin@x", application)).containsExactly(7L);
-          assertThat(counted(application).nextStep()).startsWith("Every row is encrypted");
+          assertThat(counted(application).nextStep().toString())
+              .startsWith("Every row is encrypted");
           assertThat(problems(application)).isEmpty();
         });
   }
@@ -105,13 +106,14 @@ class KnownRowsIntegrationTests {
         version(advice.get(0)),
         application -> {
           assertThat(counted(application).mode()).isEqualTo(ColumnStatus.Mode.WRITE);
-          assertThat(counted(application).nextStep()).contains("fill the index");
+          assertThat(counted(application).nextStep().toString()).contains("fill the index");
           application.reencrypt("customers");
           advice.add(
               property(
                   await()
                       .until(() -> counted(application), it -> it.request() == null)
-                      .nextStep()));
+                      .nextStep()
+                      .toString()));
         });
     run(
         version(advice.get(1)),
@@ -119,7 +121,7 @@ class KnownRowsIntegrationTests {
           assertThat(awaitOnly("plaintext-left", application).severity()).isEqualTo(Severity.INFO);
           assertThat(counted(application).plaintext().rows()).isEqualTo(30);
           application.reencrypt("customers");
-          assertThat(counted(application).nextStep()).startsWith("No plaintext is left");
+          assertThat(counted(application).nextStep().toString()).startsWith("No plaintext is left");
           assertThat(problems(application)).isEmpty();
         });
   }
@@ -304,15 +306,17 @@ class KnownRowsIntegrationTests {
           await().until(() -> problems(application).toString().contains("2 rows"));
           Problem exposed = awaitOnly("compromised-data", application);
           assertThat(exposed.asText())
-              .contains("2 rows of account.email still use key " + old, "reencrypt")
-              .doesNotContain("A run has started");
+              .contains("2 rows of account.email", "compromised key " + old, "reencrypt")
+              .doesNotContain("Wait: Latchkey re-encrypts");
           assertThat(application.find(Account.class, 1L).email).isEqualTo("1@x");
           try (Connection lock = DriverManager.getConnection(schema.url(), schema.user(), "");
               Statement statement = lock.createStatement()) {
             lock.setAutoCommit(false);
             statement.execute("select 1 from account for update");
             customers.perform(KeyAction.REENCRYPT, null, false, "alice");
-            await().until(() -> problems(application).toString().contains("A run has started"));
+            await()
+                .until(
+                    () -> problems(application).toString().contains("Wait: Latchkey re-encrypts"));
           } catch (SQLException ex) {
             throw new IllegalStateException(ex);
           }

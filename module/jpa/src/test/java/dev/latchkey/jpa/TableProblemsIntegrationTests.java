@@ -133,7 +133,7 @@ class TableProblemsIntegrationTests {
         .extracting(Problem::text)
         .asString()
         .contains(text);
-    schema.execute(String.join("\n", problems.problems().get(0).commands()));
+    schema.execute(String.join("\n", problems.problems().get(0).remedy().commands()));
     problems.judgeAgain();
     assertThat(problems.problems()).isEmpty();
   }

@@ -151,7 +151,7 @@ final class KafkaSecretIntegrationTests {
 
     ActionJvm action = ActionJvm.start(output, command);
 
-    assertThat(action.exitsWith(0)).contains("Status: ok");
+    assertThat(action.exitsWith(0)).containsPattern("\\A\\S+: ok\\R");
     assertThat(action.log()).doesNotContain("Subscribed to");
     try (ConfigurableApplicationContext instance = application(Listener.class, own)) {
       await()

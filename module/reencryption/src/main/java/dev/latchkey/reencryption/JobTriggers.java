@@ -2,9 +2,11 @@ package dev.latchkey.reencryption;
 
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemKind;
+import dev.latchkey.internal.problem.Request;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetMetadata;
+import dev.latchkey.key.internal.KeyLife;
 import dev.latchkey.key.rotation.internal.data.DataReencryption;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,7 +41,7 @@ final class JobTriggers {
   }
 
   /** The steps of an index with a next column depend on runs, whatever is configured. */
-  private boolean isAutomatic() {
+  boolean isAutomatic() {
     return automatic || !keyset.pairs().isEmpty();
   }
 
@@ -89,7 +91,8 @@ final class JobTriggers {
 
   /** Whether the keyset has rotated since the last re-encryption began. */
   private boolean isNeeded(@Nullable JobState last) {
-    return keyset.metadata().keys().stream().anyMatch(key -> isOlder(key) && !wasOnlySpare(key))
+    return keyset.metadata().keys().stream()
+            .anyMatch(key -> isOlder(key) && !KeyLife.wasOnlySpare(key))
         && (last == null || precedesRotation(last));
   }
 
@@ -107,14 +110,6 @@ final class JobTriggers {
     return keys.state(scope.key())
         .filter(state -> state == KeyState.ACTIVE || state == KeyState.PENDING)
         .isEmpty();
-  }
-
-  /**
-   * Whether a key was never active. A spare that was compromised before its promotion has written
-   * no row.
-   */
-  private static boolean wasOnlySpare(KeyMetadata key) {
-    return key.times().keySet().equals(Set.of(KeyState.PENDING, KeyState.COMPROMISED));
   }
 
   private static boolean isOlder(KeyMetadata key) {
@@ -136,27 +131,33 @@ final class JobTriggers {
           .filter(problem -> isAutomatic() || last.decryptsData())
           .map(
               problem ->
-                  "the %s is interrupted, and resumes later: %s"
-                      .formatted(last.decryptsData() ? "decryption" : "re-encryption", problem))
-          .map(REENCRYPTION_INCOMPLETE::problem);
+                  REENCRYPTION_INCOMPLETE
+                      .of(
+                          "the %s is interrupted: %s",
+                          last.decryptsData() ? "decryption" : "re-encryption", problem)
+                      .act("Remove the cause. The run then resumes automatically."));
     }
     if (last != null && !skipped(last).isEmpty()) {
       return Optional.of(
-          REENCRYPTION_INCOMPLETE.problem(
-              "the re-encryption is incomplete: %s.".formatted(JobState.lacks(skipped(last)))));
+          REENCRYPTION_INCOMPLETE
+              .of("the re-encryption is incomplete: %s", JobState.lacks(skipped(last)))
+              .act("Start such an instance, which continues the run."));
     }
     if (last != null && last.progress().failed() > 0 && last.failing().isEmpty()) {
       return Optional.of( // of a version that stored no IDs
-          OpenFailures.ROWS_FAILED.problem(
-              "%s rows could not be re-encrypted. Repair the rows that the log of %s names, and send {\"action\": \"reencrypt\"}."
-                  .formatted(last.progress().failed(), last.instance())));
+          OpenFailures.ROWS_FAILED
+              .of("%s rows could not be re-encrypted", last.progress().failed())
+              .act("Repair the rows that the log of %s names.", last.instance())
+              .send(Request.reencrypt()));
     }
 
     return !isAutomatic() && indexed && isNeeded(last)
         ? Optional.of(
-            INDEX_OUTDATED.problem(
-                "its index has not been computed again since key %s became active. Send {\"action\": \"reencrypt\"}."
-                    .formatted(keyset.metadata().active().id())))
+            INDEX_OUTDATED
+                .of(
+                    "its index has not been computed again since key %s became active",
+                    keyset.metadata().active().id())
+                .send(Request.reencrypt()))
         : Optional.empty();
   }
 }

@@ -1,11 +1,11 @@
 package dev.latchkey.reencryption;
 
+import dev.latchkey.internal.TimeText;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemKind;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.rotation.internal.data.DataReencryption;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 
@@ -79,17 +79,19 @@ final class LateWriters {
         .olderOutputsUntil(twoRefreshes)
         .map(
             until ->
-                ("another instance may use the old key until %s (rotation.emergency-propagation)."
-                        + " The run then checks all rows again")
-                    .formatted(until.truncatedTo(ChronoUnit.SECONDS)));
+                ("another instance may use the old key until %s (rotation.emergency-propagation),"
+                        + " and the run then checks all rows again")
+                    .formatted(TimeText.of(until)));
   }
 
   Optional<Problem> attention(JobState job) {
     return reasonToWait(job)
         .filter(reason -> !keyset.rejectsDuplicates())
         .map(
-            "keep writes to the unique index paused until the re-encryption is complete: %s."
-                ::formatted)
-        .map(WAITING::problem);
+            reason ->
+                WAITING
+                    .of("%s", reason)
+                    .act(
+                        "Keep writes to the unique index paused until the re-encryption is complete."));
   }
 }

@@ -5,7 +5,10 @@ import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.mapping;
 
 import dev.latchkey.internal.DaemonThreads;
+import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemKind;
+import dev.latchkey.internal.problem.Request;
+import dev.latchkey.internal.problem.Text;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
@@ -85,7 +88,7 @@ final class OpenFailures {
   }
 
   /** What an operator has to do about one column. */
-  static String attention(DataProgress column) {
+  static Problem attention(DataProgress column) {
     String listed =
         column.failures().stream()
             .collect(
@@ -95,16 +98,19 @@ final class OpenFailures {
                     mapping(row -> name(row, column), joining(", "))))
             .entrySet()
             .stream()
-            .map(each -> "%s: %s. ".formatted(each.getValue(), each.getKey()))
-            .collect(joining());
-    return "%s of the %s could not be %s. %s%sFix the cause, and send {\"action\": %s}."
-        .formatted(
-            column.failed(),
+            .map(each -> "%s: %s".formatted(each.getValue(), each.getKey()))
+            .collect(joining("; "));
+    return ROWS_FAILED
+        .of(
+            "%s of the %s could not be %s%s",
+            Text.number(column.failed()),
             column.name(),
             column.decrypts() ? "decrypted" : "re-encrypted",
-            listed,
-            column.failed() > column.failures().size() ? "The log of the run names more. " : "",
-            column.decrypts() ? "\"decrypt\", \"force\": true" : "\"reencrypt\"");
+            listed.isEmpty() ? "" : ": " + listed)
+        .act(
+            "%sRepair or delete these rows, then repeat the run.",
+            column.failed() > column.failures().size() ? "The log of the run names more. " : "")
+        .send(column.decrypts() ? Request.decrypt() : Request.reencrypt());
   }
 
   private static String name(FailedRow row, DataProgress column) {

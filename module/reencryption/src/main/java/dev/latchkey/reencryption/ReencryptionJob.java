@@ -11,6 +11,7 @@ import dev.latchkey.internal.DaemonThreads;
 import dev.latchkey.internal.Durations;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemKind;
+import dev.latchkey.internal.problem.Request;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.rotation.KeysetStatus;
@@ -269,26 +270,41 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
   }
 
   @Override
+  public boolean isAutomatic() {
+    return triggers.isAutomatic();
+  }
+
+  @Override
+  public boolean proceeds() {
+    Stored known = stored;
+    JobState last = known == null ? null : known.state();
+    if (last != null && !last.progress().complete()) {
+      return !last.decryptsData() && last.progress().problem() == null;
+    }
+    return !checks.forbidsRuns()
+        && requester(last, known == null ? Duration.ZERO : known.age()).isPresent();
+  }
+
+  @Override
   public List<Problem> attention() {
     Stored known = stored;
     JobState job = known == null ? null : known.state();
     List<Problem> problems = new ArrayList<>();
     if (job != null && !job.progress().complete() && !canWorkOn(job)) {
       problems.add(
-          DECRYPTION_WAITING.problem(
-              ("the decryption of the %s needs an instance with Plaintext.WRITE. To cancel it, stop"
-                      + " such instances and send {\"action\": \"reencrypt\"}.")
-                  .formatted(String.join(", ", job.decrypts()))));
+          DECRYPTION_WAITING
+              .of(
+                  "the decryption of the %s needs an instance with Plaintext.WRITE",
+                  String.join(", ", job.decrypts()))
+              .act(
+                  "Start such an instance. To cancel the decryption instead, stop such instances and %s.",
+                  Request.reencrypt()));
     } else if (looked) {
       triggers.attention(job).ifPresent(problems::add);
     }
     if (job != null) {
       writers.attention(job).ifPresent(problems::add);
-      failures
-          .of(job)
-          .forEach(
-              column ->
-                  problems.add(OpenFailures.ROWS_FAILED.problem(OpenFailures.attention(column))));
+      failures.of(job).forEach(column -> problems.add(OpenFailures.attention(column)));
     }
     return problems;
   }

@@ -1,6 +1,7 @@
 package dev.latchkey.reencryption;
 
 import dev.latchkey.internal.Backoff;
+import dev.latchkey.internal.TimeText;
 import dev.latchkey.key.rotation.internal.column.ColumnPair;
 import dev.latchkey.key.rotation.internal.column.IndexKeys;
 import dev.latchkey.key.rotation.internal.column.RowCheck;
@@ -8,6 +9,7 @@ import dev.latchkey.key.rotation.internal.data.DataReencryption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -209,7 +211,7 @@ final class StepChecks {
       return RowCheck.failed(
           since,
           "instance %s still had the index without nextColumn at %s, which restarted the wait"
-              .formatted(stage.restartedBy(), since),
+              .formatted(stage.restartedBy(), TimeText.of(Objects.requireNonNull(since))),
           "Deploy nextColumn on all instances.");
     }
     if (progress.problem() != null) {
@@ -220,17 +222,17 @@ final class StepChecks {
     }
     List<DataProgress> failed = failures.of(last);
     if (!failed.isEmpty()) {
-      return RowCheck.failed(
+      return RowCheck.needsRun(
           since,
           "%s of the %s failed in the last run"
               .formatted(failed.get(0).failed(), failed.get(0).name()),
-          "Fix the rows that the run names. If rows with different values collide in the next column, set that column to null in those rows. Then send {\"action\": \"reencrypt\"}.");
+          "Fix the rows that the run names. If rows with different values collide in the next column, set that column to null in those rows.");
     }
     if (stage.repairs() > EXPECTED_REPAIRS) {
-      return RowCheck.failed(
+      return RowCheck.needsRun(
           since,
           "the last %s runs have each found wrong indexes".formatted(stage.repairs()),
-          "Look for an instance without nextColumn or with outdated keys, and for SQL that does not write both columns. Then send {\"action\": \"reencrypt\"}.");
+          "Look for an instance without nextColumn or with outdated keys, and for SQL that does not write both columns.");
     }
     return RowCheck.pending(
         since,

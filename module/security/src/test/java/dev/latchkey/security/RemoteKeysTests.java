@@ -240,7 +240,7 @@ class RemoteKeysTests {
     assertThat(issuer.attention())
         .singleElement()
         .asString()
-        .contains("The active key %s cannot sign".formatted(lost), "at 2026-01-01T00:10:00Z");
+        .contains("The active key %s cannot sign".formatted(lost), "at 1 Jan 2026 00:10 UTC");
 
     clock.advance(POLICY.emergencyPropagation());
     issuer.owner.refresh();

@@ -1,7 +1,10 @@
 package dev.latchkey.actuate.internal.text;
 
 import dev.latchkey.internal.Shell;
+import dev.latchkey.internal.problem.Request;
+import dev.latchkey.internal.problem.Text;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 import org.springframework.boot.actuate.autoconfigure.endpoint.PropertiesEndpointAccessResolver;
 import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.EndpointId;
@@ -28,14 +31,18 @@ public record CurlCommands(String url) implements Commands {
   }
 
   @Override
-  public String request(String name, String body) {
+  public String request(String name, Request request) {
     return Shell.command(
         "curl -H 'Content-Type: application/json' -d %s %s",
-        body, url + "/" + UriUtils.encodePathSegment(name, StandardCharsets.UTF_8));
+        request.body(),
+        url
+            + "/"
+            + UriUtils.encodePathSegment(
+                Objects.requireNonNullElse(request.keyset(), name), StandardCharsets.UTF_8));
   }
 
   @Override
-  public String advice(String keyset, String text) {
+  public Text advice(String keyset, Text text) {
     return text;
   }
 
@@ -45,13 +52,13 @@ public record CurlCommands(String url) implements Commands {
   }
 
   @Override
-  public String requirements() {
-    return "Its commands need your credentials if the endpoint is secured.";
+  public Text requirements() {
+    return Text.of("Its commands need your credentials if the endpoint is secured.");
   }
 
   @Override
-  public String destructionSteps() {
-    return "The steps that destroy a key in your store are at `%s/destruction/{keyset}`."
-        .formatted(url);
+  public Text destructionSteps() {
+    return Text.of(
+        "The steps that destroy a key in your store are at `%s/destruction/{keyset}`.", url);
   }
 }

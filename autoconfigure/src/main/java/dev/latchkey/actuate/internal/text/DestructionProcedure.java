@@ -1,12 +1,12 @@
 package dev.latchkey.actuate.internal.text;
 
 import dev.latchkey.internal.DurationText;
+import dev.latchkey.internal.problem.Request;
 import dev.latchkey.key.document.ErasureStep;
-import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 
 /** Describes all steps that destroy a key of a keyset, before any of them is taken. */
 public final class DestructionProcedure {
@@ -17,26 +17,26 @@ public final class DestructionProcedure {
    * Returns the steps as text.
    *
    * @param ofStore the steps that the store and the KMS need
-   * @param request returns the command that sends a body to the keyset
+   * @param request returns the command that sends a request to the keyset
    */
   public static String of(
-      KeysetStatus keyset, List<ErasureStep> ofStore, UnaryOperator<String> request) {
+      KeysetStatus keyset, List<ErasureStep> ofStore, Function<Request, String> request) {
     List<ErasureStep> steps = new ArrayList<>();
     steps.add(
         new ErasureStep(
             "Once the key is retired, re-encrypt the data that it still protects.",
             keyset.data().stream().anyMatch(KeysetStatus.Data::reencryptable)
-                ? List.of(request.apply("{\"action\": \"reencrypt\"}"))
+                ? List.of(request.apply(Request.reencrypt()))
                 : List.of()));
     steps.add(
         new ErasureStep(
-            "Schedule the destruction. The key no longer decrypts, until you send \"cancel-destroy\".",
-            List.of(request.apply(body(KeyAction.SCHEDULE_DESTROY)))));
+            "Schedule the destruction. The key no longer decrypts, until the action \"cancel-destroy\".",
+            List.of(request.apply(Request.scheduleDestroy("KEY_ID")))));
     steps.add(
         new ErasureStep(
             "After %s, destroy the key. This cannot be undone."
                 .formatted(DurationText.of(keyset.policy().destructionWait())),
-            List.of(request.apply(body(KeyAction.DESTROY)))));
+            List.of(request.apply(Request.destroy("KEY_ID")))));
     steps.addAll(ofStore);
     steps.add(
         new ErasureStep(
@@ -61,9 +61,5 @@ public final class DestructionProcedure {
                     + " commands for an operator, except for the steps that the application may"
                     + " take on its own. Run only those commands."
                 : "The store and the KMS do not list any step for an operator.");
-  }
-
-  private static String body(KeyAction action) {
-    return "{\"action\": \"%s\", \"key\": \"KEY_ID\"}".formatted(action.text());
   }
 }

@@ -2,70 +2,66 @@ package dev.latchkey.actuate.internal.text;
 
 import dev.latchkey.internal.Shell;
 import dev.latchkey.internal.problem.Problem;
-import dev.latchkey.internal.problem.ProblemKind;
-import dev.latchkey.internal.problem.Subject;
-import dev.latchkey.key.rotation.KeyAction;
+import dev.latchkey.internal.problem.Remedy;
+import dev.latchkey.internal.problem.Request;
+import dev.latchkey.internal.problem.Text;
 import java.io.File;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.springframework.core.env.CommandLinePropertySource;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.PropertySource;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
+import org.springframework.core.env.StandardEnvironment;
 
 /**
  * The commands that run an action from the application's jar.
- *
- * <p>Modules and stores write their advice once, for the endpoint: {@code send {"action":
- * "rotate"}}, {@code send "reencrypt"} or {@code "force": true}. This class translates it.
  *
  * @param launcher the command that starts the application
  */
 public record JarCommands(String launcher) implements Commands {
 
-  private static final String BODY =
-      "\\{\"action\": \"[a-z-]+\"(?:, \"(?:key|data|force)\": (?:true|\"(?:[^\"\\\\]|\\\\.)*+\"))*+}";
-
-  private static final Pattern REQUEST =
-      Pattern.compile(
-          "\\b([Ss])end (" + BODY + "|[\"'][a-z-]+[\"'])(?: to keyset ([\\w-]+))?|(" + BODY + ")");
-
-  /** A request that needs a property. The jar takes it as an argument, so no instance restarts. */
-  private static final Pattern WITH_PROPERTY =
-      Pattern.compile("restart an instance with `([^`]+)`, send it (" + BODY + ")[^.]*");
-
   /** Without these, a command could act on another store. */
   private static final List<String> REPEATED =
       List.of(
           "spring.profiles.active",
+          "spring.profiles.include",
+          "spring.profiles.default",
           "spring.config.name",
           "spring.config.location",
           "spring.config.additional-location");
 
-  /** Of the arguments of this process, repeats only profiles and files: a URL may hold a secret. */
+  private static final Set<String> OUTSIDE_OF_JAR =
+      Set.of(
+          CommandLinePropertySource.COMMAND_LINE_PROPERTY_SOURCE_NAME,
+          "spring.application.json",
+          StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME,
+          StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME);
+
+  /**
+   * Of the arguments and variables of this process, repeats only profiles and files: a URL may hold
+   * a secret.
+   */
   public static JarCommands in(Environment environment) {
     String path = System.getProperty("java.class.path", "");
     boolean isArchive =
         (path.endsWith(".jar") || path.endsWith(".war")) && !path.contains(File.pathSeparator);
-    PropertySource<?> arguments =
+    List<PropertySource<?>> outside =
         environment instanceof ConfigurableEnvironment sources
-            ? sources
-                .getPropertySources()
-                .get(CommandLinePropertySource.COMMAND_LINE_PROPERTY_SOURCE_NAME)
-            : null;
+            ? sources.getPropertySources().stream()
+                .filter(it -> OUTSIDE_OF_JAR.contains(it.getName()))
+                .toList()
+            : List.of();
     StringBuilder launcher =
         new StringBuilder(Shell.command("java -jar %s", isArchive ? path : "app.jar"));
     for (String name : REPEATED) {
-      Optional.ofNullable(arguments)
-          .map(it -> it.getProperty(name))
-          .or(() -> Optional.ofNullable(System.getProperty(name)))
+      outside.stream()
+          .flatMap(it -> Stream.ofNullable(it.getProperty(name)))
+          .findFirst()
           .filter(value -> !value.toString().replace("file://", "").contains("://"))
           .ifPresent(value -> launcher.append(Shell.command(" --%s=%s", name, value)));
     }
@@ -73,16 +69,16 @@ public record JarCommands(String launcher) implements Commands {
   }
 
   @Override
-  public String request(String name, String body) {
-    JsonNode request = JsonMapper.shared().readTree(body);
-    StringBuilder command = new StringBuilder(command(request.path("action").asString(), name));
-    request.forEachEntry(
-        (field, value) -> {
-          if (!field.equals("action")) {
-            command.append(Shell.command(" --latchkey.%s=%s", field, value.asString()));
-          }
-        });
-    return command.toString();
+  public String request(String name, Request request) {
+    Map<String, Object> options = new LinkedHashMap<>(request.fields());
+    StringBuilder command =
+        new StringBuilder(
+            command(
+                String.valueOf(options.remove("action")),
+                Objects.requireNonNullElse(request.keyset(), name)));
+    options.forEach(
+        (option, value) -> command.append(Shell.command(" --latchkey.%s=%s", option, value)));
+    return command + (request.property() == null ? "" : Shell.command(" --%s", request.property()));
   }
 
   private String command(String action, String keyset) {
@@ -90,66 +86,35 @@ public record JarCommands(String launcher) implements Commands {
   }
 
   @Override
-  public String advice(String keyset, String text) {
-    return REQUEST
-        .matcher(
-            WITH_PROPERTY
-                .matcher(text)
-                .replaceAll(found -> Matcher.quoteReplacement(withProperty(keyset, found))))
-        .replaceAll(found -> Matcher.quoteReplacement(translated(keyset, found)))
-        .replace("send \"force\": true", "add \"force\": true")
-        .replace("\"force\": true", "`--latchkey.force=true`");
+  public Text advice(String keyset, Text text) {
+    return text.replace(Text.Force.class, force -> Text.of("`--latchkey.force=true`"))
+        .replace(
+            Request.class,
+            it -> it.needsInstance() ? Text.valueOf(it) : Text.of("run `%s`", request(keyset, it)));
   }
 
-  private String withProperty(String keyset, MatchResult found) {
-    String property = found.group(1);
-    return commandFor(keyset, found.group(2))
-        .map(it -> "use `%s` for one run: `%s --%s`".formatted(property, it, Shell.quote(property)))
-        .orElse(found.group());
+  /** A remedy whose requests are commands, up to the first that a new process cannot perform. */
+  public Remedy advice(String keyset, Remedy remedy) {
+    List<Request> requests = remedy.requests();
+    List<String> possible =
+        requests.stream()
+            .takeWhile(it -> !it.needsInstance())
+            .map(it -> request(keyset, it))
+            .toList();
+    return new Remedy(
+        remedy.waits(),
+        advice(keyset, remedy.text()),
+        Stream.concat(remedy.commands().stream(), possible.stream()).toList(),
+        requests.subList(possible.size(), requests.size()),
+        remedy.risks());
   }
 
-  private String translated(String subject, MatchResult found) {
-    String keyset = Objects.requireNonNullElse(found.group(3), subject);
-    String request = Objects.requireNonNullElse(found.group(2), found.group());
-    String verb = found.group(1) == null ? "" : found.group(1).equals("S") ? "Run " : "run ";
-    return commandFor(keyset, request).map(it -> verb + "`" + it + "`").orElse(found.group());
-  }
-
-  /**
-   * Returns the command for a request; empty if only a running instance can perform the request, or
-   * if the text is not a request at all.
-   */
-  private Optional<String> commandFor(String keyset, String request) {
-    if (!request.startsWith("{")) {
-      return possible(request.substring(1, request.length() - 1))
-          .map(it -> command(it.text(), keyset) + (it.needsKey() ? " --latchkey.key=KEY_ID" : ""));
-    }
-    try {
-      return possible(JsonMapper.shared().readTree(request).path("action").asString())
-          .map(it -> request(keyset, request));
-    } catch (JacksonException ex) {
-      return Optional.empty();
-    }
-  }
-
-  private static Optional<KeyAction> possible(String action) {
-    return KeyAction.find(action).filter(it -> it != KeyAction.RESTORE);
-  }
-
-  /** A problem whose requests are commands, unless a new process could not help. */
+  /** A problem whose requests are commands. */
   public Problem advise(Problem problem) {
     String name = Objects.requireNonNullElse(problem.name(), "KEYSET");
-    if (problem.kind().equals(ProblemKind.DO_NOT_RESTART)) {
-      return problem;
-    }
-    String request = problem.request();
-    String text = problem.text() + (request == null ? "" : " %s.".formatted(request));
-    if (problem.subject() == null || problem.subject().equals(Subject.keyset(name))) {
-      text = advice(name, text);
-    } else if (request != null) {
-      text += " If the endpoint is read-only, wait instead: each instance retries automatically.";
-    }
-    return new Problem(problem.subject(), problem.kind(), text, problem.commands(), null);
+    return problem
+        .withFinding(advice(name, problem.finding()))
+        .with(advice(name, problem.remedy()));
   }
 
   @Override
@@ -158,13 +123,15 @@ public record JarCommands(String launcher) implements Commands {
   }
 
   @Override
-  public String requirements() {
-    return "Run its commands with the version, the configuration and the login of the deployed application.";
+  public Text requirements() {
+    return Text.of(
+        "Run its commands with the version, the configuration and the login of the deployed application.");
   }
 
   @Override
-  public String destructionSteps() {
-    return "For the steps that destroy a key in your store, run `%s`."
-        .formatted(command("destruction-steps", "KEYSET"));
+  public Text destructionSteps() {
+    return Text.of(
+        "For the steps that destroy a key in your store, run `%s`.",
+        command("destruction-steps", "KEYSET"));
   }
 }

@@ -15,31 +15,34 @@ import org.jspecify.annotations.Nullable;
 /**
  * What the page says about a keyset beyond its status.
  *
- * @param obstacle why the keyset does not rotate automatically, and how to rotate it; or null
+ * @param obstacle why the keyset does not rotate automatically; or null
  * @param steps where the rotation of an index with a next column is; or null
  * @param imported the IDs of the keys that are known to be imported
+ * @param runProceeds whether a re-encryption is under way, or starts without a request
  */
 public record KeysetNotes(
     List<ColumnStatus> columns,
     @Nullable String obstacle,
     @Nullable String steps,
-    Set<Long> imported) {
+    Set<Long> imported,
+    boolean runProceeds) {
 
   public static final KeysetNotes NONE =
-      new KeysetNotes(List.of(), /* obstacle= */ null, /* steps= */ null, Set.of());
+      new KeysetNotes(List.of(), /* obstacle= */ null, /* steps= */ null, Set.of(), false);
 
   public static KeysetNotes of(Rotator keyset, ColumnStatusSource source) {
     List<ColumnStatus> columns = source.columns(keyset.name());
     if (!(keyset instanceof KeysetOwner owner)) {
-      return new KeysetNotes(columns, /* obstacle= */ null, /* steps= */ null, Set.of());
+      return new KeysetNotes(columns, /* obstacle= */ null, /* steps= */ null, Set.of(), false);
     }
     Set<Long> imported = new HashSet<>(ImportedKeyIds.in(owner.data().metadata()));
     imported.addAll(owner.definition().origin().importedKeys());
     return new KeysetNotes(
         columns,
-        owner.data().obstacleToRotating().map(it -> it.reason() + ". " + it.fix()).orElse(null),
+        owner.data().obstacleToRotating().map(it -> it.reason() + ".").orElse(null),
         owner.data().rotatesInSteps() ? steps(owner.data()) : null,
-        imported);
+        imported,
+        owner.data().reencryptionProceeds());
   }
 
   private static String steps(KeysetData data) {
@@ -49,12 +52,11 @@ public record KeysetNotes(
             ? "step 2 of 2 moves the next column to a new key, while the index column rejects duplicates"
             : "step 1 of 2 moves the index column to key %s, while the next column rejects duplicates"
                 .formatted(keys.next());
-    return "%s.%s %s"
+    return "%s.%s"
         .formatted(
             next,
             KeyLife.replacementRequestedAt(data.metadata().active()) == null
                 ? ""
-                : " A rotation is requested.",
-            data.precautionForRotating().orElse(""));
+                : " A rotation is requested.");
   }
 }

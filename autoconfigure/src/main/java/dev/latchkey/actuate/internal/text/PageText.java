@@ -1,25 +1,17 @@
 package dev.latchkey.actuate.internal.text;
 
 import dev.latchkey.internal.DurationText;
+import dev.latchkey.internal.TimeText;
+import dev.latchkey.internal.problem.Request;
+import dev.latchkey.internal.problem.Text;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Locale;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the times, numbers and commands of the page. */
 public record PageText(Instant now, Commands commands) {
-
-  private static final DateTimeFormatter TIME =
-      DateTimeFormatter.ofPattern("d MMM uuuu HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
-
-  private static final DateTimeFormatter DAY =
-      DateTimeFormatter.ofPattern("d MMM uuuu", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   private static final Pattern OPTION = Pattern.compile("(?<= )--?[\\w-]+");
 
@@ -30,45 +22,49 @@ public record PageText(Instant now, Commands commands) {
         "<code>%s</code>", new Markup(OPTION.matcher(escaped).replaceAll("<span>$0</span>")));
   }
 
-  /** A text that has code between backticks. A backtick without a partner stays. */
-  public static Markup withCode(String text) {
-    List<Markup> parts = new ArrayList<>();
-    String[] pieces = text.split("`", -1);
-    for (int i = 0; i < pieces.length; i++) {
-      boolean isLast = i == pieces.length - 1;
-      parts.add(
-          i % 2 == 1 && !isLast
-              ? command(pieces[i])
-              : Markup.of(i % 2 == 1 ? "`%s" : "%s", pieces[i]));
-    }
-    return Markup.join(parts);
+  /** Draws a text with its code and its times. */
+  public Markup draw(Text text) {
+    return Markup.join(text.parts().stream().map(this::part).toList());
   }
 
-  /** The command that sends a body to a keyset, secret or certificate. */
-  public Markup request(String name, String body) {
-    return command(commands.request(name, body));
+  private Markup part(Object part) {
+    if (part instanceof Text.Code code) {
+      return command(code.text());
+    }
+    return part instanceof Instant time
+        ? timeWithDistance(time)
+        : Markup.of("%s", Text.valueOf(part));
+  }
+
+  /** The command for a request about a keyset, secret or certificate. */
+  public Markup request(String name, Request request) {
+    if (request.needsInstance() && !commands.reachInstance()) {
+      return Markup.of("%s, at the endpoint of a running instance", command(request.body()));
+    }
+    Markup command = command(commands.request(name, request));
+    return request.property() == null || !commands.reachInstance()
+        ? command
+        : Markup.of(
+            "%s, on an instance that runs with %s until the action is complete",
+            command, command(request.property()));
   }
 
   /** Advice about a keyset, which may have requests and code in it. */
-  public Markup advice(String keyset, String text) {
-    return withCode(commands.advice(keyset, text));
+  public Markup advice(String keyset, Text text) {
+    return draw(commands.advice(keyset, text));
   }
 
   public Markup timeWithDistance(@Nullable Instant time) {
     if (time == null) {
       return Markup.NONE;
     }
-    Duration distance = Duration.between(now, time);
-    return Markup.of(
-        time.isAfter(now) ? "%s (in %s)" : "%s (%s ago)", time(time), of(distance.abs()));
+    return Markup.of("%s (%s)", time(time), TimeText.distance(time, now));
   }
 
-  /** The day is enough, unless it is a matter of hours. */
   public Markup time(Instant time) {
-    boolean isNear = Duration.between(now, time).abs().toDays() < 2;
+
     return Markup.of(
-        "<time datetime=\"%s\">%s</time>",
-        time.truncatedTo(ChronoUnit.SECONDS), (isNear ? TIME : DAY).format(time));
+        "<time datetime=\"%s\">%s</time>", time.truncatedTo(ChronoUnit.SECONDS), TimeText.of(time));
   }
 
   /** Formats a duration with its two largest units, such as {@code 52d} and {@code 3h20m}. */
@@ -78,5 +74,14 @@ public record PageText(Instant now, Commands commands) {
             duration.toDays() > 1
                 ? ChronoUnit.DAYS
                 : duration.toHours() > 0 ? ChronoUnit.MINUTES : ChronoUnit.SECONDS));
+  }
+
+  /** What the page and a terminal call the state of a key. */
+  public static String word(String state) {
+    return switch (state) {
+      case "pending" -> "next";
+      case "destroy-scheduled" -> "scheduled for destruction";
+      default -> state;
+    };
   }
 }

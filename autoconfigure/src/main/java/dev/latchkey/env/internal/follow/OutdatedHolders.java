@@ -1,5 +1,7 @@
 package dev.latchkey.env.internal.follow;
 
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.ProblemKind;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.rotating.internal.Holder;
 import java.util.Collection;
@@ -20,39 +22,30 @@ public record OutdatedHolders(
     List<Holder> holders,
     List<String> frozen) {
 
+  private static final ProblemKind OUTDATED = ProblemKind.warning("lookup-outdated");
+
   /** Names the holders, and the fix. */
-  public String text() {
+  public Problem problem() {
     SortedSet<String> certain = names(true);
     SortedSet<String> unknown = names(false);
     unknown.removeAll(certain);
-    StringBuilder text = new StringBuilder("Lookup " + reference);
-    if (!properties.isEmpty()) {
-      text.append(" (%s)".formatted(String.join(", ", properties)));
-    }
-    text.append(" has changed.");
-    if (!frozen.isEmpty()) {
-      text.append(
-          " These properties of Latchkey, or of a client with a rotating secret, keep the old value: %s."
-              .formatted(String.join(", ", new TreeSet<>(frozen))));
-    }
-    if (!certain.isEmpty()) {
-      text.append(
-          " These beans still hold the old value: %s.".formatted(String.join(", ", certain)));
-    }
-    if (!unknown.isEmpty()) {
-      text.append(
-          " Latchkey cannot determine whether these readers of the property kept the old value: %s."
-              .formatted(String.join(", ", unknown)));
-    }
-    text.append(
-        " This list names only the copies that Latchkey knows, and other copies may exist."
-            + " Restart all instances before you revoke the old value.");
-    if (!holders.isEmpty()) {
-      text.append(
-          " To follow changes without a restart, use `@RefreshScope`, a `RotatingValue`, or for a"
-              + " pool or client its module, such as `latchkey-hikari`.");
-    }
-    return text.toString();
+    return OUTDATED
+        .of(
+            "Lookup %s%s has changed%s%s%s",
+            reference,
+            properties.isEmpty() ? "" : " (%s)".formatted(String.join(", ", properties)),
+            clause(
+                "these properties of Latchkey, or of a client with a rotating secret, keep",
+                new TreeSet<>(frozen)),
+            clause("these beans still hold", certain),
+            clause("these readers of the property may have kept", unknown))
+        .act("Restart all instances before you revoke the old value: other copies may exist.");
+  }
+
+  private static String clause(String words, Collection<String> names) {
+    return names.isEmpty()
+        ? ""
+        : "; %s the old value: %s".formatted(words, String.join(", ", names));
   }
 
   private SortedSet<String> names(boolean certain) {

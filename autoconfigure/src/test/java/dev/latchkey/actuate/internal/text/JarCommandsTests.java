@@ -2,31 +2,48 @@ package dev.latchkey.actuate.internal.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemKind;
+import dev.latchkey.internal.problem.Remedy;
+import dev.latchkey.internal.problem.Request;
+import dev.latchkey.internal.problem.Text;
+import java.time.Instant;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.core.env.SimpleCommandLinePropertySource;
 import org.springframework.core.env.StandardEnvironment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 final class JarCommandsTests {
 
   private final JarCommands commands = new JarCommands("shop");
 
   @Test
-  void addressesTheKeysetThatTheAdviceNames() {
-    assertThat(commands.advice("orders", "Send \"reencrypt\" to keyset index."))
-        .isEqualTo("Run `shop --latchkey.action=reencrypt --latchkey.keyset=index`.");
+  void addressesTheKeysetThatTheRequestNames() {
+    assertThat(commands.advice("orders", Text.of("Then %s.", Request.reencrypt().to("index"))))
+        .hasToString("Then run `shop --latchkey.action=reencrypt --latchkey.keyset=index`.");
   }
 
   @Test
   void passesAPropertyInsteadOfRestartingAnInstance() {
-    assertThat(
-            commands.advice(
-                "a",
-                "restart an instance with `b.c=accept`, send it {\"action\": \"reencrypt\"}, and remove it."))
-        .endsWith("`shop --latchkey.action=reencrypt --latchkey.keyset=a --b.c=accept`.");
+    assertThat(commands.request("a", Request.reencrypt().withProperty("b.c=accept")))
+        .isEqualTo("shop --latchkey.action=reencrypt --latchkey.keyset=a --b.c=accept");
+  }
+
+  @Test
+  void repeatsTheProfileOfAnEnvironmentVariable() {
+    StandardEnvironment environment = new StandardEnvironment();
+    environment
+        .getPropertySources()
+        .addLast(
+            new SystemEnvironmentPropertySource(
+                "systemEnvironment", Map.of("SPRING_PROFILES_ACTIVE", "prod,eu")));
+
+    assertThat(JarCommands.in(environment).launcher())
+        .endsWith(".jar --spring.profiles.active=prod,eu");
   }
 
   @Test
@@ -46,27 +63,43 @@ final class JarCommandsTests {
   }
 
   @Test
-  void quotesTheNameOfData() {
-    assertThat(commands.advice("a", "send {\"action\": \"forget\", \"data\": \"\\\"$1\\\"; }\"}"))
-        .isEqualTo(
-            "run `shop --latchkey.action=forget --latchkey.keyset=a --latchkey.data='\"$1\"; }'`");
+  void quotesTheNameOfDataAndKeepsTheRisk() {
+    assertThat(
+            commands
+                .advice("a", Remedy.act(Text.NONE).send(Request.forget("\"$1\"; }")))
+                .toString())
+        .startsWith(
+            "Run `shop --latchkey.action=forget --latchkey.keyset=a --latchkey.data='\"$1\"; }'`. Risk: Forgotten");
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {
+        "please send \"compromise\" now",
+        "send {\"action\": \"rotate\", \"force\": true}",
+        "`rm` %s",
+        "DO NOT RESTART",
         "Send 'restore' to an instance",
         "send {\"action\": \"restore\"}",
         "send \"mail\"",
         "{\"action\": \"forget\", \"data\": \"\\x\"}"
       })
-  void keepsWhatTheJarCannotPerform(String text) {
-    assertThat(commands.advice("orders", text)).isEqualTo(text);
+  void leavesTheTextOfUsersAndServersAlone(String text) {
+    Problem row =
+        ProblemKind.warning("rows-failed")
+            .of("ID %s", text)
+            .because(new LatchkeyException(text, text));
+
+    assertThat(commands.advise(row)).isEqualTo(row);
+    assertThat(ProblemText.lines(row, Instant.EPOCH))
+        .containsExactly(
+            "WARNING   ID %1$s: %1$s (rows-failed)".formatted(text), "          Do: " + text);
   }
 
   @Test
   void keepsAdviceThatNeedsTheKeysInMemory() {
-    Problem lost = ProblemKind.DO_NOT_RESTART.problem("send {\"action\": \"rewrap\"}");
+    Problem lost =
+        ProblemKind.DO_NOT_RESTART.of("the key is gone").send(Request.rewrap().onInstance());
 
     assertThat(commands.advise(lost)).isEqualTo(lost);
   }

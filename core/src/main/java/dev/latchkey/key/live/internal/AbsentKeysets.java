@@ -86,13 +86,7 @@ public final class AbsentKeysets {
     return new TreeMap<>(obstacles)
         .entrySet().stream()
             .filter(each -> contains(each.getKey()))
-            .map(
-                each ->
-                    NOT_CREATED
-                        .problem(
-                            "%s. %s"
-                                .formatted(each.getValue().getMessage(), each.getValue().action()))
-                        .about(Subject.keyset(each.getKey())))
+            .map(each -> NOT_CREATED.failure(each.getValue()).about(Subject.keyset(each.getKey())))
             .toList();
   }
 

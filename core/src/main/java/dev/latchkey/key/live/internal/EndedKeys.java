@@ -3,6 +3,9 @@ package dev.latchkey.key.live.internal;
 import static dev.latchkey.key.KeyState.DESTROY_SCHEDULED;
 import static dev.latchkey.key.KeyState.DISABLED;
 
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.ProblemKind;
+import dev.latchkey.internal.problem.Request;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetMetadata;
@@ -22,6 +25,8 @@ import org.slf4j.LoggerFactory;
  * caller, Tink only says that it failed.
  */
 final class EndedKeys {
+
+  private static final ProblemKind DATA_REJECTED = ProblemKind.warning("data-rejected");
 
   private static final Logger logger = LoggerFactory.getLogger(EndedKeys.class);
 
@@ -69,28 +74,33 @@ final class EndedKeys {
     }
   }
 
-  private static Optional<String> lossOf(KeysetMetadata metadata, long keyId) {
+  private static Optional<Problem> lossOf(KeysetMetadata metadata, long keyId) {
     KeyState state = metadata.state(keyId).orElse(null);
     if (state != null && state != KeyState.DESTROYED) {
       return Optional.empty();
     }
     return Optional.of(
-        ("a stored value names key %s, which %s. Send 'restore' to an instance that still has the"
-                + " key, or restore a backup of the store that has it. Otherwise, replace the value")
-            .formatted(keyId, state == null ? "this keyset does not have" : "is DESTROYED"));
+        ProblemKind.KEY_UNUSABLE
+            .of(
+                "a stored value names key %s, which %s",
+                keyId, state == null ? "this keyset does not have" : "is DESTROYED")
+            .act(
+                "Write the key back from an instance that still has it. If none does, the value needs a backup.")
+            .send(Request.restore()));
   }
 
   /** A search that misses rows does not fail, so such a finding does not expire. */
-  Map<Long, String> lostIndexes(KeysetMetadata metadata) {
+  Map<Long, Problem> lostIndexes(KeysetMetadata metadata) {
     Loss last = loss;
     return last == null || lossOf(metadata, last.key()).isEmpty()
         ? Map.of()
         : Map.of(
             last.key(),
-            ("stored indexes name key %s, which this keyset does not have. A search misses their"
-                    + " rows, and a unique constraint accepts their values again. Send"
-                    + " \"reencrypt\" to compute them again")
-                .formatted(last.key()));
+            ProblemKind.KEY_UNUSABLE
+                .of(
+                    "stored indexes name key %s, which this keyset does not have, so a search misses their rows, and a unique constraint accepts their values again",
+                    last.key())
+                .send(Request.reencrypt()));
   }
 
   void forgetLoss() {
@@ -98,18 +108,35 @@ final class EndedKeys {
   }
 
   /** The recent failures that an action would end, by key. */
-  Map<Long, String> recent(KeysetMetadata metadata) {
+  Map<Long, Problem> recent(KeysetMetadata metadata) {
     long now = nanoTime.getAsLong();
     failures.values().removeIf(it -> now - it.at() >= SHOWN || !metadata.keys().contains(it.key()));
-    Map<Long, String> texts = new TreeMap<>();
+    Map<Long, Problem> texts = new TreeMap<>();
     Loss last = loss;
     if (last != null && now - last.at() < SHOWN) {
       lossOf(metadata, last.key()).ifPresent(text -> texts.put(last.key(), text));
     }
-    failures
-        .keySet()
-        .forEach(id -> reason(metadata, id).ifPresent(reason -> texts.put(id, text(id, reason))));
+    failures.forEach((id, failure) -> texts.put(id, rejection(failure.key())));
     return texts;
+  }
+
+  /**
+   * Any client can send data of a key that was disabled on purpose, so that is critical only once a
+   * count finds stored data.
+   */
+  private static Problem rejection(KeyMetadata key) {
+    String found = text(key.id(), key.state().name());
+    return isKept(key)
+        ? ProblemKind.KEY_UNUSABLE
+            .of("%s", found)
+            .act("A restore has kept its bytes: restart this instance to use them.")
+        : DATA_REJECTED
+            .of("%s", found)
+            .act("If that data is still needed, make the key usable again.")
+            .send(
+                key.state() == DISABLED
+                    ? Request.enable(key.id())
+                    : Request.cancelDestroy(key.id()));
   }
 
   private static String text(long keyId, String reason) {

@@ -3,6 +3,7 @@ package dev.latchkey.key.live.internal;
 import com.google.crypto.tink.prf.Prf;
 import com.google.crypto.tink.prf.PrfSet;
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.key.KeysetAccess;
 import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.internal.KeyIds;
@@ -173,7 +174,7 @@ public final class KeysetRegistry {
    * What recently failed to decrypt because its key is disabled or scheduled for destruction, with
    * the remedy, by key. To reject old signatures and tokens is what those states are for.
    */
-  public Map<Long, String> rejections(String name) {
+  public Map<Long, Problem> rejections(String name) {
     return encrypts(name)
         ? entry(name).ended.recent(snapshot(name).metadata())
         : entry(name).ended.lostIndexes(snapshot(name).metadata());

@@ -4,6 +4,9 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.WriteConflictException;
 import dev.latchkey.internal.NewerFormatException;
+import dev.latchkey.internal.problem.Remedy;
+import dev.latchkey.internal.problem.Request;
+import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetId;
@@ -53,9 +56,9 @@ final class FollowedKeyset {
    * Why nothing is written: the store holds no successor of what is held, or none that can be read.
    *
    * @param reason in a few words
-   * @param problem in full, with the fix
+   * @param failure in full, with the fix
    */
-  record Frozen(String reason, String problem) {}
+  record Frozen(String reason, LatchkeyException failure) {}
 
   /**
    * @param clock this instance's clock
@@ -212,8 +215,10 @@ final class FollowedKeyset {
       throw freeze(
           "the store holds a format that this version cannot read",
           String.valueOf(ex.getMessage()),
-          ex.action()
-              + " The keys in memory stay in use, and newer ones may be missing. DO NOT RESTART with this version: it cannot open the keyset.");
+          Remedy.act(
+              Text.of(
+                  "DO NOT RESTART with this version: it cannot open the keyset. %s The keys in memory stay in use, and newer ones may be missing.",
+                  ex.action())));
     } catch (RolledBackException ex) {
       throw doesNotFollow(ex.generation());
     } catch (UnopenedDocumentException ex) {
@@ -297,21 +302,28 @@ final class FollowedKeyset {
   }
 
   private RotationRefusedException diverged(String what) {
+    Text warning =
+        Text.of(
+            "DO NOT RESTART: the keys in memory stay in use, but a new process would lack them.");
     return freeze(
         "the store was rolled back or replaced",
         what,
-        "The keys in memory stay in use, and nothing is written. DO NOT RESTART: a new process"
-            + " would use what the store holds. "
-            + (definition.access().owns()
-                ? "The action 'restore', on the instance that holds the newest keys, writes"
-                    + " them back."
-                : "Ask the operators of %s, its owner.".formatted(definition.id().owner())));
+        definition.access().owns()
+            ? Remedy.act(
+                    Text.of(
+                        "%s Write them back from the instance that holds the newest keys.",
+                        warning))
+                .send(Request.restore())
+            : Remedy.act(
+                Text.of(
+                    "%s Ask the operators of %s, its owner.", warning, definition.id().owner())));
   }
 
   /** Stops all writes: each one follows a response that was accepted, and this one was not. */
-  private RotationRefusedException freeze(String reason, String what, String fix) {
-    RotationRefusedException ex = new RotationRefusedException(what, fix, null);
-    frozen = new Frozen(reason, RotationEvents.text(ex));
+  private RotationRefusedException freeze(String reason, String what, Remedy remedy) {
+    RotationRefusedException ex =
+        remedy.failure(fix -> new RotationRefusedException(what, fix, null));
+    frozen = new Frozen(reason, ex);
     return ex;
   }
 

@@ -3,6 +3,9 @@ package dev.latchkey.key.rotation.internal;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.WriteConflictException;
 import dev.latchkey.internal.Durations;
+import dev.latchkey.internal.problem.Remedy;
+import dev.latchkey.internal.problem.Request;
+import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.KeyDestruction;
 import dev.latchkey.key.KeyDestruction.Fence;
 import dev.latchkey.key.KeyDestruction.Receipt;
@@ -37,6 +40,8 @@ final class KeyDestroyer {
 
   /** How often an instance checks whether an operator has done what was requested. */
   static final Duration INTERVAL = Duration.ofMinutes(10);
+
+  private static final String NOT_ATTEMPTED = "it has no receipt yet";
 
   private final FollowedKeyset keyset;
   private final KeysetWriter writer;
@@ -130,13 +135,25 @@ final class KeyDestroyer {
     open.keySet().retainAll(begun);
     for (long key : begun) {
       open.putIfAbsent(
-          key,
-          new OpenDestruction(
-              "it has no receipt yet",
-              "To continue, and to see the commands for an operator, send {\"action\": \"destroy\", \"key\": \"%s\"}."
-                  .formatted(key),
-              List.of()));
+          key, new OpenDestruction(NOT_ATTEMPTED, toContinue(key).toString(), List.of()));
     }
+  }
+
+  private static Remedy toContinue(long key) {
+    return Remedy.act(Text.of("Continue it, which shows the commands for an operator."))
+        .send(Request.destroy(key));
+  }
+
+  /** What completes an open destruction. */
+  static Remedy remedy(long key, OpenDestruction open) {
+    if (!open.commands().isEmpty()) {
+      return Remedy.act(Text.NONE)
+          .run(open.commands())
+          .risking("What these commands erase cannot be recovered.");
+    }
+    return open.reason().equals(NOT_ATTEMPTED)
+        ? toContinue(key)
+        : Remedy.act(Text.valueOf(open.fix()));
   }
 
   /** Resumes open destructions if it is time to check. One that fails does not stop the others. */
@@ -228,7 +245,13 @@ final class KeyDestroyer {
             found -> {
               throw new Step.Block(
                       found.reason(),
-                      found.fix() + undo + " Force does not override this: the data would be lost.")
+                      found
+                          .remedy()
+                          .withText(
+                              fix ->
+                                  Text.of(
+                                      "%s%s Force does not override this: the data would be lost.",
+                                      fix, undo)))
                   .refusal(keyset.id());
             });
   }

@@ -6,7 +6,6 @@ import dev.latchkey.WriteConflictException;
 import dev.latchkey.internal.NewerFormatException;
 import dev.latchkey.internal.Purpose;
 import dev.latchkey.internal.problem.Problem;
-import dev.latchkey.internal.problem.ProblemKind;
 import dev.latchkey.internal.problem.Subject;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeysetMetadata;
@@ -50,8 +49,6 @@ import org.jspecify.annotations.Nullable;
  * takes the steps that are due or requested. Whatever writes the keyset holds this object's lock.
  */
 public final class KeysetOwner implements Rotator {
-
-  private static final ProblemKind KEYSET_SIZE = ProblemKind.warning("keyset-size");
 
   private final KeysetDefinition definition;
   private final Purpose purpose;
@@ -423,7 +420,7 @@ public final class KeysetOwner implements Rotator {
         return note;
       } catch (LatchkeyException ex) {
         Frozen frozen = keyset.frozen();
-        if (frozen != null && frozen.problem().equals(RotationEvents.text(ex))) {
+        if (frozen != null && ex.equals(frozen.failure())) {
           events.failed(ex);
         }
         rewrapper.checkIfWriteWasRefused();
@@ -505,7 +502,7 @@ public final class KeysetOwner implements Rotator {
   public KeysetStatus status() {
     KeysetSnapshot held = keyset.inUse();
     Frozen frozen = keyset.frozen();
-    List<String> newer = newerFormats();
+    List<Problem> newer = newerFormats();
     NextStep next = steps.shown();
     return new KeysetStatus(
         definition.id(),
@@ -543,18 +540,23 @@ public final class KeysetOwner implements Rotator {
                 warnings())
             .toList(),
         dataProblems(),
-        data.precautionForRotating(),
-        data.rotatesInSteps());
+        new Replacement(
+            data.mayBeUnique(),
+            data.rotatesInSteps(),
+            data.rotatesInSteps() && steps.attention().isPresent(),
+            data.isReencryptedAfterRotation()));
   }
 
   /** Lists the problems of the keys. No other problem may hide that the keyset does not sign. */
   private List<Problem> keyProblems(
-      @Nullable Frozen frozen, List<String> newer, NextStep next, Optional<Problem> unlessFailing) {
+      @Nullable Frozen frozen,
+      List<Problem> newer,
+      NextStep next,
+      Optional<Problem> unlessFailing) {
     List<Problem> problems = new ArrayList<>();
     if (frozen != null) {
-      problems.add(
-          KeysetProblems.FROZEN.problem(
-              restorer.withFailure(frozen.problem() + beforeRestoring())));
+      Problem problem = restorer.withFailure(KeysetProblems.FROZEN.failure(frozen.failure()));
+      problems.add(data.rotatesInSteps() ? problem.risking(Replacement.DUPLICATES) : problem);
     } else {
       problems.addAll(failures(newer));
     }
@@ -564,10 +566,6 @@ public final class KeysetOwner implements Rotator {
     problems.addAll(
         remoteKeys.problems(next.action() == NextStep.Action.PROMOTE ? next.at() : null));
     return problems;
-  }
-
-  private String beforeRestoring() {
-    return data.rotatesInSteps() ? " " + data.precautionForRotating().orElse("") : "";
   }
 
   /**
@@ -593,10 +591,7 @@ public final class KeysetOwner implements Rotator {
                     each ->
                         !counted.contains(each.getKey())
                             && !stranded.hasUncountedData(each.getKey()))
-                .map(
-                    each ->
-                        KeysetProblems.rejectionOf(each.getKey(), keyset.metadata())
-                            .problem(each.getValue() + ".")))
+                .map(each -> each.getValue()))
         .flatMap(problems -> problems)
         .toList();
   }
@@ -606,23 +601,26 @@ public final class KeysetOwner implements Rotator {
    * depends on them, but no other write: anyone with write access could prevent the replacement of
    * a key.
    */
-  private List<String> newerFormats() {
+  private List<Problem> newerFormats() {
     return Stream.concat(
             Stream.of(publicHalf.failure(), usage.failure(), receipts.failure()),
             data.failures().stream())
         .filter(NewerFormatException.class::isInstance)
         .map(NewerFormatException.class::cast)
-        .map(RotationEvents::text)
+        .map(KeysetProblems.FROZEN::failure)
         .toList();
   }
 
-  private List<Problem> failures(List<String> newerFormats) {
+  private List<Problem> failures(List<Problem> newerFormats) {
     return Stream.of(
             stranded.problems(keyset.metadata()).stream(),
-            Stream.ofNullable(rewrapper.problemBeside(events.problem()))
-                .filter(text -> !newerFormats.contains(text))
-                .map(KeysetProblems.REFRESH_FAILED::failureOfStore),
-            newerFormats.stream().map(KeysetProblems.FROZEN::problem))
+            rewrapper.problemsWith(events.problem()).stream()
+                .filter(
+                    it ->
+                        newerFormats.stream()
+                            .map(Problem::finding)
+                            .noneMatch(it.finding()::equals)),
+            newerFormats.stream())
         .flatMap(problems -> problems)
         .distinct()
         .toList();
@@ -633,11 +631,11 @@ public final class KeysetOwner implements Rotator {
             Stream.ofNullable(trust.doubt())
                 .map(
                     doubt ->
-                        KeysetProblems.WRONG_CLOCK.problem(
-                            doubt
-                                + ". No key is disabled or destroyed automatically while clocks differ,"
-                                + " or for 24 hours after a clock has jumped")),
-            Stream.ofNullable(writer.size().warning()).map(KEYSET_SIZE::problem))
+                        KeysetProblems.WRONG_CLOCK
+                            .of("%s", doubt)
+                            .act(
+                                "Correct the clocks (NTP). No key is disabled or destroyed automatically while clocks differ, or for 24 hours after a clock has jumped.")),
+            writer.size().warning().stream())
         .map(problem -> problem.about(Subject.keyset(name())));
   }
 }

@@ -3,19 +3,18 @@ package dev.latchkey.key.rotation.internal;
 import dev.latchkey.internal.DurationText;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemKind;
+import dev.latchkey.internal.problem.Severity;
 import dev.latchkey.internal.problem.Subject;
+import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.KeyMetadata;
-import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeyUsage;
-import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.KeysetStatus.Freshness;
-import dev.latchkey.key.rotation.KeysetStatus.NextStep;
 import dev.latchkey.key.rotation.KeysetStatus.OpenDestruction;
-import dev.latchkey.key.rotation.internal.data.StrandedData;
-import dev.latchkey.key.rotation.internal.plan.PromotionRule;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,14 +27,11 @@ public final class KeysetProblems {
   static final ProblemKind REFRESH_FAILED = ProblemKind.warning("refresh-failed");
   static final ProblemKind WRONG_CLOCK = ProblemKind.warning("wrong-clock");
 
-  private static final ProblemKind DATA_REJECTED = ProblemKind.warning("data-rejected");
   private static final ProblemKind STALE = ProblemKind.warning("keyset-stale");
   private static final ProblemKind COMPROMISED = ProblemKind.critical("compromised-key-active");
   private static final ProblemKind USAGE_LIMIT = ProblemKind.critical("usage-limit");
   private static final ProblemKind OLD_DOCUMENTS = ProblemKind.warning("old-documents");
   private static final ProblemKind DESTRUCTION = ProblemKind.info("destruction-waiting");
-
-  private static final String FORCED_ROTATION = "{\"action\": \"rotate\", \"force\": true}";
 
   private KeysetProblems() {}
 
@@ -46,24 +42,17 @@ public final class KeysetProblems {
    * @param ofData the problems that {@link KeysetStatus#dataProblems()} has as text
    */
   public static List<Problem> of(KeysetStatus keyset, List<Problem> ofKeys, List<Problem> ofData) {
-    return of(keyset, ofKeys, ofData, Optional.empty(), false);
+    return of(keyset, ofKeys, ofData, Replacement.UNHINDERED);
   }
 
   /** Lists the problems of a keyset whose rotation may have an obstacle, such as a unique index. */
   static List<Problem> of(
-      KeysetStatus keyset,
-      List<Problem> ofKeys,
-      List<Problem> ofData,
-      Optional<String> beforeRotating,
-      boolean rotatesInSteps) {
-    String precaution = beforeRotating.map(it -> it + " ").orElse("");
+      KeysetStatus keyset, List<Problem> ofKeys, List<Problem> ofData, Replacement replacement) {
     List<Problem> problems = new ArrayList<>(ofKeys);
     Stream.of(
-            stale(keyset),
-            rotatesInSteps
-                ? compromisedUntilChecked(keyset, precaution)
-                : compromised(keyset, precaution),
-            pastUsageLimit(keyset, precaution),
+            stale(keyset, ofKeys),
+            compromised(keyset, replacement, ofKeys),
+            pastUsageLimit(keyset, replacement),
             oldDocuments(keyset))
         .flatMap(Optional::stream)
         .forEach(problems::add);
@@ -81,76 +70,71 @@ public final class KeysetProblems {
   }
 
   /**
-   * The kind of a failed decryption. Any client can send data of a key that was disabled on
-   * purpose, so that is critical only once a count finds stored data.
+   * Reports a wrong clock, or a store that lags, once: with the first of the keysets that it
+   * concerns.
    */
-  static ProblemKind rejectionOf(long key, KeysetMetadata keyset) {
-    return keyset.state(key).orElse(KeyState.DESTROYED) == KeyState.DESTROYED
-        ? StrandedData.KEY_UNUSABLE
-        : DATA_REJECTED;
+  static List<Problem> withSharedCausesOnce(List<Problem> problems) {
+    Map<Object, List<Problem>> groups =
+        problems.stream()
+            .collect(
+                Collectors.groupingBy(
+                    it ->
+                        it.kind().equals(WRONG_CLOCK) || it.kind().equals(STALE) ? it.remedy() : it,
+                    LinkedHashMap::new,
+                    Collectors.toList()));
+    return groups.values().stream().map(KeysetProblems::merged).toList();
   }
 
-  /** Reports a wrong clock once, with the first of the keysets that it concerns. */
-  static List<Problem> withOneClock(List<Problem> problems) {
-    List<Problem> clocks = problems.stream().filter(it -> it.kind().equals(WRONG_CLOCK)).toList();
-    if (clocks.size() < 2) {
-      return problems;
-    }
-    Problem first = clocks.get(0);
-    String names = clocks.stream().map(Problem::name).collect(Collectors.joining(", "));
-    List<Problem> merged = new ArrayList<>(problems);
-    merged.set(
-        merged.indexOf(first),
-        first.withText("%s. This concerns the keysets %s.".formatted(first.text(), names)));
-    merged.removeAll(clocks);
-    return merged;
+  private static Problem merged(List<Problem> group) {
+    Problem first = group.get(0);
+    List<String> names =
+        group.stream().flatMap(it -> Stream.ofNullable(it.name())).distinct().toList();
+    return names.size() < 2
+        ? first
+        : first.withFinding(
+            Text.of("%s; this concerns the keysets %s", first.finding(), String.join(", ", names)));
   }
 
-  private static Optional<Problem> stale(KeysetStatus keyset) {
+  private static Optional<Problem> stale(KeysetStatus keyset, List<Problem> ofKeys) {
     Freshness freshness = keyset.freshness();
     if (freshness.state() != Freshness.State.STALE) {
       return Optional.empty();
     }
-    String advice =
-        keyset.access().owns() && freshness.age().compareTo(keyset.policy().destructionWait()) > 0
-            ? "Reconnect this instance to the store before you restart it: its active key may"
-                + " have been destroyed since."
-            : "If other instances are current, restart this one.";
-    return Optional.of(
-        STALE.problem(
-            "not confirmed as current for %s, so newer keys may be missing. %s"
-                .formatted(DurationText.rounded(freshness.age()), advice)));
-  }
-
-  private static Optional<Problem> compromised(KeysetStatus keyset, String precaution) {
-    KeyMetadata active = keyset.metadata().active();
-    if (!active.compromised()) {
-      return Optional.empty();
+    ProblemKind.Finding stale =
+        STALE.of(
+            "not confirmed as current for %s, so newer keys may be missing",
+            DurationText.rounded(freshness.age()));
+    if (keyset.access().owns()
+        && freshness.age().compareTo(keyset.policy().destructionWait()) > 0) {
+      return Optional.of(
+          stale.act(
+              "Reconnect this instance to the store before you restart it: its active key may have been destroyed since."));
     }
-    String wait =
-        keyset.next().action() != NextStep.Action.PROMOTE || keyset.next().at() == null
-            ? ""
-            : " until %s, when Latchkey replaces it. If you replace it earlier, %s"
-                .formatted(keyset.next().at(), PromotionRule.RISK);
-    String text =
-        "key %s is compromised and still active%s. %sTo replace it now%s, send"
-            .formatted(
-                active.id(), wait, precaution, precaution.isEmpty() ? "" : ", with that pause");
-    return Optional.of(COMPROMISED.problem(text).withRequest(FORCED_ROTATION));
+    // a restart could lose keys, or fail
+    boolean hasOtherCause =
+        ofKeys.stream().anyMatch(it -> it.severity() == Severity.CRITICAL || it.outage() != null);
+    return Optional.of(
+        hasOtherCause
+            ? stale.waitFor("Latchkey confirms it once the problem with the store is resolved.")
+            : stale.act("If other instances are current, restart this one."));
   }
 
-  /** Offers no request: the steps need none, and force would need a pause. */
-  private static Optional<Problem> compromisedUntilChecked(KeysetStatus keyset, String precaution) {
+  private static Optional<Problem> compromised(
+      KeysetStatus keyset, Replacement replacement, List<Problem> ofKeys) {
+    boolean isFailing =
+        ofKeys.stream()
+            .map(Problem::kind)
+            .anyMatch(List.of(REFRESH_FAILED, ProblemKind.DO_NOT_RESTART)::contains);
     return Optional.of(keyset.metadata().active())
         .filter(KeyMetadata::compromised)
         .map(
             key ->
-                "key %s is compromised and still active. Latchkey replaces it without a further request, and the status shows what its next step waits for. %s"
-                    .formatted(key.id(), precaution.strip()))
-        .map(COMPROMISED::problem);
+                COMPROMISED
+                    .of("the active key %s is compromised", key.id())
+                    .with(replacement.remedy(keyset, isFailing)));
   }
 
-  private static Optional<Problem> pastUsageLimit(KeysetStatus keyset, String precaution) {
+  private static Optional<Problem> pastUsageLimit(KeysetStatus keyset, Replacement replacement) {
     long key = keyset.metadata().active().id();
     Long limit = keyset.policy().maxOperations();
     long uses =
@@ -160,28 +144,34 @@ public final class KeysetProblems {
     if (limit == null || uses <= limit || !keyset.access().owns()) {
       return Optional.empty();
     }
-    String text =
-        ("key %s is past its usage limit (max-operations is %s) and still active. Shorten"
-                + " rotation.propagation, or raise the limit if the template allows it. %sTo replace"
-                + " the key now, send")
-            .formatted(key, limit, precaution);
-    return Optional.of(USAGE_LIMIT.problem(text).withRequest(FORCED_ROTATION));
+    return Optional.of(
+        USAGE_LIMIT
+            .of(
+                "key %s is past its usage limit (max-operations is %s) and still active",
+                key, limit)
+            .with(replacement.forced(keyset)));
   }
 
   private static Optional<Problem> oldDocuments(KeysetStatus keyset) {
     if (keyset.closingCommands().isEmpty()) {
       return Optional.empty();
     }
-    String text =
-        "a document from before the compromise could be restored. Run these commands one at a"
-            + " time, and check this status again before each:";
-    return Optional.of(OLD_DOCUMENTS.problem(text).withCommands(keyset.closingCommands()));
+    return Optional.of(
+        OLD_DOCUMENTS
+            .of("a document from before the compromise could be restored")
+            .act(
+                "%s",
+                keyset.closingCommands().size() > 1
+                    ? "Run one command at a time, and check this status before each."
+                    : "")
+            .run(keyset.closingCommands())
+            .risking("Earlier copies of the keyset no longer open, including those in backups."));
   }
 
   private static Problem waiting(long key, OpenDestruction open) {
-    String text =
-        "the destruction of key %s is waiting: %s. %s"
-            .formatted(key, open.reason(), open.commands().isEmpty() ? open.fix() : "Run");
-    return DESTRUCTION.failureOfStore(text).withCommands(open.commands());
+    return DESTRUCTION
+        .unlessWarnedBy(open.fix())
+        .of("the destruction of key %s is waiting: %s", key, open.reason())
+        .with(KeyDestroyer.remedy(key, open));
   }
 }

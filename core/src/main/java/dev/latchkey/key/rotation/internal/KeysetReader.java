@@ -3,6 +3,8 @@ package dev.latchkey.key.rotation.internal;
 import com.google.crypto.tink.Parameters;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.Remedy;
+import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.document.KekVersion;
 import dev.latchkey.key.document.internal.KeysetLoader;
 import dev.latchkey.key.internal.KeysetSnapshot;
@@ -134,25 +136,28 @@ public final class KeysetReader implements Rotator {
 
   private List<Problem> keyProblems(@Nullable Frozen frozen, KeysetSnapshot held) {
     List<Problem> problems = new ArrayList<>();
-    String failure = events.problem();
+    LatchkeyException failure = events.problem();
     if (frozen != null) {
-      problems.add(KeysetProblems.FROZEN.problem(frozen.problem()));
+      problems.add(KeysetProblems.FROZEN.failure(frozen.failure()));
     } else if (failure != null) {
       problems.add(KeysetProblems.REFRESH_FAILED.failureOfStore(failure));
     }
     LatchkeyException signing = registry.signer(name()).failure();
     if (signing != null && held.remoteKeys().containsKey(held.metadata().active().id())) {
-      problems.add(RemoteKeys.SIGNING_FAILED.problem(RotationEvents.text(signing)));
+      problems.add(RemoteKeys.SIGNING_FAILED.failure(signing));
     }
     return problems;
   }
 
   private List<Problem> dataProblems() {
-    return registry.rejections(name()).entrySet().stream()
+    return registry.rejections(name()).values().stream()
         .map(
             each ->
-                KeysetProblems.rejectionOf(each.getKey(), keyset.metadata())
-                    .problem("%s, if %s sends it.".formatted(each.getValue(), owner())))
+                each.with(
+                    Remedy.act(
+                        Text.of(
+                            "Ask the operators of %s, its owner, to make the key usable again.",
+                            owner()))))
         .toList();
   }
 

@@ -7,7 +7,6 @@ import dev.latchkey.key.document.internal.KeysetErasure;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +21,7 @@ final class OldGenerations {
   private final KeysetErasure erasure;
   private volatile List<String> commands = List.of();
   private @Nullable Instant closed;
+  private long restores;
 
   OldGenerations(FollowedKeyset keyset, KeysetWriter writer, KeysetErasure erasure) {
     this.keyset = keyset;
@@ -50,7 +50,11 @@ final class OldGenerations {
 
   private void update(Runnable rewrap) {
     Instant compromised = lastCompromise();
-    if (Objects.equals(compromised, closed)) {
+    if (restores != keyset.metadata().restores()) {
+      restores = keyset.metadata().restores();
+      closed = null; // the backup may have brought back versions of the key-encryption key
+    }
+    if (compromised != null && compromised.equals(closed)) {
       return;
     }
     commands = compromised == null ? List.of() : left(compromised, rewrap);

@@ -2,6 +2,9 @@ package dev.latchkey.key.rotation.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.WriteConflictException;
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.Remedy;
+import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetMetadata;
@@ -53,11 +56,14 @@ final class Restorer {
   }
 
   /** The problem of a frozen keyset, followed by why the last restore did not end it. */
-  String withFailure(String problem) {
+  Problem withFailure(Problem problem) {
     String failed = failure;
     return failed == null
         ? problem
-        : "%s\nThe last 'restore' failed: %s".formatted(problem, failed);
+        : problem.with(
+            problem
+                .remedy()
+                .withText(it -> it.then(Text.of("The last 'restore' failed: %s", failed))));
   }
 
   /** Called when the keyset follows the store. */
@@ -178,9 +184,10 @@ final class Restorer {
   private RotationRefusedException doesNotOpen(LatchkeyException unopened) {
     return new Step.Block(
             unopened.getMessage() + ": it may hold keys that are not in memory",
-            "Restore the key-encryption key that opens the document, or use \"force\":"
-                + " true to overwrite it with what is in memory; keys that only the store knows"
-                + " are lost then.")
+            Remedy.act(
+                Text.of(
+                    "Restore the key-encryption key that opens the document, or use %s to overwrite it with what is in memory; keys that only the store knows are lost then.",
+                    Text.FORCE)))
         .refusal(keyset.id());
   }
 

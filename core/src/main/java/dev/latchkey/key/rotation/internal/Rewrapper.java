@@ -4,7 +4,9 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.WriteConflictException;
 import dev.latchkey.internal.Durations;
-import dev.latchkey.internal.problem.RestartWarning;
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.ProblemKind;
+import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.document.KekVersion;
 import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.internal.KeysetLoader;
@@ -14,9 +16,11 @@ import dev.latchkey.key.rotation.KeysetStatus.Wrapping;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +41,7 @@ final class Rewrapper {
   private final RotationEvents events;
   private final Clock clock;
   private volatile @Nullable Wrapping looked;
-  private volatile @Nullable String problem;
+  private volatile @Nullable Problem problem;
   private volatile boolean refused;
   private boolean wasUnusable;
   private boolean isRefreshing;
@@ -75,15 +79,16 @@ final class Rewrapper {
   /**
    * The problem of the refresh, if any, which must not hide that the key-encryption key is gone.
    */
-  @Nullable String problemBeside(@Nullable String refresh) {
-    String kms = problem;
-    if (refresh == null || kms == null) {
-      return refresh != null ? refresh : kms;
+  List<Problem> problemsWith(@Nullable LatchkeyException failure) {
+    Problem kms = problem;
+    if (failure == null) {
+      return Stream.ofNullable(kms).toList();
     }
-    if (!refused) {
-      return refresh;
+    Problem refresh = KeysetProblems.REFRESH_FAILED.failureOfStore(failure);
+    if (kms == null || !refused) {
+      return List.of(refresh);
     }
-    return kms.contains(refresh) ? kms : kms + "\n" + refresh;
+    return kms.finding().equals(refresh.finding()) ? List.of(kms) : List.of(kms, refresh);
   }
 
   /**
@@ -209,14 +214,21 @@ final class Rewrapper {
     if (outage && refused) {
       return;
     }
-    String text = RotationEvents.text(ex);
-    if (!outage && !RestartWarning.isIn(text) && !opensOrIsUnavailable()) {
-      text = "%s: a new process cannot open the keyset. %s".formatted(RestartWarning.WORDS, text);
+    Problem found = KeysetProblems.REFRESH_FAILED.failureOfStore(ex);
+    if (!outage && !found.kind().equals(ProblemKind.DO_NOT_RESTART) && !opensOrIsUnavailable()) {
+      found =
+          ProblemKind.DO_NOT_RESTART
+              .failure(ex)
+              .with(
+                  found
+                      .remedy()
+                      .withText(
+                          Text.of("DO NOT RESTART: a new process cannot open the keyset.")::then));
     }
-    if (!text.equals(problem)) {
-      events.rewrapFailed(text);
+    if (!found.equals(problem)) {
+      events.rewrapFailed(found.text());
     }
-    problem = text;
+    problem = found;
     refused = !outage;
   }
 

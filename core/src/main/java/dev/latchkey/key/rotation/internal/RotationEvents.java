@@ -52,7 +52,7 @@ final class RotationEvents {
   private final LongAdder failedRotations = new LongAdder();
   private final LongAdder rewraps = new LongAdder();
 
-  private volatile @Nullable String problem;
+  private volatile @Nullable LatchkeyException problem;
   private @Nullable KeysetMetadata erasedIn;
   private volatile @Nullable String usageProblem;
   private volatile @Nullable Long keyNearLimit;
@@ -64,7 +64,7 @@ final class RotationEvents {
   }
 
   /** Why the last attempt to read or rotate failed, or null if it succeeded. */
-  @Nullable String problem() {
+  @Nullable LatchkeyException problem() {
     return problem;
   }
 
@@ -129,7 +129,7 @@ final class RotationEvents {
 
   private void compromised(KeyMetadata key) {
     boolean active = key.state() == KeyState.ACTIVE;
-    logger.warn(
+    logger.info(
         "Keyset {}: key {} is marked as compromised{}",
         keyset.name(),
         key.id(),
@@ -174,7 +174,7 @@ final class RotationEvents {
   }
 
   void destructionWaits(long key, OpenDestruction destruction) {
-    logger.info(
+    logger.debug(
         "Keyset {}: the destruction of key {} is waiting. {}. {}",
         keyset.name(),
         key,
@@ -194,7 +194,7 @@ final class RotationEvents {
   }
 
   void rewrapFailed(String text) {
-    logger.warn("Keyset {}: the check of its key-encryption key failed. {}", keyset.name(), text);
+    logger.debug("Keyset {}: the check of its key-encryption key failed. {}", keyset.name(), text);
   }
 
   void overtaken() {
@@ -228,18 +228,19 @@ final class RotationEvents {
 
   void failed(LatchkeyException ex) {
     String text = text(ex);
-    if (!text.equals(problem)) {
-      logger.warn(
+    LatchkeyException before = problem;
+    if (before == null || !text.equals(text(before))) {
+      logger.debug(
           "Keyset {}: refresh failed, the keys in memory stay in use. {}", keyset.name(), text);
       listener.accept(new KeysetRefreshFailed(keyset, text));
     }
-    problem = text;
+    problem = ex;
     failures.increment();
   }
 
   void succeeded() {
     if (problem != null) {
-      logger.info("Keyset {}: refresh succeeded again", keyset.name());
+      logger.debug("Keyset {}: refresh succeeded again", keyset.name());
       listener.accept(new KeysetRefreshRecovered(keyset));
     }
     problem = null;
@@ -296,7 +297,7 @@ final class RotationEvents {
                   + " not rotate until a response is confirmed as current",
               keyset.name());
       case STALE ->
-          logger.warn(
+          logger.debug(
               "Keyset {} is stale: not confirmed as current for {}, longer than"
                   + " max-staleness ({}). The keys stay in use; newer ones may be"
                   + " missing",

@@ -6,6 +6,9 @@ import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.internal.Parallel;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemSource;
+import dev.latchkey.internal.problem.Remedy;
+import dev.latchkey.internal.problem.Request;
+import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.internal.TinkKeys;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.KeyReferences;
@@ -302,10 +305,27 @@ public final class RotationService implements RotationStatus, ProblemSource {
 
   @Override
   public List<Problem> problems() {
-    return KeysetProblems.withOneClock(
+    return KeysetProblems.withSharedCausesOnce(
         Stream.concat(
                 registry.absent().problems().stream(),
                 existing().flatMap(each -> each.problems().stream()))
             .toList());
+  }
+
+  /**
+   * A problem that only needs a re-encryption says to wait while one proceeds without a request.
+   */
+  public Problem unlessRunProceeds(Problem problem) {
+    boolean waits =
+        problem.remedy().equals(Remedy.act(Text.NONE).send(Request.reencrypt()))
+            && Optional.ofNullable(problem.name())
+                .flatMap(this::owned)
+                .filter(this::exists)
+                .filter(it -> it.data().reencryptionProceeds())
+                .isPresent();
+    return waits
+        ? problem.with(
+            Remedy.waitFor(Text.of("Latchkey processes these rows now, in the background.")))
+        : problem;
   }
 }

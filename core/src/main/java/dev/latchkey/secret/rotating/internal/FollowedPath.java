@@ -1,9 +1,9 @@
 package dev.latchkey.secret.rotating.internal;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.secret.RotatingSecret;
 import dev.latchkey.secret.SecretReference;
-import dev.latchkey.secret.SecretStatus;
 import dev.latchkey.secret.SecretValue;
 import java.time.Duration;
 import java.util.List;
@@ -74,8 +74,8 @@ public final class FollowedPath implements AutoCloseable {
   }
 
   /** Why the last poll failed, and how to fix that. */
-  public Optional<String> problem() {
-    return secrets.status(name).map(SecretStatus::problem);
+  public Optional<Problem> problem() {
+    return secrets.problems().stream().findFirst();
   }
 
   @Override

@@ -20,6 +20,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The secret that consumers hold: the newest value, swapped by its follower. */
@@ -124,8 +125,8 @@ final class LiveSecret implements RotatingSecret, SecretNeeds.Holder, DeniedUser
 
   @Override
   public void accept(SecretValue value, String client) {
-    if (isInUse(value) && logins.accepted(value, client)) {
-      events.loginsRejected(loginProblem());
+    if (isInUse(value)) {
+      logins.accepted(value, client);
     }
   }
 
@@ -146,7 +147,6 @@ final class LiveSecret implements RotatingSecret, SecretNeeds.Holder, DeniedUser
   public void lacksPrivileges(SecretValue value) {
     if (isInUse(value)) {
       privileges.areMissing(value);
-      events.loginsRejected(loginProblem());
     }
   }
 
@@ -160,12 +160,10 @@ final class LiveSecret implements RotatingSecret, SecretNeeds.Holder, DeniedUser
 
   /** Which logins are rejected and why the last refresh failed; null if neither. */
   @Nullable String problem() {
-    String refresh = events.problem();
-    String rejections = loginProblem();
-    if (refresh == null || rejections == null) {
-      return refresh != null ? refresh : rejections;
-    }
-    return rejections + "\n" + refresh;
+    return Stream.concat(Stream.ofNullable(loginProblem()), Stream.ofNullable(events.problem()))
+        .map(Problem::text)
+        .reduce((first, second) -> first + "\n" + second)
+        .orElse(null);
   }
 
   List<Problem> problems() {
@@ -173,7 +171,7 @@ final class LiveSecret implements RotatingSecret, SecretNeeds.Holder, DeniedUser
   }
 
   /** Which logins continue to be rejected, or null. */
-  @Nullable String loginProblem() {
+  private @Nullable Problem loginProblem() {
     SecretValue current = state().current;
     return logins
         .problem(definition, current.kind())

@@ -7,6 +7,7 @@ import dev.latchkey.follow.internal.Followers;
 import dev.latchkey.follow.internal.Following;
 import dev.latchkey.follow.internal.Pacing;
 import dev.latchkey.follow.internal.Step;
+import dev.latchkey.internal.TimeText;
 import dev.latchkey.secret.Lease;
 import dev.latchkey.secret.SecretSource;
 import java.security.SecureRandom;
@@ -69,7 +70,9 @@ final class PinnedLease implements Followed {
       outage = null;
     } catch (StoreUnavailableException ex) {
       if (!term.isOver(now)) {
-        outage = "expires at %s unless its store is available by then".formatted(term.endsAt());
+        outage =
+            "expires at %s unless its store is available by then"
+                .formatted(TimeText.of(term.endsAt()));
         return new Step(pacing.backoff(term.longestBackoff()), false);
       }
       return expires("expired while the store was unavailable");
@@ -77,7 +80,7 @@ final class PinnedLease implements Followed {
       return expires("cannot be renewed: " + ex.getMessage());
     }
     LeaseTerm renewed = leases.term().orElseThrow();
-    return renewed.capped() ? expires("expires at " + renewed.endsAt()) : next();
+    return renewed.capped() ? expires("expires at " + TimeText.of(renewed.endsAt())) : next();
   }
 
   private Step next() {
@@ -93,7 +96,7 @@ final class PinnedLease implements Followed {
   private void endsWithLogin(Instant end) {
     if (leases.term().filter(term -> term.loginEndsAt().equals(Instant.MAX)).isPresent()) {
       leases.endWith(end);
-      warn("expires with the token that obtained it, at " + end + " or earlier");
+      warn("expires with the token that obtained it, at " + TimeText.of(end) + " or earlier");
     }
   }
 
@@ -110,7 +113,7 @@ final class PinnedLease implements Followed {
                 leases
                     .term()
                     .filter(term -> term.capped() && term.isDue(clock.instant()))
-                    .map(term -> "expires at " + term.endsAt()))
+                    .map(term -> "expires at " + TimeText.of(term.endsAt())))
         .map("its lease "::concat);
   }
 

@@ -4,6 +4,7 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.follow.internal.Followers;
 import dev.latchkey.follow.internal.Following;
 import dev.latchkey.internal.Purpose;
+import dev.latchkey.internal.TimeText;
 import dev.latchkey.secret.Lease;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretSource;
@@ -85,7 +86,7 @@ public final class PinnedSecretSource implements SecretSource, AutoCloseable {
   private Optional<String> rotation(Instant due) {
     return clock.instant().isBefore(due)
         ? Optional.empty()
-        : Optional.of("the store rotates its password, first at " + due);
+        : Optional.of("the store rotates its password, first at " + TimeText.of(due));
   }
 
   private void pin(String path, Lease lease, Instant at) {

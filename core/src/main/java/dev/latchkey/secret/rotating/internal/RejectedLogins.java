@@ -1,8 +1,10 @@
 package dev.latchkey.secret.rotating.internal;
 
 import dev.latchkey.internal.Durations;
+import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.secret.SecretValue;
 import dev.latchkey.secret.SecretValue.Kind;
+import dev.latchkey.secret.internal.SecretProblems;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,12 +49,14 @@ final class RejectedLogins {
                 : before.and(value, now));
   }
 
-  /** Records a successful login, and returns whether it ends the client's rejections. */
-  boolean accepted(SecretValue value, String client) {
+  /** Records a successful login, which ends the client's rejections. */
+  void accepted(SecretValue value, String client) {
     if (accepted != value) {
       accepted = value;
     }
-    return !clients.isEmpty() && clients.remove(client) != null;
+    if (!clients.isEmpty()) {
+      clients.remove(client);
+    }
   }
 
   /** The store has been asked for a remedy: rejections that follow show that it had none. */
@@ -75,7 +79,7 @@ final class RejectedLogins {
   }
 
   /** Which logins continue to be rejected, and the fix. */
-  Optional<String> problem(RotatingSecretDefinition secret, Kind kind) {
+  Optional<Problem> problem(RotatingSecretDefinition secret, Kind kind) {
     Instant now = clock.instant();
     String names =
         recent()
@@ -86,8 +90,11 @@ final class RejectedLogins {
     return names.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "the server rejects the logins of %s with the credentials from %s. %s"
-                .formatted(names, secret.reference(), fix(kind)));
+            SecretProblems.REJECTED
+                .of(
+                    "the server rejects the logins of %s with the credentials from %s",
+                    names, secret.reference())
+                .act("%s", fix(kind)));
   }
 
   private static String fix(Kind kind) {
@@ -98,7 +105,7 @@ final class RejectedLogins {
       case STATIC_ROLE ->
           "Restore or unlock the user in the server, then rotate the static role in the store.";
       case LEASE ->
-          "Latchkey requests other credentials, with a backoff. Check that the role creates its"
+          "Check that the role creates its"
               + " users in the server that the client connects to, and allows them to log in.";
     };
   }

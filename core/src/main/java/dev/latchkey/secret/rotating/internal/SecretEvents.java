@@ -2,6 +2,7 @@ package dev.latchkey.secret.rotating.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.DurationText;
+import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.secret.Lease;
 import dev.latchkey.secret.LeaseExpiredException;
 import dev.latchkey.secret.RotatingSecret;
@@ -13,8 +14,8 @@ import dev.latchkey.secret.SecretEvent.SecretRefreshRecovered;
 import dev.latchkey.secret.SecretEvent.SecretRotated;
 import dev.latchkey.secret.SecretStatus;
 import dev.latchkey.secret.SecretValue;
+import dev.latchkey.secret.internal.SecretProblems;
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -34,8 +35,8 @@ final class SecretEvents {
   private final LongAdder refreshes = new LongAdder();
   private final LongAdder failures = new LongAdder();
   private final LongAdder rotations = new LongAdder();
-  private final AtomicReference<@Nullable String> loginProblem = new AtomicReference<>();
-  private volatile @Nullable String problem;
+
+  private volatile @Nullable Problem problem;
   private boolean stale;
   private boolean overlapCut;
   private @Nullable String notRevoked;
@@ -47,7 +48,7 @@ final class SecretEvents {
   }
 
   /** Why the last refresh failed, or null if it succeeded. */
-  @Nullable String problem() {
+  @Nullable Problem problem() {
     return problem;
   }
 
@@ -64,17 +65,18 @@ final class SecretEvents {
 
   void failed(LatchkeyException ex) {
     String text = text(ex);
-    if (!text.equals(problem)) {
-      logger.warn("Secret {}: refresh failed, the last value stays in use: {}", name, text);
+    Problem found = SecretProblems.REFRESH_FAILED.failureOfStore(ex);
+    if (!found.equals(problem)) {
+      logger.debug("Secret {}: refresh failed, the last value stays in use: {}", name, text);
       events.accept(new SecretRefreshFailed(name, text));
     }
-    problem = text;
+    problem = found;
     failures.increment();
   }
 
   void succeeded() {
     if (problem != null) {
-      logger.info("Secret {}: refresh succeeds again", name);
+      logger.debug("Secret {}: refresh succeeds again", name);
       events.accept(new SecretRefreshRecovered(name));
     }
     problem = null;
@@ -111,20 +113,6 @@ final class SecretEvents {
             + " the role does not grant a privilege that the application uses",
         name,
         lease.id());
-  }
-
-  /**
-   * Called on any thread.
-   *
-   * @param now which logins continue to be rejected, or null
-   */
-  void loginsRejected(@Nullable String now) {
-    String before = loginProblem.getAndSet(now);
-    if (now != null && !now.equals(before)) {
-      logger.warn("Secret {}: {}", name, now);
-    } else if (now == null && before != null) {
-      logger.info("Secret {}: logins are no longer rejected", name);
-    }
   }
 
   void overlapCut(Duration wanted, Duration granted) {

@@ -176,7 +176,6 @@ final class SecretFollower implements Followed {
       next = earlier(backoff, rejected.untilReplacement().filter(left -> !left.isZero()));
     } finally {
       events.stale(live.isStale());
-      events.loginsRejected(live.loginProblem());
     }
     return new Step(next, isNews && live.held() != before);
   }

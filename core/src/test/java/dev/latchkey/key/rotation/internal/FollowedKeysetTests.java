@@ -114,7 +114,8 @@ class FollowedKeysetTests {
   private void assertKeeps(KeysetSnapshot held, String reason) {
     assertThat(instance.snapshot()).isSameAs(held);
     assertThat(instance.status().frozen()).isTrue();
-    assertThat(instance.status().problem()).contains(reason, "DO NOT RESTART", "'restore'");
+    assertThat(instance.status().problem())
+        .contains(reason, "DO NOT RESTART", "{\"action\": \"restore\"}");
     assertThatExceptionOfType(RotationRefusedException.class)
         .isThrownBy(() -> instance.perform(KeyAction.ROTATE, null));
     assertThat(store.load(TestInstance.ORDERS).orElseThrow().generation()).isEqualTo(3);

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.google.crypto.tink.Aead;
 import com.google.crypto.tink.Mac;
+import dev.latchkey.internal.TimeText;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetId;
@@ -130,7 +131,7 @@ class KeyActionTests {
           .isThrownBy(() -> orders.perform(action, old))
           .withMessageContaining(
               "this instance has decrypted or verified 1 times with key %d, the last time at about %s"
-                  .formatted(old, used))
+                  .formatted(old, TimeText.of(used)))
           .satisfies(
               refusal -> {
                 assertThat(refusal.action()).contains("unused for 1h", "\"force\": true");
@@ -203,7 +204,7 @@ class KeyActionTests {
         .hasValue(
             uncounted
                 + "this instance has decrypted or verified 1 times with key %d, the last time at about %s"
-                    .formatted(old, used));
+                    .formatted(old, TimeText.of(used)));
     orders.perform(KeyAction.CANCEL_DESTROY, old);
 
     orders.rotator.data().add(TestKeysets.counted((keyset, key) -> 0));

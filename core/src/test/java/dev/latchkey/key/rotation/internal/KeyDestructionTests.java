@@ -16,6 +16,7 @@ import ch.qos.logback.core.read.ListAppender;
 import com.google.crypto.tink.Aead;
 import com.google.crypto.tink.KeysetHandle;
 import dev.latchkey.StoreUnavailableException;
+import dev.latchkey.internal.TimeText;
 import dev.latchkey.key.KeyDestruction;
 import dev.latchkey.key.KeyDestruction.Fence;
 import dev.latchkey.key.KeyMetadata;
@@ -135,7 +136,11 @@ class KeyDestructionTests {
 
     instance.perform(KeyAction.SCHEDULE_DESTROY, active);
     clock.advance(WEEK.minusMillis(1));
-    assertRefused(instance, active, "can be destroyed from " + START.plus(WEEK), START.plus(WEEK));
+    assertRefused(
+        instance,
+        active,
+        "can be destroyed from " + TimeText.of(START.plus(WEEK)),
+        START.plus(WEEK));
     assertThat(instance.states()).containsExactly(DESTROY_SCHEDULED, ACTIVE, PENDING);
 
     clock.advance(Duration.ofMillis(1));

@@ -11,6 +11,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dev.latchkey.StoreUnavailableException;
+import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.document.KeysetStore;
@@ -145,7 +146,7 @@ class ProvedReadTests {
   }
 
   @Test
-  void warnsOnceWhenItIsStale() {
+  void hasOneProblemWhenItIsStale() {
     open();
     node.cutOff = true;
     clock.advance(MAX_STALENESS.plusSeconds(1));
@@ -155,10 +156,11 @@ class ProvedReadTests {
                   instance.refresh();
                   instance.refresh();
                 }))
+        .isEmpty();
+    assertThat(instance.problems())
+        .map(Problem::asText)
         .containsExactly(
-            "Keyset orders is stale: not confirmed as current for 12h1s,"
-                + " longer than max-staleness (12h). The keys stay in use;"
-                + " newer ones may be missing");
+            "Keyset orders: not confirmed as current for 12h, so newer keys may be missing. If other instances are current, restart this one.");
   }
 
   @Test

@@ -65,7 +65,9 @@ class RestoreTests {
     instance.rotator.refresh();
     other.rotator.refresh();
     assertThat(instance.status().frozen()).isTrue();
-    assertThat(other.status().problem()).contains("DO NOT RESTART").contains("'restore'");
+    assertThat(other.status().problem())
+        .contains("DO NOT RESTART")
+        .contains("{\"action\": \"restore\"}");
 
     assertThat(instance.perform(KeyAction.RESTORE, null)).isEmpty();
     assertThat(instance.status().problem()).isNull();
@@ -317,7 +319,10 @@ class RestoreTests {
 
     assertThat(cutOff.activeKey()).isNotEqualTo(used);
     assertThat(cutOff.status().problem())
-        .contains("1 rows are still encrypted with key " + used, "DO NOT RESTART", "'restore'");
+        .contains(
+            "1 rows are still encrypted with key " + used,
+            "DO NOT RESTART",
+            "{\"action\": \"restore\"}");
 
     cutOff.perform(KeyAction.RESTORE, null);
     other.rotator.refresh();
@@ -479,7 +484,8 @@ class RestoreTests {
     List.of(cutOff, idle).forEach(each -> each.rotator.refresh());
 
     assertThat(idle.status().problem()).isNull();
-    assertThat(cutOff.status().problem()).contains("key " + used, "DO NOT RESTART", "'restore'");
+    assertThat(cutOff.status().problem())
+        .contains("key " + used, "DO NOT RESTART", "{\"action\": \"restore\"}");
     cutOff.perform(KeyAction.RESTORE, null);
     assertThat(cutOff.status().problem()).isNull();
     assertThat(uncounted().opens(made)).isTrue();

@@ -171,7 +171,7 @@ class RotatorTests {
         .isThrownBy(() -> instance.rotator.perform(KeyAction.ROTATE, null, false, "unknown"))
         .satisfies(ex -> assertThat(ex.allowedFrom()).isEqualTo(START.plus(DAY)))
         .withMessageContaining(
-            "was stored at 2026-01-01T00:00:00Z and can be used from 2026-01-02T00:00:00Z" + " on");
+            "was stored at 1 Jan 2026 00:00 UTC and can be used from 2 Jan 2026 00:00 UTC" + " on");
     assertThat(instance.snapshot().generation()).isEqualTo(1);
 
     clock.advance(Duration.ofSeconds(1));

@@ -49,7 +49,7 @@ class PinnedSecretSourceTests {
     assertThat(log.list)
         .singleElement()
         .asString()
-        .contains("expires with the token that obtained it, at 2026-01-01T00:00:30Z");
+        .contains("expires with the token that obtained it, at 1 Jan 2026 00:00 UTC");
   }
 
   private PinnedLease lease() {
@@ -133,7 +133,7 @@ class PinnedSecretSourceTests {
     PinnedLease lease = lease();
     source.isCutOff();
     lease.step();
-    assertThat(lease.ending().orElseThrow()).contains("expires at 2026-01-01T00:01:00Z unless");
+    assertThat(lease.ending().orElseThrow()).contains("expires at 1 Jan 2026 00:01 UTC unless");
 
     source.isBack();
     lease.step();
@@ -150,7 +150,7 @@ class PinnedSecretSourceTests {
 
     clock.advance(Duration.ofMinutes(1));
 
-    assertThat(lease.ending()).contains("its lease expires at 2026-01-01T03:00:00Z");
+    assertThat(lease.ending()).contains("its lease expires at 1 Jan 2026 03:00 UTC");
   }
 
   @Test
@@ -165,7 +165,7 @@ class PinnedSecretSourceTests {
     clock.advance(Duration.ofHours(1));
 
     assertThat(pinned.endings().values())
-        .containsExactly("the store rotates its password, first at 2026-01-01T01:00:00Z");
+        .containsExactly("the store rotates its password, first at 1 Jan 2026 01:00 UTC");
     assertThat(followed.endings()).isEmpty();
   }
 

@@ -82,7 +82,7 @@ record KeyDeletion(AwsDataKeys keys, String key, List<String> arns) {
       return "KMS key %s: reported as deleted, but not verified, since %s.".formatted(key, why);
     }
     throw new OperatorNeededException(
-        "KMS key %s must be deleted, which is not verified, since %s: once it is deleted, confirm with \"force\": true"
+        "KMS key %s must be deleted, which is not verified, since %s: once it is deleted, confirm with \"force\": true (--latchkey.force=true)"
             .formatted(key, why),
         where.isEmpty()
             ? List.of(keys.command("describe-key", key, keys.region()))

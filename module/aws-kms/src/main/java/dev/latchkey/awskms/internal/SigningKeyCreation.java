@@ -2,7 +2,7 @@ package dev.latchkey.awskms.internal;
 
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.internal.Durations;
-import dev.latchkey.internal.Outage;
+import dev.latchkey.internal.problem.Outage;
 import dev.latchkey.key.SigningAlgorithm;
 import dev.latchkey.key.SigningKey;
 import java.time.Instant;

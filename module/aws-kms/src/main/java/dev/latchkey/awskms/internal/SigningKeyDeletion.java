@@ -54,7 +54,7 @@ record SigningKeyDeletion(SigningRequests requests, SigningKeyCatalog catalog) {
           List.of("the KMS that held " + key));
     }
     String what =
-        "Key %s must be deleted, which is not verified, since %s: once it is deleted, confirm with \"force\": true"
+        "Key %s must be deleted, which is not verified, since %s: once it is deleted, confirm with \"force\": true (--latchkey.force=true)"
             .formatted(key, why);
     throw KmsKeyName.region(key.reference()).isEmpty()
         ? new OperatorNeededException(what, "Delete it in the KMS that holds it.")

@@ -2,7 +2,7 @@ package dev.latchkey.aws.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
-import dev.latchkey.internal.Outage;
+import dev.latchkey.internal.problem.Outage;
 import dev.latchkey.property.internal.AwsCredentialErrors;
 import java.io.IOException;
 import java.util.Objects;

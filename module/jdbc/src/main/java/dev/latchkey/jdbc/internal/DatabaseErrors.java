@@ -3,7 +3,7 @@ package dev.latchkey.jdbc.internal;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.ValueTooLargeException;
-import dev.latchkey.internal.Outage;
+import dev.latchkey.internal.problem.Outage;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
 import java.sql.SQLRecoverableException;

@@ -2,7 +2,7 @@ package dev.latchkey.pkcs11.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
-import dev.latchkey.internal.Outage;
+import dev.latchkey.internal.problem.Outage;
 import dev.latchkey.key.SigningAlgorithm;
 import dev.latchkey.key.SigningKey;
 import dev.latchkey.key.document.SigningKeys.Listed;

@@ -3,7 +3,7 @@ package dev.latchkey.pkcs11.internal;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.internal.Backoff;
-import dev.latchkey.internal.Outage;
+import dev.latchkey.internal.problem.Outage;
 import dev.latchkey.key.internal.AccessesKeyMaterial;
 import dev.latchkey.pkcs11.internal.Logins.Login;
 import java.io.IOException;

@@ -103,7 +103,7 @@ final class LookedUpLeaseIntegrationTests {
           .singleElement()
           .asString()
           .startsWith("Lookup vault@%s (app.user) was read once, and its lease".formatted(path))
-          .contains("Restart the application, or use a rotating secret");
+          .contains("Restart the application", "A rotating secret needs no restart");
     }
   }
 

@@ -281,7 +281,7 @@ final class Operator {
       if (!advice.statements().isEmpty()) {
         assertThat(rollout.newest().attention())
             .as("attention for: %s", advice.text())
-            .anyMatch(each -> !each.commands().isEmpty());
+            .anyMatch(each -> !each.remedy().commands().isEmpty());
       }
       requestRuns(advice);
       execute(advice);

@@ -1,5 +1,7 @@
 package dev.latchkey.key.rotation.internal.column;
 
+import dev.latchkey.internal.problem.Request;
+import dev.latchkey.internal.problem.Text;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -8,12 +10,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param data the name of the column in the keyset's data, such as {@code rows of customer.iban}
  * @param plaintext the last count of its plaintext rows, or null if this instance has none
- * @param nextStep what to do next, or that nothing is left to do, in whole sentences; may have code
- *     between backticks
- * @param request the body of the request to the keyset that takes the step, or null
+ * @param nextStep what to do next, or that nothing is left to do, in whole sentences
+ * @param request the request to the keyset that takes the step, or null
  */
 public record ColumnStatus(
-    String data, Mode mode, @Nullable Count plaintext, String nextStep, @Nullable String request) {
+    String data, Mode mode, @Nullable Count plaintext, Text nextStep, @Nullable Request request) {
+
+  /** Whether the column refuses plaintext, and is not known to have any. */
+  public boolean isFinished() {
+    return mode == Mode.REFUSE && (plaintext == null || plaintext.rows() == 0);
+  }
 
   /** What the application does with plaintext, named as in the annotation. */
   public enum Mode {

@@ -1,5 +1,8 @@
 package dev.latchkey.key.rotation.internal.column;
 
+import dev.latchkey.internal.problem.Remedy;
+import dev.latchkey.internal.problem.Request;
+import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.rotation.internal.plan.Step.Block;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +29,14 @@ public record RowCheck(@Nullable Instant columnsSince, @Nullable Block objection
 
   public static RowCheck failed(@Nullable Instant columnsSince, String reason, String fix) {
     return new RowCheck(columnsSince, new Block(reason, fix), true);
+  }
+
+  /** A fault that a further run has to confirm as fixed. */
+  public static RowCheck needsRun(@Nullable Instant columnsSince, String reason, String fix) {
+    return new RowCheck(
+        columnsSince,
+        new Block(reason, Remedy.act(Text.valueOf(fix)).send(Request.reencrypt())),
+        true);
   }
 
   /** The keys and columns that all instances have had time to follow, so that a check counts. */

@@ -2,6 +2,8 @@ package dev.latchkey.key.rotation.internal.data;
 
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemKind;
+import dev.latchkey.internal.problem.Request;
+import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.internal.KeyLife;
@@ -9,8 +11,10 @@ import dev.latchkey.key.internal.KeysetSnapshot;
 import dev.latchkey.key.rotation.KeysetStatus;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,29 +27,69 @@ public final class CompromisedKeys {
 
   private static final ProblemKind KEPT = ProblemKind.warning("compromised-key-kept");
 
-  private static final String REENCRYPT = "{\"action\": \"reencrypt\"}";
-
   private CompromisedKeys() {}
 
-  /** The next step for each compromised key that still works, once the active key is replaced. */
+  /** The next step for the compromised keys that still work, once the active key is replaced. */
   public static List<Problem> problems(KeysetSnapshot keyset, KeysetData data) {
     KeyMetadata active = keyset.metadata().active();
-    return keyset.metadata().keys().stream()
-        .filter(key -> key.state() == KeyState.COMPROMISED && !active.compromised())
-        .filter(key -> keyset.isEnabled(key.id()) && !KeyLife.isKept(key))
-        .map(key -> problem(key, active, data))
-        .toList();
+    List<KeyMetadata> keys =
+        keyset.metadata().keys().stream()
+            .filter(key -> key.state() == KeyState.COMPROMISED && !active.compromised())
+            .filter(key -> keyset.isEnabled(key.id()) && !KeyLife.isKept(key))
+            .toList();
+    return keys.isEmpty() ? List.of() : List.of(problem(keys, active, data));
   }
 
-  private static Problem problem(KeyMetadata key, KeyMetadata active, KeysetData data) {
-    KeysetStatus.References counted = data.lastCounts().get(key.id());
+  private static Problem problem(List<KeyMetadata> keys, KeyMetadata active, KeysetData data) {
+    Map<Long, KeysetStatus.References> counts = data.lastCounts();
+    Map<String, Long> rows = new TreeMap<>();
+    keys.stream()
+        .flatMap(key -> Stream.ofNullable(counts.get(key.id())))
+        .forEach(
+            counted ->
+                counted.byData().forEach((name, count) -> rows.merge(name, count, Long::sum)));
+    rows.values().removeIf(count -> count == 0);
+    List<KeyMetadata> used =
+        keys.stream().filter(key -> mayHaveData(key, counts.get(key.id()), active)).toList();
     KeysetStatus.Reencryption run = data.reencryptionStatus();
+    boolean hasFailures = run != null && run.complete() && run.failed() > 0;
+    boolean isMoved = run != null && run.complete() && !hasFailures;
+    if (rows.isEmpty() && (used.isEmpty() || isMoved || !data.isReencrypted())) {
+      return kept(keys, used.isEmpty() || isMoved);
+    }
+    // counts come and go during a run, and the log would repeat a finding that has them
+    ProblemKind.Finding found =
+        DATA.of(
+            "data %s the compromised %s",
+            data.isReencrypted() ? "may still use" : "still uses", names(used));
+    String what =
+        rows.isEmpty()
+            ? "the data"
+            : rows.entrySet().stream()
+                .map(each -> Text.number(each.getValue()) + " " + each.getKey())
+                .collect(
+                    Collectors.joining(
+                        " and ",
+                        counts.values().stream().allMatch(KeysetStatus.References::complete)
+                            ? ""
+                            : "at least ",
+                        ""));
+    if (!data.isReencrypted()) {
+      return ending(used, found.act("Re-encrypt %s first.", what));
+    }
+    return data.reencryptionProceeds()
+        ? found.waitFor("Latchkey re-encrypts %s now, in the background.", what)
+        : found
+            .act(
+                "%s %s to the active key.",
+                hasFailures ? "Repair the rows that failed, then move" : "Move", what)
+            .send(Request.reencrypt());
+  }
+
+  private static boolean mayHaveData(
+      KeyMetadata key, KeysetStatus.@Nullable References counted, KeyMetadata active) {
     if (counted != null && counted.count() > 0) {
-      String text =
-          "%s still use key %s, which is compromised. ".formatted(rows(counted), key.id());
-      return data.isReencrypted()
-          ? untilMoved(text, run)
-          : DATA.problem(text + "Re-encrypt them, then send").withRequest(destruction(key));
+      return true;
     }
     Instant replaced = active.since();
     boolean isUnused =
@@ -53,46 +97,30 @@ public final class CompromisedKeys {
             && counted.complete()
             && replaced != null
             && !counted.countedAt().isBefore(replaced);
-    if (!isUnused && data.isReencrypted() && (run == null || !run.complete() || run.failed() > 0)) {
-      return untilMoved(
-          "data may still use key %s, which is compromised. ".formatted(key.id()), run);
+    return !isUnused && !KeyLife.wasOnlySpare(key);
+  }
+
+  private static Problem kept(List<KeyMetadata> keys, boolean isUnused) {
+    ProblemKind.Finding found =
+        KEPT.of("the compromised %s can still be used to read or forge data", names(keys));
+    return ending(
+        keys,
+        isUnused
+            ? found.act("No counted data is left. Schedule the destruction.")
+            : found.act(
+                "Re-encrypt the data, if you have not done so. Then schedule the destruction."));
+  }
+
+  private static Problem ending(List<KeyMetadata> keys, Problem problem) {
+    for (KeyMetadata key : keys) {
+      problem = problem.send(Request.scheduleDestroy(key.id()));
     }
-    String first = data.isReencrypted() ? "Send \"reencrypt\"" : "Re-encrypt its data";
-    return KEPT.problem(
-            "key %s is compromised and still works, and is never destroyed automatically. %s"
-                .formatted(
-                    key.id(),
-                    isUnused
-                        ? "No counted data uses it. Unless a backup needs it, send"
-                        : first + ", if you have not done so. Then send"))
-        .withRequest(destruction(key));
+    return problem;
   }
 
-  /** Always offers the request, since the instance of a run may have been killed. */
-  private static Problem untilMoved(String finding, KeysetStatus.@Nullable Reencryption run) {
-    boolean isRunning =
-        run != null
-            && run.instance() != null
-            && !run.complete()
-            && !run.outdated()
-            && run.problem() == null;
-    return DATA.problem(
-            finding
-                + (isRunning
-                    ? "A run has started. Only if it has stopped, send"
-                    : "To move the data to the active key, send"))
-        .withRequest(REENCRYPT);
-  }
-
-  private static String rows(KeysetStatus.References counted) {
-    return new TreeMap<>(counted.byData())
-        .entrySet().stream()
-            .filter(each -> each.getValue() > 0)
-            .map(each -> each.getValue() + " " + each.getKey())
-            .collect(Collectors.joining(" and "));
-  }
-
-  private static String destruction(KeyMetadata key) {
-    return "{\"action\": \"schedule-destroy\", \"key\": \"%s\"}".formatted(key.id());
+  private static String names(List<KeyMetadata> keys) {
+    return keys.stream()
+        .map(key -> Long.toString(key.id()))
+        .collect(Collectors.joining(", ", keys.size() == 1 ? "key " : "keys ", ""));
   }
 }

@@ -38,6 +38,18 @@ public interface DataReencryption {
   /** The progress, as far as this instance knows; null if it was never requested. */
   KeysetStatus.@Nullable Reencryption status();
 
+  /** Whether a run follows each rotation without a request. */
+  default boolean isAutomatic() {
+    return false;
+  }
+
+  /**
+   * Whether a re-encryption is under way, or starts without a request. Does not access the store.
+   */
+  default boolean proceeds() {
+    return false;
+  }
+
   /** Lists the problems of the re-encryption. Does not access the store. */
   default List<Problem> attention() {
     return List.of();

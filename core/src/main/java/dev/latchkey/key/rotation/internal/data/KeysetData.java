@@ -5,6 +5,9 @@ import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.internal.AttendedRun;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemKind;
+import dev.latchkey.internal.problem.Remedy;
+import dev.latchkey.internal.problem.Request;
+import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetId;
@@ -161,9 +164,9 @@ public final class KeysetData implements DataReencryption.Keyset {
     return uniqueness.obstacle();
   }
 
-  /** What an operator has to do around a forced rotation, in whole sentences. */
-  public Optional<String> precautionForRotating() {
-    return uniqueness.precaution();
+  /** Whether a forced rotation may break a unique index, which may be newer than the last query. */
+  public boolean mayBeUnique() {
+    return uniqueness.hasColumns() || uniqueness.obstacle().isPresent();
   }
 
   @Override
@@ -223,7 +226,9 @@ public final class KeysetData implements DataReencryption.Keyset {
     }
     countAll();
     unknown.addAll(references.uncounted());
-    return unknown.stream().map(it -> COUNT_FAILED.problem(it.reason() + ". " + it.fix())).toList();
+    return unknown.stream()
+        .map(it -> COUNT_FAILED.of("%s", it.reason()).with(it.remedy()))
+        .toList();
   }
 
   /** The re-encryption for a caller that drives it; empty if there is no data to re-encrypt. */
@@ -283,6 +288,17 @@ public final class KeysetData implements DataReencryption.Keyset {
     return reencryption != null;
   }
 
+  public boolean isReencryptedAfterRotation() {
+    DataReencryption job = reencryption;
+    return job != null && job.isAutomatic();
+  }
+
+  /** Whether a re-encryption is under way, or starts without a request. */
+  public boolean reencryptionProceeds() {
+    DataReencryption job = reencryption;
+    return job != null && job.proceeds();
+  }
+
   public KeysetStatus.@Nullable Reencryption reencryptionStatus() {
     DataReencryption job = reencryption;
     return job == null ? null : job.status();
@@ -318,7 +334,7 @@ public final class KeysetData implements DataReencryption.Keyset {
     if (!force) {
       throw new Block(
               "this would store the %s as plaintext".formatted(names),
-              "If all instances run with Plaintext.WRITE, send \"force\": true.")
+              Remedy.act(Text.of("If all instances run with Plaintext.WRITE, add %s.", Text.FORCE)))
           .refusal(keyset);
     }
     job.decrypt(by);
@@ -372,14 +388,13 @@ public final class KeysetData implements DataReencryption.Keyset {
     List<Problem> problems = new ArrayList<>();
     registered.attention().ifPresent(problems::add);
     uniqueness.attention().ifPresent(problems::add);
-    for (String name : writtenAsPlaintext()) {
+    List<String> plain = writtenAsPlaintext();
+    if (!plain.isEmpty()) {
       problems.add(
-          PLAINTEXT_WRITTEN.problem(
-              ("the %s are written as plaintext. When all instances run with Plaintext.WRITE, continue"
-                      + " with Plaintext.ACCEPT. If the column is unique, steps 2 and 3 must be complete first:"
-                      + " send \"reencrypt\" unless you have, and make its index unique. To stop encrypting"
-                      + " them instead, send \"decrypt\", which asks you to confirm with force.")
-                  .formatted(name)));
+          PLAINTEXT_WRITTEN
+              .of("the %s are written as plaintext", String.join(" and the ", plain))
+              .act(
+                  "When all instances run with Plaintext.WRITE, take the next step that `latchkey encrypt-column` prints."));
     }
     for (KeyMetadata key : metadata().keys()) {
       references.last(key.id()).flatMap(found -> attention(key, found)).ifPresent(problems::add);
@@ -387,11 +402,13 @@ public final class KeysetData implements DataReencryption.Keyset {
     keptWithoutCount()
         .map(
             key ->
-                ("key %s was destroyed and has been restored, and Latchkey counts no data"
-                        + " for it. Restart the instances that show it as DESTROYED, replace the"
-                        + " data that was encrypted or signed with it, then send \"destroy\".")
-                    .formatted(key))
-        .map(KEY_RESTORED::problem)
+                KEY_RESTORED
+                    .of(
+                        "key %s was destroyed and has been restored, and Latchkey counts no data for it",
+                        key)
+                    .act(
+                        "Restart the instances that show it as DESTROYED, replace the data that was encrypted or signed with it, then destroy it.")
+                    .send(Request.destroy(key)))
         .forEach(problems::add);
     DataReencryption job = reencryption;
     if (job != null) {
@@ -406,11 +423,9 @@ public final class KeysetData implements DataReencryption.Keyset {
     }
     Block block = found.block();
     if (found.failed()) {
-      return Optional.of(COUNT_FAILED.problem("%s. %s".formatted(block.reason(), block.fix())));
+      return Optional.of(COUNT_FAILED.of("%s", block.reason()).with(block.remedy()));
     }
-    return StrandedData.advice(key)
-        .map(advice -> "%s, %s".formatted(block.reason(), advice))
-        .map(StrandedData.KEY_UNUSABLE::problem);
+    return StrandedData.problem(key, block.reason());
   }
 
   @Override
@@ -474,6 +489,7 @@ public final class KeysetData implements DataReencryption.Keyset {
 
   @Override
   public void rowsRead() {
+    references.rowsMoved();
     afterRun.run();
   }
 

@@ -1,6 +1,8 @@
 package dev.latchkey.key.rotation.internal.data;
 
 import dev.latchkey.internal.DurationText;
+import dev.latchkey.internal.TimeText;
+import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeyUsage;
 import dev.latchkey.key.live.internal.KeysetRegistry;
@@ -9,7 +11,6 @@ import dev.latchkey.key.rotation.internal.plan.Step.Block;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -70,11 +71,9 @@ public final class RecentUses {
     return Optional.of(
         new Block(
             text(key),
-            ("Replace the data or tokens that still need the key, and wait until the"
-                    + " key has been unused for %s. With \"force\": true, the key stops"
-                    + " working anyway, and operations that need it fail until you undo the"
-                    + " action.")
-                .formatted(DurationText.of(recent)),
+            Text.of(
+                "Replace the data or tokens that still need the key, and wait until the key has been unused for %s. With %s, the key stops working anyway, and operations that need it fail until you undo the action.",
+                DurationText.of(recent), Text.FORCE),
             last.plus(recent),
             "operations that still need key %s fail until you undo this action: %s"
                 .formatted(key, text(key))));
@@ -109,7 +108,7 @@ public final class RecentUses {
         .map(
             last ->
                 "this instance has decrypted or verified %s times with %s, the last time at about %s"
-                    .formatted(used.processedCount(), key, last.truncatedTo(ChronoUnit.SECONDS)));
+                    .formatted(used.processedCount(), key, TimeText.of(last)));
   }
 
   private KeyUsage used(long key) {

@@ -3,6 +3,7 @@ package dev.latchkey.key.rotation.internal.data;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.DurationText;
 import dev.latchkey.internal.Durations;
+import dev.latchkey.internal.problem.Remedy;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.internal.column.OnePassCount;
@@ -48,6 +49,7 @@ final class References {
   private final Map<Long, KeysetStatus.References> counts = new ConcurrentHashMap<>();
   private final Map<String, Block> uncounted = new ConcurrentHashMap<>();
   private volatile Map<String, ReferenceSource> listed = Map.of();
+  private volatile Instant movedAt = Instant.MIN;
 
   /** Why a key may still be needed. */
   record Found(Block block, ReferenceSource source, Validity validity) {
@@ -135,7 +137,7 @@ final class References {
                   .formatted(source.name(), key),
               ex);
       if (!last(key).map(Found::block).equals(Optional.of(block))) {
-        logger.warn("Keyset {}: {}. {}", keyset.name(), block.reason(), block.fix());
+        logger.debug("Keyset {}: {}. {}", keyset.name(), block.reason(), block.fix());
       }
       Validity previous = last(key).map(Found::validity).orElse(null);
       return Optional.of(new Found(block, source, Validity.failed(clock.instant(), previous)));
@@ -210,7 +212,7 @@ final class References {
   /** Only our own messages are known to contain no value. */
   static Block failure(String what, RuntimeException ex) {
     return ex instanceof LatchkeyException known
-        ? new Block("%s: %s".formatted(what, known.getMessage()), known.action())
+        ? new Block("%s: %s".formatted(what, known.getMessage()), Remedy.of(known))
         : new Block(
             "%s: %s".formatted(what, ex.getClass().getName()),
             "Remove the cause of that exception.");
@@ -231,6 +233,7 @@ final class References {
   Map<Long, KeysetStatus.References> counts(List<Long> keys) {
     Map<Long, KeysetStatus.References> last = new HashMap<>(counts);
     Map<ReferenceSource, OnePassCount.Totals> passes = passes(listed.values(), OnePassCount::last);
+    passes.values().removeIf(it -> it.at().isBefore(movedAt));
     if (!passes.isEmpty()) {
       Instant at = Collections.min(passes.values().stream().map(OnePassCount.Totals::at).toList());
       for (long key : keys) {
@@ -259,5 +262,10 @@ final class References {
   void expire() {
     found.clear();
     counts.clear();
+  }
+
+  /** A run has ended, so that earlier counts in the background no longer hold. */
+  void rowsMoved() {
+    movedAt = clock.instant();
   }
 }

@@ -7,6 +7,9 @@ import dev.latchkey.internal.Durations;
 import dev.latchkey.internal.NewerFormatException;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemKind;
+import dev.latchkey.internal.problem.Remedy;
+import dev.latchkey.internal.problem.Request;
+import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.internal.ReferenceNames;
 import dev.latchkey.key.document.internal.ReferenceNames.Kind;
@@ -21,11 +24,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Compares the data that this instance counts with all data that any instance has registered for
@@ -150,7 +151,6 @@ final class RegisteredData {
     Optional<String> reason = gap.map(Block::reason);
     if (read == null || !read.gap().equals(reason)) {
       pauses = 0;
-      gap.ifPresent(it -> logger.warn("Keyset {}: {}", keyset.name(), text(it)));
     }
     skipped = 0;
     read = new Read(generation.getAsLong(), references.listed().keySet(), clock.instant(), reason);
@@ -202,31 +202,30 @@ final class RegisteredData {
     if (missing.isEmpty()) {
       return Optional.empty();
     }
+    Remedy remedy =
+        Remedy.act(
+            Text.of(
+                "Use an instance that has that data. Only if none of it needs this keyset any longer, forget it."));
+    for (String name : missing) {
+      remedy = remedy.send(Request.forget(name));
+    }
     return Optional.of(
         new Block(
             "this instance cannot count %s, which another instance registered"
                 .formatted(String.join(", ", missing)),
-            "Use an instance that has that data. If none of it needs this keyset any longer, send %s."
-                .formatted(
-                    missing.stream()
-                        .map(RegisteredData::requestToForget)
-                        .collect(Collectors.joining(" and ")))));
+            remedy));
   }
 
   /** Returns the problem with the stored names, if any. A refresh reports an outage. */
   Optional<Problem> attention() {
     return !complete || failure instanceof StoreUnavailableException
         ? Optional.empty()
-        : gap().map(RegisteredData::text).map(DATA_UNKNOWN::problem);
-  }
-
-  private static String text(Block gap) {
-    return "no key is disabled or destroyed here: %s. %s".formatted(gap.reason(), gap.fix());
-  }
-
-  private static String requestToForget(String name) {
-    return "{\"action\": \"forget\", \"data\": %s}"
-        .formatted(JsonMapper.shared().writeValueAsString(name));
+        : gap()
+            .map(
+                it ->
+                    DATA_UNKNOWN
+                        .of("no key is disabled or destroyed here: %s", it.reason())
+                        .with(it.remedy()));
   }
 
   /**
@@ -252,7 +251,10 @@ final class RegisteredData {
               name == null
                   ? "\"forget\" requires \"data\", the name to forget"
                   : "there is no data named '%s'".formatted(name),
-              gap().map(Block::fix).orElse("There is nothing to forget: no data is missing here."))
+              gap()
+                  .map(Block::remedy)
+                  .orElse(
+                      Remedy.act(Text.of("There is nothing to forget: no data is missing here."))))
           .refusal(keyset);
     }
     known = store.change(keyset, true, stored -> withOwn(stored).forgetting(name));

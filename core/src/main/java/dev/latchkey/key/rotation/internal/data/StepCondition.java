@@ -99,8 +99,11 @@ public final class StepCondition {
       return Optional.empty();
     }
     return (isDue ? fault(keys) : uniqueness.unpairedIndex())
-        .map(it -> "its rotation is held back: %s. %s".formatted(it.reason(), it.fix()))
-        .map(ROTATION_BLOCKED::problem);
+        .map(
+            it ->
+                ROTATION_BLOCKED
+                    .of("its rotation is held back: %s", it.reason())
+                    .with(it.remedy()));
   }
 
   private Optional<Block> fault(KeysetMetadata keys) {

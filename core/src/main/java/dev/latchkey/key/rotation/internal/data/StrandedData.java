@@ -3,6 +3,7 @@ package dev.latchkey.key.rotation.internal.data;
 import dev.latchkey.internal.Durations;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemKind;
+import dev.latchkey.internal.problem.Request;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetMetadata;
@@ -25,9 +26,6 @@ import java.util.concurrent.ConcurrentHashMap;
  * again whenever there is a sign of such data, and for as long as some is found.
  */
 public final class StrandedData {
-
-  /** The kind of problem of data whose key does not decrypt on every instance. */
-  public static final ProblemKind KEY_UNUSABLE = ProblemKind.critical("key-unusable");
 
   private static final ProblemKind KEY_ONLY_IN_MEMORY = ProblemKind.critical("key-only-in-memory");
 
@@ -59,19 +57,26 @@ public final class StrandedData {
     this.clock = clock;
   }
 
-  /** What an operator has to do about data that is encrypted with a key, if anything. */
-  static Optional<String> advice(KeyMetadata key) {
-    if (key.state() == KeyState.DESTROY_SCHEDULED) {
+  /**
+   * The problem of data that is encrypted with a key, if that key does not decrypt everywhere.
+   *
+   * @param need names the data, and ends with the key
+   */
+  static Optional<Problem> problem(KeyMetadata key, String need) {
+    boolean isDisabled = key.state() == KeyState.DISABLED;
+    if (isDisabled || key.state() == KeyState.DESTROY_SCHEDULED) {
       return Optional.of(
-          "which is scheduled for destruction. Send \"cancel-destroy\", then re-encrypt them.");
-    }
-    if (key.state() == KeyState.DISABLED) {
-      return Optional.of("which is disabled. Send \"enable\", then re-encrypt them.");
+          ProblemKind.KEY_UNUSABLE
+              .of("%s, which is %s", need, isDisabled ? "disabled" : "scheduled for destruction")
+              .act("Make the key usable, then re-encrypt them.")
+              .send(isDisabled ? Request.enable(key.id()) : Request.cancelDestroy(key.id())));
     }
     return KeyLife.isKept(key)
         ? Optional.of(
-            "which was destroyed and has been restored. Restart the instances that show it as"
-                + " DESTROYED, then send \"reencrypt\". Latchkey then erases the key again.")
+            ProblemKind.KEY_UNUSABLE
+                .of("%s, which was destroyed and has been restored", need)
+                .act("Restart the instances that show it as DESTROYED, then re-encrypt the data.")
+                .send(Request.reencrypt()))
         : Optional.empty();
   }
 
@@ -165,12 +170,7 @@ public final class StrandedData {
   public List<Problem> attention(KeysetMetadata metadata) {
     return metadata.keys().stream()
         .filter(key -> !KeyLife.isKept(key))
-        .flatMap(
-            key ->
-                uncountedNeed(key.id())
-                    .flatMap(need -> advice(key).map(it -> need + ", " + it))
-                    .stream())
-        .map(KEY_UNUSABLE::problem)
+        .flatMap(key -> uncountedNeed(key.id()).flatMap(need -> problem(key, need)).stream())
         .toList();
   }
 
@@ -189,10 +189,10 @@ public final class StrandedData {
         .flatMap(each -> each.getValue().need().stream())
         .map(
             need ->
-                need
-                    + ", which was destroyed while this instance still used it. DO NOT RESTART:"
-                    + " only this instance has the key. The action 'restore' writes it back.")
-        .map(KEY_ONLY_IN_MEMORY::problem)
+                KEY_ONLY_IN_MEMORY
+                    .of("%s, which was destroyed while this instance still used it", need)
+                    .act("DO NOT RESTART: only this instance has the key. Write it back from here.")
+                    .send(Request.restore()))
         .toList();
   }
 
@@ -201,6 +201,6 @@ public final class StrandedData {
   }
 
   private static boolean needsAdvice(long key, KeysetMetadata metadata) {
-    return metadata.find(key).flatMap(StrandedData::advice).isPresent();
+    return metadata.find(key).flatMap(it -> problem(it, "")).isPresent();
   }
 }

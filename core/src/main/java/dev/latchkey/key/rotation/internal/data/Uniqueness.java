@@ -4,6 +4,7 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemKind;
+import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.document.internal.ReferenceNames.Kind;
 import dev.latchkey.key.rotation.internal.column.ColumnPair;
@@ -32,10 +33,10 @@ final class Uniqueness {
   private static final String NEXT_COLUMN =
       "To rotate without a pause, give each unique @BlindIndex of the keyset a nextColumn, and follow `latchkey encrypt-column`. That also works after a compromise: see Latchkey's docs/fields/unique-indexes.md.";
 
-  private static final String FORCE =
-      "To rotate anyway, pause writes to the indexed columns, rotate with \"force\": true, and "
-          + RESUME
-          + ".";
+  private static final Text FORCE =
+      Text.of(
+          "To rotate anyway, pause writes to the indexed columns, rotate with %s, and %s.",
+          Text.FORCE, RESUME);
 
   private static final String RISK =
       "until \"reencrypt\" is complete, a unique index accepts duplicates of the values in older"
@@ -154,28 +155,7 @@ final class Uniqueness {
     return Optional.ofNullable(last == null ? null : last.block())
         .or(this::elsewhere)
         .or(this::unlisted)
-        .map(block -> new Block(block.reason(), (block.fix() + " " + FORCE).strip(), null, RISK));
-  }
-
-  /**
-   * Returns the precaution that a forced rotation needs. A constraint may be newer than the last
-   * query.
-   */
-  Optional<String> precaution() {
-    String pause = "pause writes to the indexed columns first, and " + RESUME + ".";
-    if (rotatesInSteps()) {
-      return Optional.of(
-          "\"force\" and \"restore\" can change the keys of both columns of a unique index, which then accepts duplicates. For these, "
-              + pause);
-    }
-    if (obstacle().isPresent()) {
-      return Optional.of(
-          (withoutPause()
-                  + " A unique index accepts duplicates after a forced rotation, so "
-                  + pause)
-              .strip());
-    }
-    return hasColumns() ? Optional.of("If an index is unique, " + pause) : Optional.empty();
+        .map(block -> new Block(block.reason(), block.remedyAnd(FORCE), null, RISK));
   }
 
   /**
@@ -208,8 +188,11 @@ final class Uniqueness {
     return Optional.ofNullable(answer)
         .filter(it -> it.validity().isFailure())
         .map(Answer::block)
-        .map(it -> "does not rotate automatically: %s. %s".formatted(it.reason(), it.fix()))
-        .map(UNIQUENESS_UNKNOWN::problem);
+        .map(
+            it ->
+                UNIQUENESS_UNKNOWN
+                    .of("does not rotate automatically: %s", it.reason())
+                    .with(it.remedy()));
   }
 
   /** Returns the advice for rotating without a pause. Only a blind index can have a next column. */

@@ -1,6 +1,8 @@
 package dev.latchkey.key.rotation.internal.plan;
 
-import org.jspecify.annotations.Nullable;
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.ProblemKind;
+import java.util.Optional;
 
 /**
  * The size of a keyset's document, which the store limits.
@@ -9,6 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param limit the size that the store accepts
  */
 public record DocumentSize(long bytes, long limit) {
+
+  private static final ProblemKind KEYSET_SIZE = ProblemKind.warning("keyset-size");
 
   private static final String FIX =
       "Destroy keys that no data needs, or set decrypt-for and destroy-after. If the"
@@ -31,12 +35,12 @@ public record DocumentSize(long bytes, long limit) {
         FIX);
   }
 
-  /** What an operator should know from half of the limit on, or null. */
-  public @Nullable String warning() {
-    if (bytes < limit / 2) {
-      return null;
-    }
-    return "%s%s. %s".formatted(this, isFull() ? ", and it no longer rotates" : "", FIX);
+  /** What an operator should know from half of the limit on. */
+  public Optional<Problem> warning() {
+    return bytes < limit / 2
+        ? Optional.empty()
+        : Optional.of(
+            KEYSET_SIZE.of("%s%s", this, isFull() ? ", and it no longer rotates" : "").act(FIX));
   }
 
   @Override

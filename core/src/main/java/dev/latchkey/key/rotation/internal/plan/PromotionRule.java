@@ -1,5 +1,7 @@
 package dev.latchkey.key.rotation.internal.plan;
 
+import dev.latchkey.internal.TimeText;
+import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetId;
@@ -87,15 +89,14 @@ public record PromotionRule(
         "key %s was stored at %s and can be used from %s on, when every instance %s"
             .formatted(
                 spare.id(),
-                spare.publishedAt(),
-                promotable,
+                TimeText.of(Objects.requireNonNull(spare.publishedAt())),
+                TimeText.of(promotable),
                 noticeableSince(spare).isPresent()
                     ? "knows it"
                     : "has read the keyset again and so knows it"),
-        ("Wait, or use \"force\": true. An instance that has not read the keyset since %s"
-                + " then cannot decrypt or verify the new data of other instances, until its next"
-                + " refresh.")
-            .formatted(spare.publishedAt()),
+        Text.of(
+            "Wait, or use %s. An instance that has not read the keyset since %s then cannot decrypt or verify the new data of other instances, until its next refresh.",
+            Text.FORCE, spare.publishedAt()),
         promotable,
         RISK);
   }

@@ -9,6 +9,8 @@ import static dev.latchkey.key.KeyState.PENDING;
 import static dev.latchkey.key.KeyState.RETIRED;
 
 import dev.latchkey.internal.DurationText;
+import dev.latchkey.internal.TimeText;
+import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetMetadata;
@@ -21,7 +23,6 @@ import dev.latchkey.key.rotation.RotationPolicy;
 import dev.latchkey.key.rotation.internal.plan.Step.Block;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -168,7 +169,7 @@ public record RotationPlanner(
         storeNow.isBefore(at)
             ? new Block(
                 "all instances have until %s to follow the last change of the keys or columns, and then all rows are checked"
-                    .formatted(at.truncatedTo(ChronoUnit.SECONDS)),
+                    .formatted(TimeText.of(at)),
                 "Wait.",
                 at,
                 null)
@@ -383,7 +384,7 @@ public record RotationPlanner(
     Block unchecked =
         new Block(
             "this instance cannot check the keyset's data",
-            "Pause writes to its unique indexes, and rotate with \"force\": true.",
+            Text.of("Pause writes to its unique indexes, and rotate with %s.", Text.FORCE),
             null,
             UNCHECKED);
     return new Step(Action.PROMOTE, null, storeNow, unchecked, this::promoteNow);
@@ -404,7 +405,7 @@ public record RotationPlanner(
                 ("outputs of %s change with the key: a search no longer finds the values"
                         + " that were stored with the old key")
                     .formatted(template.name()),
-                "Rotate with \"force\": true if nothing relies on equal outputs.",
+                Text.of("Rotate with %s if nothing relies on equal outputs.", Text.FORCE),
                 null,
                 "outputs have changed with the key, so a search does not find the values"
                     + " that were stored with an earlier key until they are computed again")
@@ -461,9 +462,10 @@ public record RotationPlanner(
                 need ->
                     new Block(
                         need.reason(),
-                        need.fix()
-                            + " With \"force\": true, the key stops working anyway, and"
-                            + " that data does not decrypt until you undo the action.",
+                        need.remedyAnd(
+                            Text.of(
+                                "With %s, the key stops working anyway, and that data does not decrypt until you undo the action.",
+                                Text.FORCE)),
                         null,
                         "data that still needs the key does not decrypt until you undo the action: "
                             + need.reason()))
@@ -502,7 +504,7 @@ public record RotationPlanner(
         ? Step.refused(
             new Block(
                 "key %s has been scheduled for destruction since %s and can be destroyed from %s on"
-                    .formatted(key.id(), key.since(), from),
+                    .formatted(key.id(), TimeText.of(require(key.since())), TimeText.of(from)),
                 "Wait. Until then \"cancel-destroy\" cancels the destruction.",
                 from,
                 null))
@@ -515,7 +517,7 @@ public record RotationPlanner(
             ? new Block(
                 ("an instance may encrypt or sign with key %s until %s, since it has not"
                         + " yet read the restored keyset")
-                    .formatted(key.id(), from),
+                    .formatted(key.id(), TimeText.of(from)),
                 "Wait: Latchkey then erases the key again, unless data needs it.",
                 from,
                 null)

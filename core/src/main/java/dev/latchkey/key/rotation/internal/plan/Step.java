@@ -1,5 +1,7 @@
 package dev.latchkey.key.rotation.internal.plan;
 
+import dev.latchkey.internal.problem.Remedy;
+import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.internal.KeysetEditor;
 import dev.latchkey.key.rotation.KeysetStatus.NextStep;
@@ -62,12 +64,35 @@ public record Step(
   /**
    * What prevents a step.
    *
-   * @param fix what an operator can do
+   * @param remedy what an operator can do
    * @param until when it ends, by the store's clock; null if it does not
    * @param risk what can happen if force overrides it; null if data could be lost, so that force
    *     does not
    */
-  public record Block(String reason, String fix, @Nullable Instant until, @Nullable String risk) {
+  public record Block(
+      String reason, Remedy remedy, @Nullable Instant until, @Nullable String risk) {
+
+    public Block(String reason, Text fix, @Nullable Instant until, @Nullable String risk) {
+      this(reason, Remedy.act(fix), until, risk);
+    }
+
+    public Block(String reason, String fix, @Nullable Instant until, @Nullable String risk) {
+      this(reason, Text.valueOf(fix), until, risk);
+    }
+
+    public Block(String reason, Remedy remedy) {
+      this(reason, remedy, null, null);
+    }
+
+    /** The remedy as the endpoint shows it. */
+    public String fix() {
+      return remedy.toString();
+    }
+
+    /** The remedy, followed by a further sentence. */
+    public Remedy remedyAnd(Text more) {
+      return remedy.withText(text -> text.then(more));
+    }
 
     /** Whether force overrides it. */
     public boolean overridable() {
@@ -81,8 +106,10 @@ public record Step(
 
     /** The response to a request that it prevents. */
     public RotationRefusedException refusal(KeysetId keyset) {
-      return new RotationRefusedException(
-          "Keyset %s: %s".formatted(keyset.name(), reason), fix, until);
+      return remedy.failure(
+          fix ->
+              new RotationRefusedException(
+                  "Keyset %s: %s".formatted(keyset.name(), reason), fix, until));
     }
   }
 }

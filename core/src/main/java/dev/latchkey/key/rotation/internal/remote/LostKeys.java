@@ -1,6 +1,10 @@
 package dev.latchkey.key.rotation.internal.remote;
 
 import dev.latchkey.internal.Durations;
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.ProblemKind;
+import dev.latchkey.internal.problem.Request;
+import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetMetadata;
@@ -85,40 +89,43 @@ record LostKeys(Map<Long, String> reasons, boolean needsOperator) {
    *
    * @param promotion when the next key becomes active, if that is known
    */
-  Stream<String> ofActive(KeysetMetadata keyset, @Nullable Instant promotion) {
+  Stream<Problem> ofActive(KeysetMetadata keyset, @Nullable Instant promotion) {
     return Stream.of(keyset.active())
         .filter(this::contains)
         .map(key -> ofActive(key.id(), promotion));
   }
 
-  private String ofActive(long id, @Nullable Instant promotion) {
-    String lost =
-        "The active key %s cannot sign: %s Its signatures stay valid"
-            .formatted(id, reasons.get(id));
+  private Problem ofActive(long id, @Nullable Instant promotion) {
+    ProblemKind.Finding lost =
+        RemoteKeyChecks.SIGNING_FAILED.of("The active key %s cannot sign: %s", id, reasons.get(id));
     return needsOperator
-        ? lost + "."
-        : ("%s, and the next key replaces it %s. To replace it now, send"
-                + " {\"action\": \"rotate\", \"force\": true}.")
-            .formatted(
-                lost,
+        ? lost.act(
+            "Its signatures stay valid. Resolve the problem next-key-lost, which holds back its replacement.")
+        : lost.act(
+                "Its signatures stay valid, and the next key replaces it %s. To sign before that, replace it now.",
                 promotion == null
                     ? "once every instance has loaded the next key"
-                    : "at " + promotion);
+                    : Text.of("at %s", promotion))
+            .send(replacement());
+  }
+
+  private static Request replacement() {
+    return Request.rotate()
+        .forced("Other instances reject new signatures until their next refresh.");
   }
 
   /** Describes the spare of a keyset if it is lost. */
-  Stream<String> ofSpare(KeysetMetadata keyset) {
+  Stream<Problem> ofSpare(KeysetMetadata keyset) {
     return keyset.spare().stream().filter(this::contains).map(key -> ofSpare(key.id()));
   }
 
-  private String ofSpare(long id) {
-    String remedy =
-        needsOperator
-            ? "The replacement of a lost key is lost too, so Latchkey creates no further key."
-                + " Check that all instances use the same KMS, and that its nodes replicate."
-                + " If the key is gone, send {\"action\": \"rotate\", \"force\": true}. Other"
-                + " instances then reject new signatures until their next refresh."
-            : "Latchkey replaces it.";
-    return "The next key %s cannot sign: %s %s".formatted(id, reasons.get(id), remedy);
+  private Problem ofSpare(long id) {
+    ProblemKind.Finding lost =
+        RemoteKeyChecks.NEXT_KEY_LOST.of("The next key %s cannot sign: %s", id, reasons.get(id));
+    return needsOperator
+        ? lost.act(
+                "The replacement of a lost key is lost too, so Latchkey creates no further key. Check that all instances use the same KMS, and that its nodes replicate. If the key is gone, replace it.")
+            .send(replacement())
+        : lost.waitFor("Latchkey replaces it at the next refresh.");
   }
 }

@@ -21,18 +21,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Compares a keyset with its KMS: which keys are lost or can be exported, and whether it signs. */
 final class RemoteKeyChecks {
 
   static final ProblemKind SIGNING_FAILED = ProblemKind.critical("signing-failed");
-  private static final ProblemKind NEXT_KEY_LOST = ProblemKind.warning("next-key-lost");
+  static final ProblemKind NEXT_KEY_LOST = ProblemKind.warning("next-key-lost");
   private static final ProblemKind KMS_CHECK_FAILED = ProblemKind.warning("kms-check-failed");
   private static final ProblemKind KEY_EXPORTABLE = ProblemKind.warning("key-exportable");
-
-  private static final Logger logger = LoggerFactory.getLogger(RemoteKeyChecks.class);
 
   /** How often the active key signs a proof while nothing fails. */
   private static final Duration PROOF_INTERVAL = Duration.ofHours(1);
@@ -44,7 +40,7 @@ final class RemoteKeyChecks {
   private volatile Inventory inventory = Inventory.UNKNOWN;
   private volatile LostKeys lost = LostKeys.NONE;
   private final Map<Long, Instant> lastSeen = new HashMap<>();
-  private List<String> logged = List.of();
+
   private long provenKey;
   private @Nullable Instant provenAt;
 
@@ -80,7 +76,6 @@ final class RemoteKeyChecks {
     if (!unusable.containsKey(metadata.active().id())) {
       proveActive(metadata.active().id(), keys.get(metadata.active().id()));
     }
-    log(problems(held, null).stream().map(Problem::asText).toList());
   }
 
   private Optional<String> whyLost(KeyMetadata metadata, RemoteKey key, Inventory found) {
@@ -121,13 +116,6 @@ final class RemoteKeyChecks {
     }
   }
 
-  private void log(List<String> problems) {
-    problems.stream()
-        .filter(problem -> !logged.contains(problem))
-        .forEach(problem -> logger.warn("Keyset {}: {}", kms.keyset().name(), problem));
-    logged = problems;
-  }
-
   Inventory inventory() {
     return inventory;
   }
@@ -154,28 +142,20 @@ final class RemoteKeyChecks {
   List<Problem> problems(KeysetSnapshot held, @Nullable Instant promotion) {
     Inventory found = inventory;
 
-    List<String> signing =
-        Stream.concat(
-                lost.ofActive(held.metadata(), promotion),
-                Stream.ofNullable(signer.failure()).map(RemoteKeyChecks::text))
-            .toList();
+    Optional<Problem> signing =
+        lost.ofActive(held.metadata(), promotion)
+            .findFirst()
+            .or(() -> Optional.ofNullable(signer.failure()).map(SIGNING_FAILED::failure));
     return Stream.of(
-            signing.stream()
-                .reduce((first, second) -> first + "\n" + second)
-                .map(SIGNING_FAILED::problem)
-                .stream(),
-            lost.ofSpare(held.metadata()).map(NEXT_KEY_LOST::problem),
+            signing.stream(),
+            lost.ofSpare(held.metadata()),
             found.failures().stream()
-                .map(RemoteKeyChecks::text)
-                .filter(text -> !signing.contains(text))
-                .map(KMS_CHECK_FAILED::failureOfStore),
-            found.exportable(held).map(KEY_EXPORTABLE::problem))
+                .map(KMS_CHECK_FAILED::failureOfStore)
+                .filter(
+                    each -> signing.filter(it -> it.finding().equals(each.finding())).isEmpty()),
+            found.exportable(held).map(KEY_EXPORTABLE::reported))
         .flatMap(problems -> problems)
         .distinct()
         .toList();
-  }
-
-  private static String text(LatchkeyException ex) {
-    return ex.getMessage() + ". " + ex.action();
   }
 }

@@ -91,10 +91,13 @@ class PlannedStepsTests {
 
   @Test
   void warnsFromHalfOfTheLimitAndIsFullBeyondTwoThirds() {
-    assertThat(new DocumentSize(1535, 3072).warning()).isNull();
-    assertThat(new DocumentSize(1536, 3072).warning()).contains("1 KB of the 3 KB");
-    assertThat(new DocumentSize(2048, 3072).warning()).doesNotContain("no longer rotates");
-    assertThat(new DocumentSize(2049, 3072).warning()).contains("no longer rotates");
+    assertThat(new DocumentSize(1535, 3072).warning()).isEmpty();
+    assertThat(new DocumentSize(1536, 3072).warning().orElseThrow().text())
+        .contains("1 KB of the 3 KB");
+    assertThat(new DocumentSize(2048, 3072).warning().orElseThrow().text())
+        .doesNotContain("no longer rotates");
+    assertThat(new DocumentSize(2049, 3072).warning().orElseThrow().text())
+        .contains("no longer rotates");
   }
 
   @Test

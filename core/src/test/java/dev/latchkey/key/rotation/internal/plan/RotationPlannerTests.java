@@ -54,8 +54,8 @@ class RotationPlannerTests {
     assertThat(step.at()).isEqualTo(published.plus(DAY));
     assertThat(step.blockedBy())
         .isEqualTo(
-            "key 2 was stored at 2026-03-31T23:59:00Z and can be used from"
-                + " 2026-04-01T23:59:00Z on, when every instance knows it");
+            "key 2 was stored at 31 Mar 2026 23:59 UTC and can be used from"
+                + " 1 Apr 2026 23:59 UTC on, when every instance knows it");
     assertThat(step.isDue(now)).isFalse();
     assertThat(next(policy, START, published, published.plus(DAY)).isDue(published.plus(DAY)))
         .isTrue();
@@ -216,7 +216,7 @@ class RotationPlannerTests {
     assertThat(plan(limited, keys, now, 500).isDue(now)).isTrue();
     NextStep early = plan(limited, keys, START, 500);
     assertThat(early.isDue(START)).isFalse();
-    assertThat(early.blockedBy()).contains("can be used from 2026-01-02T00:00:00Z on");
+    assertThat(early.blockedBy()).contains("can be used from 2 Jan 2026 00:00 UTC on");
   }
 
   @Test

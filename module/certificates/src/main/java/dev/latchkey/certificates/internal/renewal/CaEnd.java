@@ -1,6 +1,8 @@
 package dev.latchkey.certificates.internal.renewal;
 
 import dev.latchkey.certificates.internal.issuing.X509;
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.ProblemKind;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,6 +16,8 @@ import java.util.List;
  * @param consequence what fails then, and the fix
  */
 record CaEnd(X509Certificate ca, Instant noticeFrom, String consequence) {
+
+  static final ProblemKind KIND = ProblemKind.warning("certificate-authority");
 
   private static final Duration SHORTEST_NOTICE = Duration.ofDays(1);
   private static final Duration LONGEST_NOTICE = Duration.ofDays(30);
@@ -56,8 +60,9 @@ record CaEnd(X509Certificate ca, Instant noticeFrom, String consequence) {
     return !now.isBefore(noticeFrom);
   }
 
-  String text(Instant now) {
-    return "CA %s %s at %s. %s"
-        .formatted(X509.describe(ca), now.isAfter(at()) ? "expired" : "expires", at(), consequence);
+  Problem problem(Instant now) {
+    return KIND.of(
+            "CA %s %s at %s", X509.describe(ca), now.isAfter(at()) ? "expired" : "expires", at())
+        .act("%s", consequence);
   }
 }

@@ -33,8 +33,7 @@ final class ManagedBundle {
       ProblemKind.critical("certificate-rejected");
   private static final ProblemKind RENEWAL_FAILED = ProblemKind.warning("renewal-failed");
   private static final ProblemKind REFRESH_FAILED = ProblemKind.warning("refresh-failed");
-  private static final ProblemKind CERTIFICATE_AUTHORITY =
-      ProblemKind.warning("certificate-authority");
+
   private static final ProblemKind CERTIFICATE_OUTDATED =
       ProblemKind.warning("certificate-outdated");
 
@@ -47,7 +46,6 @@ final class ManagedBundle {
   private final LiveBundle bundle;
   private @Nullable Identity identity;
   private volatile List<X509Certificate> trusted;
-  private List<String> logged = List.of();
 
   /**
    * @param mounts those whose issuers the bundle trusts
@@ -76,7 +74,6 @@ final class ManagedBundle {
     if (renewal != null) {
       renewal.publishTo(this::renewed);
     }
-    logNewWarnings();
   }
 
   private static List<X509Certificate> issuers(List<MountIssuers> mounts) {
@@ -91,15 +88,6 @@ final class ManagedBundle {
   /** A listener may renew the certificate, so the event is published without the lock. */
   private void polled() {
     trustNewest().ifPresent(events);
-    logNewWarnings();
-  }
-
-  private synchronized void logNewWarnings() {
-    List<String> now = warnings();
-    now.stream()
-        .filter(each -> !logged.contains(each))
-        .forEach(each -> logger.warn("Certificate {}: {}", name, each));
-    logged = now;
   }
 
   private synchronized Optional<TrustChanged> trustNewest() {
@@ -136,7 +124,6 @@ final class ManagedBundle {
     }
     if (renewal != null) {
       renewal.renewNow();
-      logNewWarnings();
     }
   }
 
@@ -180,11 +167,14 @@ final class ManagedBundle {
   /**
    * Lists the problems that no failed request reports. It goes by the machine's clock, as TLS does.
    */
-  private List<String> warnings() {
+  private List<Problem> warnings() {
     Instant now = Instant.now();
-    List<String> warnings = new ArrayList<>();
-    caEnds().stream().filter(end -> end.isNear(now)).forEach(end -> warnings.add(end.text(now)));
-    Optional.ofNullable(renewal).map(each -> each.identity().warning()).ifPresent(warnings::add);
+    List<Problem> warnings = new ArrayList<>();
+    caEnds().stream().filter(end -> end.isNear(now)).forEach(end -> warnings.add(end.problem(now)));
+    Optional.ofNullable(renewal)
+        .map(each -> each.identity().warning())
+        .map(CaEnd.KIND::reported)
+        .ifPresent(warnings::add);
     mounts.forEach(each -> warnings.addAll(each.findings()));
     return warnings;
   }
@@ -193,27 +183,35 @@ final class ManagedBundle {
     List<Problem> problems = new ArrayList<>();
     if (renewal != null && renewal.hasExpired()) {
       problems.add(
-          CERTIFICATE_REJECTED.problem(
-              "expired at %s, and peers reject it.".formatted(renewal.identity().notAfter())));
+          CERTIFICATE_REJECTED
+              .of("expired at %s, and peers reject it", renewal.identity().notAfter())
+              .act("Remove the cause of its failed renewal. Latchkey retries every few seconds."));
     }
     Optional.ofNullable(renewal)
         .map(Renewal::problem)
-        .ifPresent(each -> problems.add(RENEWAL_FAILED.problem("renewal failed: " + each)));
+        .ifPresent(each -> problems.add(RENEWAL_FAILED.of("renewal failed").because(each)));
     if (renewal != null && renewal.isOrphan()) {
       problems.add(
-          CERTIFICATE_REJECTED.problem(
-              "its issuer is no longer trusted, and peers reject it. Make its role use a valid issuer."));
+          CERTIFICATE_REJECTED
+              .of("its issuer is no longer trusted, and peers reject it")
+              .act("Make its role use a valid issuer."));
     }
     mounts.stream()
         .map(MountIssuers::problem)
         .filter(Objects::nonNull)
-        .map(each -> REFRESH_FAILED.failureOfStore("its trusted issuers may be outdated: " + each))
+        .map(
+            each ->
+                REFRESH_FAILED
+                    .unlessWarnedBy(each.action())
+                    .of("its trusted issuers may be outdated")
+                    .because(each))
         .forEach(problems::add);
-    warnings().stream().map(CERTIFICATE_AUTHORITY::problem).forEach(problems::add);
+    problems.addAll(warnings());
     if (bundle.hasFailedHandler()) {
       problems.add(
-          CERTIFICATE_OUTDATED.problem(
-              "an update handler failed, so its consumer may use an earlier certificate. The log names the handler."));
+          CERTIFICATE_OUTDATED
+              .of("an update handler failed, so its consumer may use an earlier certificate")
+              .act("Correct the handler that the log names, or restart the instance."));
     }
     return problems;
   }

@@ -6,6 +6,7 @@ import dev.latchkey.certificates.internal.issuing.X509;
 import dev.latchkey.follow.internal.Followed;
 import dev.latchkey.follow.internal.Pacing;
 import dev.latchkey.follow.internal.Step;
+import dev.latchkey.internal.problem.Problem;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
@@ -36,7 +37,7 @@ public final class MountIssuers implements Followed {
   private final Duration interval;
   private final Clock clock;
   private final Pacing pacing = new Pacing(new SecureRandom());
-  private final Problem problem = new Problem();
+  private final LastFailure problem = new LastFailure();
   private final TrustRule rule;
   private final Set<X509Certificate> removed = ConcurrentHashMap.newKeySet();
   private final List<Runnable> afterPoll = new CopyOnWriteArrayList<>();
@@ -45,7 +46,7 @@ public final class MountIssuers implements Followed {
   /** Each trusted issuer, with the time at which this instance first saw it. */
   private volatile Map<X509Certificate, Instant> trusted = Map.of();
 
-  private volatile List<String> leftOvers = List.of();
+  private volatile List<Problem> leftOvers = List.of();
   private volatile Instant confirmedAt = Instant.EPOCH;
 
   private MountIssuers(
@@ -101,7 +102,7 @@ public final class MountIssuers implements Followed {
           .failed(ex)
           .ifPresent(
               text -> {
-                logger.warn("{}: refresh failed: {}", description(), text);
+                logger.debug("{}: refresh failed: {}", description(), text);
                 afterFailure.forEach(each -> each.accept(text));
               });
       return new Step(pacing.backoff(interval), false);
@@ -143,13 +144,14 @@ public final class MountIssuers implements Followed {
   }
 
   /** Lists the problems of the issuers that were read last, each with its fix. */
-  List<String> findings() {
+  List<Problem> findings() {
     if (!trusted.isEmpty()) {
       return leftOvers;
     }
-    String none =
-        "it trusts no issuer of %s, and rejects its peers. Add a CA to that mount."
-            .formatted(mount);
+    Problem none =
+        CaEnd.KIND
+            .of("it trusts no issuer of %s, and rejects its peers", mount)
+            .act("Add a CA to that mount.");
     return Stream.concat(Stream.of(none), leftOvers.stream()).toList();
   }
 
@@ -176,7 +178,7 @@ public final class MountIssuers implements Followed {
     return confirmedAt;
   }
 
-  @Nullable String problem() {
-    return problem.text();
+  @Nullable LatchkeyException problem() {
+    return problem.get();
   }
 }

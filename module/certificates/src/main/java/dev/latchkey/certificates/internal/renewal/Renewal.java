@@ -1,5 +1,6 @@
 package dev.latchkey.certificates.internal.renewal;
 
+import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.certificates.CertificateEvent.CertificateExpired;
 import dev.latchkey.certificates.CertificateEvent.CertificateRenewalFailed;
@@ -14,6 +15,7 @@ import dev.latchkey.follow.internal.Followed;
 import dev.latchkey.follow.internal.Pacing;
 import dev.latchkey.follow.internal.Step;
 import dev.latchkey.internal.DurationText;
+import dev.latchkey.internal.TimeText;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
@@ -48,7 +50,7 @@ final class Renewal implements Followed {
   private final Clock clock;
   private final Consumer<Object> events;
   private final Pacing pacing = new Pacing(new SecureRandom());
-  private final Problem problem = new Problem();
+  private final LastFailure problem = new LastFailure();
 
   private Consumer<Identity> publisher = identity -> {};
   private volatile RenewalState state;
@@ -210,7 +212,8 @@ final class Renewal implements Followed {
     expiryReported = false;
     problem.solved();
     String serial = X509.serial(next.certificate());
-    logger.info("{}: renewed until {} (serial {})", description(), next.notAfter(), serial);
+    logger.info(
+        "{}: renewed until {} (serial {})", description(), TimeText.of(next.notAfter()), serial);
     events.accept(
         new CertificateRenewed(
             request.name(), serial, X509.serial(previous.certificate()), next.notAfter()));
@@ -228,7 +231,7 @@ final class Renewal implements Followed {
         .failed(failure)
         .ifPresent(
             text -> {
-              logger.warn(
+              logger.debug(
                   "{}: renewal failed, and the certificate expires at {}: {}",
                   description(),
                   current.notAfter(),
@@ -290,7 +293,7 @@ final class Renewal implements Followed {
     return until(state.identity().expiresAt()).isNegative();
   }
 
-  @Nullable String problem() {
-    return problem.text();
+  @Nullable LatchkeyException problem() {
+    return problem.get();
   }
 }

@@ -2,6 +2,7 @@ package dev.latchkey.certificates.internal.renewal;
 
 import dev.latchkey.certificates.internal.issuing.CertificateAuthority.Issuer;
 import dev.latchkey.certificates.internal.issuing.X509;
+import dev.latchkey.internal.problem.Problem;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,7 +32,7 @@ final class TrustRule {
    *
    * @param problems each with its fix
    */
-  record Verdict(List<X509Certificate> trusted, List<String> problems) {}
+  record Verdict(List<X509Certificate> trusted, List<Problem> problems) {}
 
   TrustRule(String mount) {
     this.mount = mount;
@@ -40,7 +41,7 @@ final class TrustRule {
   Verdict apply(List<Issuer> issuers, Instant now) {
     boolean hasKeys = issuers.stream().anyMatch(Issuer::hasKey);
     List<X509Certificate> trusted = new ArrayList<>();
-    List<String> problems = new ArrayList<>();
+    List<Problem> problems = new ArrayList<>();
     for (Issuer each : issuers) {
       X509Certificate certificate = each.certificate();
       if (each.revoked() || !X509.end(certificate).isAfter(now)) {
@@ -79,9 +80,13 @@ final class TrustRule {
     }
   }
 
-  private String leftOver(Issuer issuer) {
-    return ("%s is left over in %s from a deleted issuer, and an instance that starts now trusts"
-            + " everything that it has signed. Delete it: `%s`.")
-        .formatted(X509.describe(issuer.certificate()), mount, issuer.deletion());
+  private Problem leftOver(Issuer issuer) {
+    return CaEnd.KIND
+        .of(
+            "%s is left over in %s from a deleted issuer, and an instance that starts now trusts everything that it has signed",
+            X509.describe(issuer.certificate()), mount)
+        .act("Delete it.")
+        .run(List.of(issuer.deletion()))
+        .risking("Peers with a certificate of that issuer are rejected.");
   }
 }

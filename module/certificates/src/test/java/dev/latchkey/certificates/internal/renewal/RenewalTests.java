@@ -115,7 +115,7 @@ class RenewalTests {
     assertThat(stepUntil(renewal, first.expiresAt().plusSeconds(9)))
         .isBetween(Duration.ofMillis(800), Duration.ofSeconds(1));
     assertThat(renewal.identity()).isSameAs(first);
-    assertThat(renewal.problem()).contains("sealed");
+    assertThat(renewal.problem()).hasMessageContaining("sealed");
 
     authority.down = false;
     renewal.step();

@@ -1,15 +1,15 @@
 package dev.latchkey.fields.internal.watch;
 
 import dev.latchkey.fields.internal.value.ValueCipher;
+import dev.latchkey.internal.problem.Request;
+import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.rotation.internal.column.ColumnStatus;
 import org.jspecify.annotations.Nullable;
 
 /** Says where a column is on its way from plaintext to ciphertext, and what comes next. */
 final class RolloutStatus {
 
-  private static final String COUNT = "{\"action\": \"count\"}";
-
-  private record Next(String text, @Nullable String request) {}
+  private record Next(Text text, @Nullable Request request) {}
 
   private RolloutStatus() {}
 
@@ -43,10 +43,10 @@ final class RolloutStatus {
   }
 
   private static Next whileWriting(ValueCipher<?> cipher, @Nullable WatchedColumn index) {
-    String accept =
-        "set `%s=accept`, and restart the instances.".formatted(RowProblems.modeProperty(cipher));
+    Text accept =
+        Text.of("set `%s=accept`, and restart the instances.", RowProblems.modeProperty(cipher));
     if (index == null) {
-      return new Next("When all instances run in this mode, " + accept, null);
+      return new Next(Text.of("When all instances run in this mode, %s", accept), null);
     }
     Pass.Result indexes = index.known();
     if (indexes == null
@@ -54,13 +54,13 @@ final class RolloutStatus {
         || indexes.tally().plaintext().exist()
         || index.hasFindings()) {
       return new Next(
-          "When the last instance without Latchkey has stopped, fill the index.",
-          RowProblems.REENCRYPT);
+          Text.of("When the last instance without Latchkey has stopped, fill the index."),
+          Request.reencrypt());
     }
     return new Next(
-        "Every row has an index. If an instance without Latchkey has written since the last run,"
-            + " run it again. Run the statements that `latchkey encrypt-column` now prints. Then "
-            + accept,
+        Text.of(
+            "Every row has an index. Run the statements that `latchkey encrypt-column` now prints. Then %s",
+            accept),
         null);
   }
 
@@ -68,21 +68,23 @@ final class RolloutStatus {
     if (known != null && known.tally().plaintext().exist()) {
       return cipher.acceptsPlaintext()
           ? new Next(
-              "When all instances run in this mode, encrypt the remaining rows.",
-              RowProblems.REENCRYPT)
-          : new Next("The plaintext rows cannot be read. " + RowProblems.toEncrypt(cipher), null);
+              Text.of("When all instances run in this mode, encrypt the remaining rows."),
+              Request.reencrypt())
+          : new Next(
+              Text.of(
+                  "The plaintext rows cannot be read. If the values are genuine, encrypt them."),
+              Request.reencrypt().withProperty(RowProblems.modeProperty(cipher) + "=accept"));
     }
     if (known == null || !known.isComplete()) {
-      return new Next("Count the rows, to learn whether plaintext is left.", COUNT);
+      return new Next(
+          Text.of("Count the rows, to learn whether plaintext is left."), Request.count());
     }
     return new Next(
         cipher.acceptsPlaintext()
-            ? ("No plaintext is left. When no instance writes plaintext, refuse it: remove `%s`, or"
-                    + " whatever else sets this mode, and restart the instances.")
-                .formatted(RowProblems.modeProperty(cipher))
-            : "Every row is encrypted. If the column once held plaintext, the database's files, logs"
-                + " and backups may still do so. As the last step, rewrite the table with the"
-                + " statements that `latchkey encrypt-column` prints, unless you have done that.",
+            ? Text.of(
+                "No plaintext is left. When no instance writes plaintext, refuse it: remove `%s`, or whatever else sets this mode, and restart the instances. Then rewrite the table with the statements that `latchkey encrypt-column` prints.",
+                RowProblems.modeProperty(cipher))
+            : Text.of("Every row is encrypted."),
         null);
   }
 }

@@ -9,6 +9,7 @@ import dev.latchkey.internal.Printable;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemKind;
 import dev.latchkey.internal.problem.ProblemSource;
+import dev.latchkey.internal.problem.Text;
 import dev.latchkey.reencryption.internal.Route;
 import dev.latchkey.reencryption.internal.jdbc.RegisteredColumn;
 import dev.latchkey.sql.internal.ddl.Script;
@@ -208,7 +209,7 @@ public final class TableProblems implements ProblemSource, Inspectable, AutoClos
                   String.join(". ", due.texts()) + "." + effects + (script.isEmpty() ? "" : " Run"))
               .withCommands(script.statements().stream().map(each -> each + ";").toList()));
     }
-    problems.replaceAll(each -> each.withText(tenantOf(route) + each.text()));
+    problems.replaceAll(each -> each.withFinding(Text.of("%s%s", tenantOf(route), each.finding())));
     Place place = new Place(table, route.tenant());
     if (problems.isEmpty()) {
       tables.remove(place);

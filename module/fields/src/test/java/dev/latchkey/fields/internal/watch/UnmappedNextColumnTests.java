@@ -75,6 +75,7 @@ class UnmappedNextColumnTests {
               tables
                   .problems()
                   .get(0)
+                  .remedy()
                   .commands()
                   .forEach(new JdbcTemplate(context.getBean(DataSource.class))::execute);
               tables.inspect();

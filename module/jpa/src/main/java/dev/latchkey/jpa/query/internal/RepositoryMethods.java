@@ -26,6 +26,8 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.BeanUtils;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.BeanFactoryAware;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.data.core.PropertyPath;
@@ -46,7 +48,10 @@ import org.springframework.util.StringUtils;
  * also a problem of the application.
  */
 public final class RepositoryMethods
-    implements BeanPostProcessor, QueryCreationListener<PartTreeJpaQuery>, ProblemSource {
+    implements BeanPostProcessor,
+        BeanFactoryAware,
+        QueryCreationListener<PartTreeJpaQuery>,
+        ProblemSource {
 
   private static final Logger logger = LoggerFactory.getLogger(RepositoryMethods.class);
 
@@ -54,6 +59,7 @@ public final class RepositoryMethods
 
   private final Function<Class<?>, List<AttributeColumn>> columns;
   private final Set<Problem> problems = new CopyOnWriteArraySet<>();
+  private volatile boolean isListed;
 
   /**
    * Creates the check, before any session factory exists.
@@ -145,23 +151,33 @@ public final class RepositoryMethods
             SqlName.of(index.name()).name(),
             SqlName.of(index.next()).name())) {
       report(
-          ("The repository method %s.%s writes %s without %s, so a rotation can admit duplicates."
-                  + " Write both columns, with the values of BlindIndex.toStoreWithNext.")
-              .formatted(repository.getSimpleName(), method.getName(), index.name(), index.next()));
+          NATIVE_QUERY
+              .of(
+                  "The repository method %s.%s writes %s without %s, so a rotation can admit duplicates",
+                  repository.getSimpleName(), method.getName(), index.name(), index.next())
+              .act("Write both columns, with the values of BlindIndex.toStoreWithNext."));
     }
   }
 
   private void report(Class<?> repository, Method method, String use) {
     report(
-        ("The repository method %s.%s %s. Write the query in JPQL, or save entities. If the SQL is"
-                + " meant for ciphertexts, add the comment `%s` to it.")
-            .formatted(repository.getSimpleName(), method.getName(), use, MethodUses.DELIBERATE));
+        NATIVE_QUERY
+            .of("The repository method %s.%s %s", repository.getSimpleName(), method.getName(), use)
+            .act(
+                "Write the query in JPQL, or save entities. If the SQL is meant for ciphertexts, add the comment `%s` to it.",
+                MethodUses.DELIBERATE));
   }
 
-  private void report(String text) {
-    if (problems.add(NATIVE_QUERY.problem(text))) {
-      logger.warn("{}", text); // also in a test slice, which has no list of problems
+  private void report(Problem problem) {
+    if (problems.add(problem) && !isListed) {
+      logger.warn("{}", problem.asText());
     }
+  }
+
+  /** A test slice has no list of problems, which would log them. */
+  @Override
+  public void setBeanFactory(BeanFactory beans) {
+    isListed = beans.containsBean("latchkeyProblems");
   }
 
   /** The native queries of a method: those of its annotation, or a named query of its entity. */

@@ -1,7 +1,7 @@
 package dev.latchkey.vault.internal.client;
 
 import dev.latchkey.StoreUnavailableException;
-import dev.latchkey.internal.Outage;
+import dev.latchkey.internal.problem.Outage;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package dev.latchkey.vault.internal.client;
 
 import dev.latchkey.StoreUnavailableException;
-import dev.latchkey.internal.Outage;
+import dev.latchkey.internal.problem.Outage;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
 import java.net.http.HttpConnectTimeoutException;

@@ -4,7 +4,7 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.ValueTooLargeException;
 import dev.latchkey.internal.AccessRefusedException;
-import dev.latchkey.internal.Outage;
+import dev.latchkey.internal.problem.Outage;
 
 /**
  * Turns an unexpected response into an error that names the fix.
@@ -96,8 +96,7 @@ public record VaultErrors(
   }
 
   private StoreUnavailableException unavailable(String why, String action) {
-    return new StoreUnavailableException(
-        failure() + ": " + Outage.unavailable(server, why).text(), action);
+    return Outage.unavailable(server, why).failureOf(failure(), action);
   }
 
   public String failure() {

@@ -3,7 +3,7 @@ package dev.latchkey.vault.internal.client;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.internal.DaemonThreads;
-import dev.latchkey.internal.Outage;
+import dev.latchkey.internal.problem.Outage;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ProxySelector;

@@ -3,6 +3,7 @@ package dev.latchkey.vault.internal.client;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.Backoff;
 import dev.latchkey.internal.DurationText;
+import dev.latchkey.internal.TimeText;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -266,13 +267,13 @@ final class VaultSession implements SessionManager {
     if (until != null && logins.isRejected() && now().isBefore(until)) {
       return Optional.of(
           "Vault rejects the login that must replace the token before it expires at %s. %s"
-              .formatted(until.truncatedTo(ChronoUnit.SECONDS), advice()));
+              .formatted(TimeText.of(until), advice()));
     }
     return Optional.ofNullable(end)
         .map(
             expiresAt ->
                 "The Vault token expires at %s and cannot be renewed: replace it in the file of"
-                        .formatted(expiresAt.truncatedTo(ChronoUnit.SECONDS))
+                        .formatted(TimeText.of(expiresAt))
                     + " latchkey.vault.token-file, or restart the application with a new one");
   }
 

@@ -1,6 +1,9 @@
 package dev.latchkey.vault.internal.keyset;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.problem.Remedy;
+import dev.latchkey.internal.problem.Request;
+import dev.latchkey.internal.problem.Text;
 import dev.latchkey.vault.internal.client.ActiveNode;
 import dev.latchkey.vault.internal.client.PolicyLine;
 import dev.latchkey.vault.internal.client.ResponseLimit;
@@ -10,6 +13,7 @@ import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -183,11 +187,14 @@ final class TransitKey {
 
   /** It is missing, while this instance has the keyset in memory. */
   LatchkeyException lost() {
-    return new LatchkeyException(
-        "The Transit key %s no longer exists in %s".formatted(this, connection),
-        ("DO NOT RESTART: create it (`%s`), then send {\"action\": \"rewrap\"} to the keyset's rotation endpoint."
-                + " Running instances do not always notice a new key.")
-            .formatted(commandToCreate()));
+    return Remedy.act(
+            Text.of("DO NOT RESTART: create it, then rewrap the keyset on a running instance."))
+        .run(List.of(commandToCreate()))
+        .send(Request.rewrap().onInstance())
+        .failure(
+            fix ->
+                new LatchkeyException(
+                    "The Transit key %s no longer exists in %s".formatted(this, connection), fix));
   }
 
   LatchkeyException missing() {

@@ -42,7 +42,7 @@ final class TrimVersions implements OperatorStep {
     return available.isPresent()
         ? trim
         : trim
-            + ", which the token may not verify: add a line to its policy (%s), or confirm with \"force\": true"
+            + ", which the token may not verify: add a line to its policy (%s), or confirm with \"force\": true (--latchkey.force=true)"
                 .formatted(versions.readRule());
   }
 

@@ -412,14 +412,14 @@ final class VaultSessionTests {
           .hasValueSatisfying(
               problem ->
                   assertThat(problem)
-                      .startsWith("The Vault token expires at 2030-01-01T01:30:02Z")
+                      .startsWith("The Vault token expires at 1 Jan 2030 01:30 UTC")
                       .doesNotContain("canary"));
-      assertThat(output).containsOnlyOnce("The Vault token expires at 2030-01-01T01:30:02Z");
+      assertThat(output).containsOnlyOnce("The Vault token expires at 1 Jan 2030 01:30 UTC");
       scheduler.advance("28m");
 
       assertThat(session.getSessionToken().getToken()).isEqualTo("canary-new");
       assertThat(session.problem()).isEmpty();
-      assertThat(output).containsOnlyOnce("The Vault token expires at 2030-01-01T01:30:02Z");
+      assertThat(output).containsOnlyOnce("The Vault token expires at 1 Jan 2030 01:30 UTC");
     }
 
     @Test

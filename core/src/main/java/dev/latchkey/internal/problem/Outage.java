@@ -1,0 +1,46 @@
+package dev.latchkey.internal.problem;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.StoreUnavailableException;
+import dev.latchkey.internal.Causes;
+import java.util.Optional;
+
+/**
+ * A store, KMS or source that cannot be used for now. Problems with the same outage are listed as
+ * one.
+ *
+ * @param text names the server and the reason
+ */
+public record Outage(String text) {
+
+  /** The server responds, but not as it should, or it is unknown whether it responds. */
+  public static Outage unavailable(Object server, String reason) {
+    return new Outage(server + " is unavailable: " + reason);
+  }
+
+  /** Creates the outage of a server to which a connection failed or broke. */
+  public static Outage unreachable(Object server, String reason) {
+    return new Outage(server + " is not reachable: " + reason);
+  }
+
+  /** The outage behind a failure. Unless it names an attempt, its message is the outage. */
+  static Optional<Outage> of(LatchkeyException failure) {
+    return Causes.of(failure)
+        .flatMap(each -> Attachment.find(Outage.class, each).stream())
+        .findFirst()
+        .or(
+            () ->
+                Optional.of(failure)
+                    .filter(StoreUnavailableException.class::isInstance)
+                    .map(it -> new Outage(String.valueOf(it.getMessage()))));
+  }
+
+  /**
+   * The failure of one attempt during this outage.
+   *
+   * @param attempt precedes the outage in the message, such as "Cannot read secret/db"
+   */
+  public StoreUnavailableException failureOf(String attempt, String action) {
+    return Attachment.add(this, new StoreUnavailableException(attempt + ": " + text, action));
+  }
+}
