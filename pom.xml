@@ -127,11 +127,11 @@
     <!-- A module whose packages outside of 'internal' have no public type sets it. -->
     <maven.javadoc.skip>${maven.deploy.skip}</maven.javadoc.skip>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
-    <spring-boot.version>4.1.2</spring-boot.version>
+    <spring-boot.version>4.1.3</spring-boot.version>
     <!-- Since Spring Boot 4.2, it is spring-boot-rabbitmq. -->
     <spring-boot.rabbitmq-module>spring-boot-amqp</spring-boot.rabbitmq-module>
     <hibernate-models.version>1.1.2</hibernate-models.version>
-    <spring-vault.version>4.0.4</spring-vault.version>
+    <spring-vault.version>4.0.5</spring-vault.version>
     <tink.version>1.24.0</tink.version>
     <jjwt.version>0.13.0</jjwt.version>
     <bouncycastle.version>1.84</bouncycastle.version>
