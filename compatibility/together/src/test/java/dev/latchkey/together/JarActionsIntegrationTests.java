@@ -37,9 +37,9 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Actions in processes of their own, next to an instance that holds the ports. The application has
- * Spring Cloud's bootstrap context, a shared token, a lease, and {@code ddl-auto=create-drop}.
+ * Spring Cloud's bootstrap context, a shared token, a lease, and {@code ddl-auto=create-drop}. Each
+ * action loads JPA in a new JVM, so only one test runs in every build.
  */
-@Tag("thorough") // each action loads JPA in a new JVM
 final class JarActionsIntegrationTests {
 
   private static final int ROWS = 3000;
@@ -84,6 +84,41 @@ final class JarActionsIntegrationTests {
   }
 
   @Test
+  void exitsWith1AfterAnIncompleteRunAndWith4AfterFailedRows() throws Exception {
+    properties.put("spring.jpa.hibernate.ddl-auto", "update");
+    try (ConfigurableApplicationContext instance = startOnVault()) {
+      instance.stop(); // or it would resume the run
+      database.execute(
+          """
+          CREATE ROLE acting_reader LOGIN PASSWORD 'reader';
+          GRANT USAGE ON SCHEMA acting TO acting_reader;
+          GRANT SELECT ON acting.customer TO acting_reader
+          """);
+      properties.put("spring.jpa.hibernate.ddl-auto", "none");
+      properties.put("spring.datasource.username", "acting_reader");
+      properties.put("spring.datasource.password", "reader");
+
+      JsonNode denied = json(act("reencrypt").exitsWith(1)).at("/keyset/reencryption");
+
+      assertThat(denied.required("complete").asBoolean()).isFalse();
+      assertThat(encrypted(instance)).isZero();
+
+      database.execute(
+          """
+          GRANT UPDATE ON acting.customer TO acting_reader;
+          ALTER TABLE acting.customer ADD CHECK (name <> '10007' OR iban = 'DE7')
+          """);
+
+      JsonNode resumed = json(act("reencrypt").exitsWith(4)).at("/keyset/reencryption");
+
+      assertThat(resumed.required("complete").asBoolean()).isTrue();
+      assertThat(resumed.required("failed").asInt()).isOne();
+      assertThat(encrypted(instance)).isEqualTo(ROWS - 1);
+    }
+  }
+
+  @Test
+  @Tag("thorough")
   void resumesAfterSigtermAndLeavesTheInstanceItsTokenAndItsRows() throws Exception {
 
     try (ConfigurableApplicationContext instance = startOnVault()) {
@@ -115,6 +150,7 @@ final class JarActionsIntegrationTests {
   }
 
   @Test
+  @Tag("thorough")
   void countsBeforeItReportsAndWaitsForTheRunOfAnInstance() throws Exception {
     properties.put("latchkey.fields.count-interval", "0");
     properties.put("spring.main.lazy-initialization", "true");
@@ -150,6 +186,7 @@ final class JarActionsIntegrationTests {
   }
 
   @Test
+  @Tag("thorough")
   void saysWhatToDoWhenAnInstanceHasLockedTheEmbeddedStore() throws Exception {
     properties.put("latchkey.store.type", "file");
     properties.put("latchkey.store.file.directory", directory.resolve("store").toString());

@@ -1,0 +1,59 @@
+package dev.latchkey.jdbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.latchkey.test.internal.ActionJvm;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
+/** An action of a jar whose regular startup lets Liquibase empty the database. */
+final class LiquibaseActionIntegrationTests {
+
+  @EnableAutoConfiguration
+  static class Application {
+
+    public static void main(String[] args) {
+      SpringApplication.run(Application.class, args).close();
+    }
+  }
+
+  @Test
+  void migratesWithoutDroppingWhatAnInstanceWouldDrop(@TempDir Path directory) throws Exception {
+    String url = "jdbc:h2:" + directory.resolve("shop");
+    JdbcTemplate database = new JdbcTemplate(new DriverManagerDataSource(url, "sa", ""));
+    database.execute("create table orders (id int)");
+    List<String> settings =
+        List.of(
+            "--spring.application.name=shop",
+            "--spring.datasource.url=" + url,
+            "--spring.datasource.username=sa",
+            "--spring.flyway.enabled=false",
+            "--spring.liquibase.analytics-enabled=false",
+            "--spring.liquibase.change-log=classpath:changelog.yaml",
+            "--spring.liquibase.drop-first=true",
+            "--latchkey.store.type=jdbc",
+            "--latchkey.kms.type=memory");
+    List<String> action =
+        new ArrayList<>(List.of(Application.class.getName(), "--latchkey.action=status"));
+    action.addAll(settings);
+
+    ActionJvm.start(directory, action).exitsWith(0);
+
+    assertThat(tables(database)).contains("ORDERS", "DATABASECHANGELOG");
+
+    Application.main(settings.toArray(String[]::new));
+
+    assertThat(tables(database)).contains("DATABASECHANGELOG").doesNotContain("ORDERS");
+  }
+
+  private static List<String> tables(JdbcTemplate database) {
+    return database.queryForList("select table_name from information_schema.tables", String.class);
+  }
+}
