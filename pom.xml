@@ -343,6 +343,13 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.4.2</version>
+          <configuration>
+            <archive>
+              <manifestEntries>
+                <Latchkey-Commit>${git.commit.id}</Latchkey-Commit>
+              </manifestEntries>
+            </archive>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -560,6 +567,39 @@
         <module>benchmarks/entities</module>
         <module>.mvn/report</module>
       </modules>
+    </profile>
+    <profile>
+      <!-- Reads the commit for the manifests. In a source archive, or without Git, their entry stays empty. -->
+      <id>git-checkout</id>
+      <activation>
+        <file>
+          <exists>${maven.multiModuleProjectDirectory}/.git</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>io.github.git-commit-id</groupId>
+            <artifactId>git-commit-id-maven-plugin</artifactId>
+            <version>9.2.0</version>
+            <executions>
+              <execution>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>revision</goal>
+                </goals>
+                <configuration>
+                  <!-- Unlike JGit, it knows the commit of a linked work tree. -->
+                  <useNativeGit>true</useNativeGit>
+                  <failOnNoGitDirectory>false</failOnNoGitDirectory>
+                  <failOnUnableToExtractRepoInfo>false</failOnUnableToExtractRepoInfo>
+                  <includeOnlyProperties>^git\.commit\.id$</includeOnlyProperties>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- Builds what is published, without checks and tests: mvn install -Dquick -->

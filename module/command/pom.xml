@@ -217,6 +217,7 @@
             <command.jar>${project.build.directory}/${project.build.finalName}-exec.jar</command.jar>
             <command.archive>${project.build.directory}/${project.build.finalName}-bin.zip</command.archive>
             <command.version>${project.version}</command.version>
+            <command.commit>${git.commit.id}</command.commit>
           </systemPropertyVariables>
         </configuration>
       </plugin>

@@ -55,6 +55,9 @@ class RunnableJarIntegrationTests {
     assertThat(run.out())
         .startsWith("latchkey " + Archive.VERSION + "\n")
         .contains("\n    latchkey migrate --path a/b --apply\n");
+    String commit = System.getProperty("command.commit", ""); // empty in a source archive
+    assertThat(run.out().lines().filter(it -> it.startsWith("commit ")).toList())
+        .isEqualTo(commit.isEmpty() ? List.of() : List.of("commit " + commit));
     assertThat(bin.resolve("latchkey.cmd")).content().startsWith("@echo off\r\n");
   }
 

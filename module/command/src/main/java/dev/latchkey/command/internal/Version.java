@@ -3,8 +3,12 @@ package dev.latchkey.command.internal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.URL;
+import java.util.Collections;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.jar.JarFile;
+import java.util.jar.Manifest;
 import picocli.CommandLine.IVersionProvider;
 
 /** The version of the command, which Maven writes into the jar. */
@@ -25,8 +29,25 @@ public final class Version implements IVersionProvider {
     }
   }
 
+  /** Returns the commit in the manifests, which a build from a source archive lacks. */
+  private static Optional<String> commit() throws IOException {
+    for (URL each :
+        Collections.list(Version.class.getClassLoader().getResources(JarFile.MANIFEST_NAME))) {
+      try (InputStream stream = each.openStream()) {
+        String commit = new Manifest(stream).getMainAttributes().getValue("Latchkey-Commit");
+        if (commit != null) {
+          return Optional.of(commit).filter(it -> !it.isBlank());
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
   @Override
-  public String[] getVersion() {
-    return new String[] {"latchkey " + current().orElse("(unknown version)")};
+  public String[] getVersion() throws IOException {
+    String version = "latchkey " + current().orElse("(unknown version)");
+    return commit()
+        .map(it -> new String[] {version, "commit " + it})
+        .orElse(new String[] {version});
   }
 }
