@@ -13,6 +13,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -93,7 +94,14 @@ final class Run<I> {
       for (int i = 0; i < batch && hasNext(all); i++) {
         take(all.next());
       }
-      write();
+      try {
+        write();
+      } catch (CancellationException ex) {
+        if (!Thread.currentThread().isInterrupted()) {
+          throw ex;
+        }
+        break; // the position is still before this batch
+      }
       listener.accept(progress(false));
     }
     return end(false);

@@ -107,7 +107,7 @@ final class BusyDatabaseIntegrationTests {
       Watched watched = new Watched(pool);
       watched.beforeStatement =
           sql -> {
-            if (sql.startsWith("update") && updates.incrementAndGet() == 1) {
+            if (sql.matches("update .*|.* for update.*") && updates.incrementAndGet() == 1) {
               database.jdbc().update("update person set name = ? where id = 2", newer);
             }
           };

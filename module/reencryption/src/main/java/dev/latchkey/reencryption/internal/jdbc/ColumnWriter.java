@@ -8,15 +8,26 @@ import dev.latchkey.sql.internal.catalog.Storage;
 import dev.latchkey.sql.internal.dialect.RowErrors;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Writes batches, and narrows one that fails down to the rows that cause it. */
+/**
+ * Writes batches, and narrows one that fails down to the rows that cause it.
+ *
+ * <p>It gives way to the application: no transaction waits long for a lock, since requests would in
+ * turn wait for its locks. A row that is in use is tried alone, with pauses in which nothing is
+ * held.
+ */
 public final class ColumnWriter<I> {
 
-  private static final int ATTEMPTS = 3;
+  /** How long a row may stay locked before the run reports it. */
+  private static final Duration LONGEST_WAIT = Duration.ofMinutes(10);
+
+  private static final long LONGEST_PAUSE_MILLIS = 1000;
 
   private final Column<I> column;
   private @Nullable Storage storage;
@@ -31,6 +42,7 @@ public final class ColumnWriter<I> {
    * @param failed receives each row that cannot be written, with a reason that contains no value
    * @return how many were replaced
    * @throws LatchkeyException if the database fails for another reason than a row
+   * @throws CancellationException if the thread is interrupted while a row is locked
    */
   public int replace(List<Change<I>> changes, BiConsumer<I, String> failed) {
     if (changes.isEmpty()) {
@@ -92,15 +104,16 @@ public final class ColumnWriter<I> {
    */
   private List<Outcome> commitEach(
       List<Write<I>> writes, List<Outcome> outcomes, Connection connection) throws SQLException {
-    Update<I> update = new Update<>(column, connection);
-    for (Write<I> write : writes) {
-      if (!outcomes.isEmpty()) {
-        column.route().begin(connection);
-      }
-      Outcome outcome = update.run(List.of(write)).get(0);
-      outcomes.add(outcome);
-      if (outcome.rollsBack()) {
-        break;
+    try (Update<I> update = new Update<>(column, connection)) {
+      for (Write<I> write : writes) {
+        if (!outcomes.isEmpty()) {
+          column.route().begin(connection);
+        }
+        Outcome outcome = update.run(List.of(write)).get(0);
+        outcomes.add(outcome);
+        if (outcome.rollsBack()) {
+          break;
+        }
       }
     }
     return outcomes;
@@ -112,12 +125,9 @@ public final class ColumnWriter<I> {
     }
     List<Outcome> outcomes;
     try {
-      outcomes = attempt(writes);
+      outcomes = writes.size() == 1 ? whenFree(writes.get(0)) : attempt(writes);
     } catch (RowErrors.Conflict ex) {
-      if (writes.size() == 1) {
-        throw column.failed("written", ex);
-      }
-      return inHalves(writes, failed); // the application may write only a few of these rows
+      return writeEach(writes, failed);
     } catch (RowErrors.Refusal ex) {
       return narrow(writes, String.valueOf(ex.getMessage()), failed);
     } catch (SQLException ex) {
@@ -132,31 +142,53 @@ public final class ColumnWriter<I> {
       return write(good, failed) + writeEach(doubtful, failed);
     }
     int replaced = 0;
+    List<Write<I>> skipped = new ArrayList<>();
     for (int i = 0; i < writes.size(); i++) {
       replaced += report(writes.get(i).row().id(), outcomes.get(i), failed);
+      if (outcomes.get(i) == Outcome.SKIPPED) {
+        skipped.add(writes.get(i));
+      }
     }
-    return replaced;
+    return replaced + writeEach(skipped, failed);
   }
 
-  /** Repeats a transaction that another one has prevented. It finds the rows that have changed. */
   private List<Outcome> attempt(List<Write<I>> writes) throws SQLException {
-    for (int attempt = 1; ; attempt++) {
-      // A request that saves a duplicate waits for the row with the same index, and would lose a
-      // deadlock. So only the last attempt for a single row waits for the application.
-      boolean yields = column.sql().isComputed() && (writes.size() > 1 || attempt < ATTEMPTS);
+    return column
+        .route()
+        .write(
+            connection -> {
+              try (Update<I> update = new Update<>(column, connection)) {
+                return update.run(writes);
+              }
+            });
+  }
+
+  /** Repeats the transaction of one row until no other transaction prevents it. */
+  private List<Outcome> whenFree(Write<I> write) throws SQLException {
+    long start = System.nanoTime();
+    for (long millis = 10; ; millis = Math.min(2 * millis, LONGEST_PAUSE_MILLIS)) {
       try {
-        return column
-            .route()
-            .write(
-                connection -> {
-                  Update<I> update = new Update<>(column, connection);
-                  return yields ? update.runOrYield(writes) : update.run(writes);
-                });
+        return attempt(List.of(write));
       } catch (RowErrors.Conflict ex) {
-        if (attempt == ATTEMPTS) {
-          throw ex;
+        if (System.nanoTime() - start > LONGEST_WAIT.toNanos()) {
+          throw new LatchkeyException(
+              "Row %s of the %s has been locked for %s minutes"
+                  .formatted(
+                      column.printable(write.row().id()), column.what(), LONGEST_WAIT.toMinutes()),
+              "End the transaction that holds the row, and start the run again.",
+              ex);
         }
+        pause(millis);
       }
+    }
+  }
+
+  private static void pause(long millis) {
+    try {
+      Thread.sleep(millis);
+    } catch (InterruptedException ex) {
+      Thread.currentThread().interrupt();
+      throw new CancellationException("Interrupted while a row was locked");
     }
   }
 
@@ -165,10 +197,6 @@ public final class ColumnWriter<I> {
       failed.accept(writes.get(0).row().id(), reason);
       return 0;
     }
-    return inHalves(writes, failed);
-  }
-
-  private int inHalves(List<Write<I>> writes, BiConsumer<I, String> failed) {
     int half = writes.size() / 2;
     return write(writes.subList(0, half), failed)
         + write(writes.subList(half, writes.size()), failed);
@@ -189,7 +217,7 @@ public final class ColumnWriter<I> {
           failed.accept(
               id, "the database stores another value; check the column's type and triggers");
       case AMBIGUOUS -> failed.accept(id, "several rows have this ID");
-      case REPLACED, OVERTAKEN -> {}
+      case REPLACED, OVERTAKEN, SKIPPED -> {}
     }
     return outcome == Outcome.REPLACED ? 1 : 0;
   }

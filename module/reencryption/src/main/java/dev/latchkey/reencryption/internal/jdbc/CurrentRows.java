@@ -49,7 +49,10 @@ record CurrentRows<I>(Column<I> column, Connection connection) {
     return select(ids, null);
   }
 
-  /** Reads the rows of each ID, and locks them until this transaction ends. */
+  /**
+   * Reads the rows of each ID, and locks them until this transaction ends. Among several IDs, rows
+   * that another transaction holds may be left out.
+   */
   List<List<Current>> lock(List<List<?>> ids, Syntax syntax) throws SQLException {
     return select(ids, syntax);
   }
@@ -62,6 +65,9 @@ record CurrentRows<I>(Column<I> column, Connection connection) {
     for (int from = 0; from < ids.size(); from += step) {
       List<List<?>> part = ids.subList(from, Math.min(ids.size(), from + step));
       String locked = locking == null ? null : sql.locked(part.size(), locking);
+      if (locking != null && ids.size() > 1 && locking.skipsLockedRows()) {
+        locked += " skip locked";
+      }
       if (locking != null && locked == null) {
         try (PreparedStatement touch = connection.prepareStatement(sql.touch(part.size()))) {
           bind(touch, part).executeUpdate();

@@ -12,9 +12,12 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * if it finds what it wrote. Where the update cannot compare exactly, it locks the rows and
  * compares them here.
  */
-final class Update<I> {
+final class Update<I> implements AutoCloseable {
 
   /** A row and the value to store. */
   record Write<I>(StoredRow<I> row, @Nullable Object value) {}
@@ -32,6 +35,8 @@ final class Update<I> {
     REPLACED,
     /** Changed or deleted since it was read. */
     OVERTAKEN,
+    /** Left out of its batch, because another transaction holds or has deleted it. */
+    SKIPPED,
     IGNORED,
     /** In a batch, this may also be a row whose outcome only an update of its own shows. */
     ALTERED,
@@ -47,6 +52,7 @@ final class Update<I> {
   private final Connection connection;
   private final Dialect dialect;
   private final CurrentRows<I> current;
+  private final ShortLockWait lockWait;
   private @Nullable List<String> stamped;
 
   Update(Column<I> column, Connection connection) throws SQLException {
@@ -55,32 +61,45 @@ final class Update<I> {
     this.connection = connection;
     this.dialect = Dialects.of(connection);
     this.current = new CurrentRows<>(column, connection);
+    this.lockWait = new ShortLockWait(connection, dialect);
   }
 
   /**
    * Writes rows.
    *
    * @throws RowErrors.Refusal if the database refuses one of them
+   * @throws RowErrors.Conflict instead of waiting long for a lock
    */
   List<Outcome> run(List<Write<I>> writes) throws SQLException {
     try {
-      return writeAndCommit(writes);
+      lockWait.beginTransaction();
+      return writes.size() > 1 && dialect.skipsLockedRows()
+          ? writeFreeRows(writes)
+          : writeAndCommit(writes);
     } catch (SQLException ex) {
       throw RowErrors.classified(ex, dialect);
     }
   }
 
-  /**
-   * Writes rows, but fails with a {@link RowErrors.Conflict} instead of waiting long for a lock.
-   */
-  List<Outcome> runOrYield(List<Write<I>> writes) throws SQLException {
-    String shortWait = dialect.shortLockWait();
-    if (shortWait != null) {
-      try (Statement statement = connection.createStatement()) {
-        statement.execute(shortWait);
-      }
+  @Override
+  public void close() throws SQLException {
+    lockWait.restore();
+  }
+
+  private List<Outcome> writeFreeRows(List<Write<I>> writes) throws SQLException {
+    List<List<Current>> locked = current.lock(ids(writes), dialect);
+    List<Write<I>> free =
+        IntStream.range(0, writes.size())
+            .filter(i -> !locked.get(i).isEmpty())
+            .mapToObj(writes::get)
+            .toList();
+    Iterator<Outcome> written =
+        free.isEmpty() ? Collections.emptyIterator() : writeAndCommit(free).iterator();
+    List<Outcome> outcomes = new ArrayList<>(writes.size());
+    for (List<Current> rows : locked) {
+      outcomes.add(rows.isEmpty() ? Outcome.SKIPPED : written.next());
     }
-    return run(writes);
+    return outcomes;
   }
 
   private List<Outcome> writeAndCommit(List<Write<I>> writes) throws SQLException {

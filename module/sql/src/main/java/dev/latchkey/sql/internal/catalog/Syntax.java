@@ -1,5 +1,6 @@
 package dev.latchkey.sql.internal.catalog;
 
+import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
 /** The parts of statements in which databases differ. The defaults are standard SQL. */
@@ -106,6 +107,24 @@ public interface Syntax {
   /** A statement after which this transaction waits only briefly for a lock, or null. */
   default @Nullable String shortLockWait() {
     return null;
+  }
+
+  /**
+   * A setting of the session that limits the wait for a lock.
+   *
+   * @param query selects its value
+   * @param assignment changes it, if a value is appended
+   */
+  record LockTimeout(String query, String assignment, long shortValue) {}
+
+  /** The alternative to {@link #shortLockWait} where a transaction has no such setting, or null. */
+  default @Nullable LockTimeout lockTimeout() {
+    return null;
+  }
+
+  /** Whether a batch first locks its rows with {@code for update skip locked}. */
+  default boolean skipsLockedRows() throws SQLException {
+    return false;
   }
 
   /** Whether the database may cut a value off instead of refusing it. */

@@ -58,6 +58,17 @@ final class H2Dialect extends Dialect {
   }
 
   @Override
+  public boolean skipsLockedRows() throws SQLException {
+    return !connection.getMetaData().getDatabaseProductVersion().matches("(1|2\\.[01])\\..*");
+  }
+
+  /** H2 ends the wait for a lock after two seconds. */
+  @Override
+  public String standardState(String state, int code) {
+    return state.equals("HYT00") ? "40001" : state;
+  }
+
+  @Override
   public String selectForUpdate(String columns, String table, String condition) {
     return "select %s from %s where %s for update".formatted(columns, table, condition);
   }

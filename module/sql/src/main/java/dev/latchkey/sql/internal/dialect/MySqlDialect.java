@@ -39,6 +39,10 @@ final class MySqlDialect extends Dialect {
   /** A row has changed since the snapshot, or its lock was not released in time. */
   private static final Set<Integer> CONFLICTS = Set.of(1_020, 1_205);
 
+  /** MySQL before 8, and MariaDB before 10.6, whose version may have the prefix 5.5.5. */
+  private static final Pattern WITHOUT_SKIP_LOCKED =
+      Pattern.compile("(5\\.5\\.5-)?+(5|10\\.[0-5])\\.");
+
   /** Where a log without events ends. */
   private static final int FIRST_POSITION = 4;
 
@@ -98,6 +102,21 @@ final class MySqlDialect extends Dialect {
   @Override
   public String sameOrBothNull(String column, String bytes, String expected) {
     return bytes + " <=> " + expected;
+  }
+
+  /** MySQL accepts no less than a second. */
+  @Override
+  public LockTimeout lockTimeout() {
+    return new LockTimeout(
+        "select @@innodb_lock_wait_timeout", "set innodb_lock_wait_timeout = ", 1);
+  }
+
+  /** A short wait is not enough: InnoDB ends a deadlock immediately, and the batch would win. */
+  @Override
+  public boolean skipsLockedRows() throws SQLException {
+    return !WITHOUT_SKIP_LOCKED
+        .matcher(connection.getMetaData().getDatabaseProductVersion())
+        .lookingAt();
   }
 
   @Override

@@ -46,6 +46,11 @@ final class OracleDialect extends Dialect {
   }
 
   @Override
+  public boolean skipsLockedRows() {
+    return true;
+  }
+
+  @Override
   public String selectForUpdate(String columns, String table, String condition) {
     return "select %s from %s where %s for update".formatted(columns, table, condition);
   }

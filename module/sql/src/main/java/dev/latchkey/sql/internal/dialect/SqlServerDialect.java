@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** SQL Server 2016 and later, as its documentation describes it. No test runs it. */
 final class SqlServerDialect extends Dialect {
 
+  private static final int LOCK_TIMEOUT = 1_222;
   private static final int TRUNCATED = 2_628;
   private static final int FIRST_USER_ERROR = 50_000;
 
@@ -36,6 +37,11 @@ final class SqlServerDialect extends Dialect {
   }
 
   @Override
+  public LockTimeout lockTimeout() {
+    return new LockTimeout("select @@lock_timeout", "set lock_timeout ", 50);
+  }
+
+  @Override
   public String selectForUpdate(String columns, String table, String condition) {
     return "select %s from %s with (updlock, rowlock) where %s"
         .formatted(columns, table, condition);
@@ -43,6 +49,9 @@ final class SqlServerDialect extends Dialect {
 
   @Override
   public String standardState(String state, int code) {
+    if (code == LOCK_TIMEOUT) {
+      return "40001";
+    }
     if (code == TRUNCATED) {
       return "22001";
     }
