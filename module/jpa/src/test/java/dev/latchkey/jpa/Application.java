@@ -26,10 +26,10 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 
 /** A running application whose keys and rows outlive it, so that another version can follow. */
-record Application(ApplicationContext context) {
+public record Application(ApplicationContext context) {
 
   /** One version of an application, with the keysets {@code customers} and {@code index}. */
-  static ApplicationContextRunner version(Schema schema, Path keys, Class<?>... entities) {
+  public static ApplicationContextRunner version(Schema schema, Path keys, Class<?>... entities) {
     return Entities.with(entities)
         .withPropertyValues(
             "latchkey.owner=shop",
@@ -48,7 +48,7 @@ record Application(ApplicationContext context) {
             "spring.jpa.hibernate.ddl-auto=none");
   }
 
-  static void run(ApplicationContextRunner version, Consumer<Application> test) {
+  public static void run(ApplicationContextRunner version, Consumer<Application> test) {
     version.run(
         context -> {
           if (context.getStartupFailure() != null) {
@@ -59,14 +59,14 @@ record Application(ApplicationContext context) {
   }
 
   /** Why a version does not start. */
-  static LatchkeyException refusal(ApplicationContextRunner version) {
+  public static LatchkeyException refusal(ApplicationContextRunner version) {
     AtomicReference<Throwable> failure = new AtomicReference<>();
     version.run(context -> failure.set(context.getStartupFailure()));
     return ours(failure.get());
   }
 
   /** Why a task is refused. */
-  static LatchkeyException refusal(ThrowingCallable task) {
+  public static LatchkeyException refusal(ThrowingCallable task) {
     return ours(catchThrowable(task));
   }
 
@@ -81,47 +81,47 @@ record Application(ApplicationContext context) {
   }
 
   /** Runs the statements that an error advises. */
-  static void follow(LatchkeyException advice, Schema schema) {
+  public static void follow(LatchkeyException advice, Schema schema) {
     String[] statements =
         advice.action().lines().filter(line -> line.startsWith("    ")).toArray(String[]::new);
     assertThat(statements).isNotEmpty();
     schema.execute(statements);
   }
 
-  SessionFactory factory() {
+  public SessionFactory factory() {
     return context.getBean(EntityManagerFactory.class).unwrap(SessionFactory.class);
   }
 
-  void inTransaction(Consumer<Session> work) {
+  public void inTransaction(Consumer<Session> work) {
     factory().inTransaction(work);
   }
 
-  void save(Object entity) {
+  public void save(Object entity) {
     inTransaction(session -> session.persist(entity));
   }
 
-  <T> T find(Class<T> type, Object id) {
+  public <T> T find(Class<T> type, Object id) {
     return factory().fromTransaction(session -> session.find(type, id));
   }
 
-  KeysetOwner keyset(String name) {
+  public KeysetOwner keyset(String name) {
     return context.getBean(RotationService.class).owned(name).orElseThrow();
   }
 
   /** Returns the key that was active. */
-  long rotate(String name) {
+  public long rotate(String name) {
     long old = keyset(name).status().metadata().active().id();
     keyset(name).perform(KeyAction.ROTATE, null, true, "unknown");
     return old;
   }
 
   /** Runs the job to its end, or until it reports a problem. */
-  KeysetStatus.Reencryption reencrypt(String name) {
+  public KeysetStatus.Reencryption reencrypt(String name) {
     return complete(name, KeyAction.REENCRYPT, false);
   }
 
   /** The same for any action that starts the job. */
-  KeysetStatus.Reencryption complete(String name, KeyAction action, boolean force) {
+  public KeysetStatus.Reencryption complete(String name, KeyAction action, boolean force) {
     Rotator keyset = keyset(name);
     KeysetStatus.Reencryption earlier = keyset.status().reencryption();
     return await()
@@ -138,13 +138,13 @@ record Application(ApplicationContext context) {
   }
 
   /** Waits for a job that an earlier version has left open. */
-  void awaitReencryption(String name) {
+  public void awaitReencryption(String name) {
     keyset(name).perform(KeyAction.REENCRYPT, null, false, "unknown");
     await().until(() -> keyset(name).status().reencryption(), job -> job != null && job.complete());
   }
 
   /** Rotates, re-encrypts and destroys the old key, without forcing its end. */
-  void endKey(String name) {
+  public void endKey(String name) {
     long old = rotate(name);
     KeysetStatus.Reencryption job = reencrypt(name);
     assertThat(job.problem()).isNull();
@@ -152,7 +152,7 @@ record Application(ApplicationContext context) {
     destroy(name, old);
   }
 
-  void destroy(String name, long key) {
+  public void destroy(String name, long key) {
     Rotator keyset = keyset(name);
     keyset.perform(KeyAction.SCHEDULE_DESTROY, key, false, "unknown");
     await()

@@ -17,7 +17,7 @@ public enum Database {
   /** An empty schema of its own. */
   public record Schema(String url, String user) {
 
-    JdbcClient jdbc() {
+    public JdbcClient jdbc() {
       return JdbcClient.create(new DriverManagerDataSource(url, user, ""));
     }
 
@@ -28,7 +28,7 @@ public enum Database {
       return this;
     }
 
-    String text(String query) {
+    public String text(String query) {
       return jdbc().sql(query).query(String.class).single();
     }
   }

@@ -100,7 +100,8 @@ class MappingReviewIntegrationTests {
 
   @Test
   void letsCheckReportARefusal() throws IOException {
-    Path project = project(Set.of(classes.get("dev/latchkey/jpa/RefusalTests$WithNaturalId")));
+    Path project =
+        project(Set.of(classes.get("dev/latchkey/jpa/mapping/RefusalTests$WithNaturalId")));
     Files.writeString(
         Files.createDirectories(project.resolve("src/main/resources"))
             .resolve("application.properties"),
@@ -118,7 +119,10 @@ class MappingReviewIntegrationTests {
   @Test
   void reportsALoadByNaturalIdAndWhatItDidNotExamine() throws IOException {
     Set<CompiledClass> model = new LinkedHashSet<>();
-    Stream.of("NaturalIdTests", "NaturalIdTests$Account", "SqlInMappingsTests$WithFormula")
+    Stream.of(
+            "index/NaturalIdTests",
+            "index/NaturalIdTests$Account",
+            "mapping/SqlInMappingsTests$WithFormula")
         .forEach(each -> reachable("dev/latchkey/jpa/" + each, model));
 
     assertThat(EncryptedAttributes.in(List.of(project(model)), new StandardEnvironment()))
