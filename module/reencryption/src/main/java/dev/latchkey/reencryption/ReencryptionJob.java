@@ -58,7 +58,7 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
 
   private final KeysetId keyset;
   private final Keyset keys;
-  private final JobTriggers triggers;
+  private final RunPlanner triggers;
   private final JobData data;
   private final OpenFailures failures;
 
@@ -87,7 +87,7 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
   ReencryptionJob(
       KeysetId keyset,
       Keyset keys,
-      JobTriggers triggers,
+      RunPlanner triggers,
       List<Reencryption<?>> data,
       KeysetStore keysets,
       Duration interval,

@@ -143,8 +143,8 @@ final class ReencryptionJobs implements SmartInitializingSingleton, SmartLifecyc
   private void register(KeysetOwner owner, List<Reencryption<?>> data) {
     KeysetDefinition keyset = owner.definition();
     DataReencryption.Keyset keys = owner.data();
-    JobTriggers triggers =
-        new JobTriggers(
+    RunPlanner triggers =
+        new RunPlanner(
             keys, keyset.reencryptsAfterRotation(), keyset.template().family().outputsChange());
     ReencryptionJob job =
         new ReencryptionJob(

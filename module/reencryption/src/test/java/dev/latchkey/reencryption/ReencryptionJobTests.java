@@ -327,7 +327,7 @@ class ReencryptionJobTests {
     return new ReencryptionJob(
         RotatingKeyset.ID,
         keys,
-        new JobTriggers(keys, false, false),
+        new RunPlanner(keys, false, false),
         List.of(Reencryption.of(values, shelf.ciphertexts()).withBatch(1)),
         store,
         Duration.ofMinutes(1),

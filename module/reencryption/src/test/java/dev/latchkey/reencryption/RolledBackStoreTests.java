@@ -65,7 +65,7 @@ class RolledBackStoreTests {
         new ReencryptionJob(
             ORDERS,
             orders.data(),
-            new JobTriggers(orders.data(), true, false),
+            new RunPlanner(orders.data(), true, false),
             List.of(Reencryption.of(keys.reencryptor("orders"), jars.ciphertexts()).withBatch(1)),
             store,
             Duration.ofMinutes(1),

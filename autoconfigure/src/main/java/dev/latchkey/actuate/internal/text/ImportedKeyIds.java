@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Recognizes imported keys. The stored form of a keyset has no mark for them. */
-public final class ImportedKeyIds {
+final class ImportedKeyIds {
 
   private ImportedKeyIds() {}
 
@@ -17,7 +17,7 @@ public final class ImportedKeyIds {
    * one template, so any other beginning consists of imported keys and a spare. A single imported
    * key with the spare's template looks like a generated one.
    */
-  public static Set<Long> in(KeysetMetadata keyset) {
+  static Set<Long> in(KeysetMetadata keyset) {
     KeyMetadata oldest = keyset.keys().get(0);
     List<KeyMetadata> first =
         keyset.keys().stream()

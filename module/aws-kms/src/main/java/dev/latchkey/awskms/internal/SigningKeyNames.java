@@ -12,17 +12,17 @@ import software.amazon.awssdk.services.kms.model.KeyMetadata;
  *
  * @param scope keeps deployments in one account apart whose keysets have the same name
  */
-public record SigningKeyNames(KeysetId keyset, String scope) {
+record SigningKeyNames(KeysetId keyset, String scope) {
 
   private static final Pattern NUMBER = Pattern.compile(", number ([0-9]{1,9}),");
 
   /** The names for a keyset with a key-encryption key, as that is configured. */
-  public static SigningKeyNames of(KeysetId keyset, String wrapping) {
+  static SigningKeyNames of(KeysetId keyset, String wrapping) {
     return new SigningKeyNames(keyset, HexFormat.of().toHexDigits(wrapping.hashCode()));
   }
 
   /** The alias by which the application confirms that it has created a key. */
-  public String alias(String keyId) {
+  String alias(String keyId) {
     return aliases() + keyId;
   }
 
@@ -30,25 +30,25 @@ public record SigningKeyNames(KeysetId keyset, String scope) {
    * Returns the alias for a key that was recognized only by its description, which any creator of
    * keys can choose.
    */
-  public String aliasOfFound(KeyMetadata key) {
+  String aliasOfFound(KeyMetadata key) {
     return aliases() + "found/" + key.keyId();
   }
 
-  public String aliases() {
+  String aliases() {
     return SigningPolicy.aliases(keyset) + scope + "/";
   }
 
   /** Unique, so that the key is recognized if the response to its creation is lost. */
-  public String newDescription(int number) {
+  String newDescription(int number) {
     return "%s, number %s, request %s".formatted(descriptions(), number, UUID.randomUUID());
   }
 
-  public boolean describes(KeyMetadata key) {
+  boolean describes(KeyMetadata key) {
     return String.valueOf(key.description()).startsWith(descriptions());
   }
 
   /** Orders keys that were created at the same time. */
-  public static int number(KeyMetadata key) {
+  static int number(KeyMetadata key) {
     Matcher number = NUMBER.matcher(String.valueOf(key.description()));
     return number.find() ? Integer.parseInt(number.group(1)) : 0;
   }

@@ -14,13 +14,13 @@ import java.util.stream.Collectors;
  * <p>Only signing depends on the tag of a key. A tag takes minutes to apply, and a deleted key has
  * none, but a key must get its alias immediately, and must be described after its deletion.
  */
-public record SigningPolicy(List<KeysetId> keysets, String region) {
+record SigningPolicy(List<KeysetId> keysets, String region) {
 
   /**
    * Tag of a signing key: its keyset. Unlike the tag of key-encryption keys, it allows no
    * decryption.
    */
-  public static final String TAG = "latchkey:signs";
+  static final String TAG = "latchkey:signs";
 
   private static final String ACCOUNT = "aws:ResourceAccount";
   private static final String OWN = "${aws:PrincipalAccount}";
@@ -29,11 +29,11 @@ public record SigningPolicy(List<KeysetId> keysets, String region) {
   private static final String EQUALS = "StringEquals";
 
   /** Returns the prefix of the aliases of a keyset's signing keys. */
-  public static String aliases(KeysetId keyset) {
+  static String aliases(KeysetId keyset) {
     return "alias/latchkey-signing/" + keyset + "/";
   }
 
-  public List<Map<String, Object>> statements() {
+  List<Map<String, Object>> statements() {
     if (keysets.isEmpty()) {
       return List.of();
     }
@@ -79,7 +79,7 @@ public record SigningPolicy(List<KeysetId> keysets, String region) {
   }
 
   /** The statements that allow one action, such as {@code kms:Sign}. */
-  public String allowing(String action) {
+  String allowing(String action) {
     return statements().stream()
         .filter(each -> each.get("Action") instanceof List<?> actions && actions.contains(action))
         .map(IamDocument::json)

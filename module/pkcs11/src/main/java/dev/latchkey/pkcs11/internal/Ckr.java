@@ -5,7 +5,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The return code of a PKCS#11 library. The JDK does not export the exception that carries it. */
-public final class Ckr {
+final class Ckr {
 
   private static final Pattern CODE = Pattern.compile("\\b(CKR_[A-Z0-9_]+|0x[0-9a-f]{8})\\b");
 
@@ -17,12 +17,12 @@ public final class Ckr {
 
   private Ckr() {}
 
-  public static boolean isOutOfSessions(Throwable failure) {
+  static boolean isOutOfSessions(Throwable failure) {
     return OUT_OF_SESSIONS.contains(of(failure));
   }
 
   /** The code behind a failure, or the most specific message. */
-  public static String of(Throwable failure) {
+  static String of(Throwable failure) {
     String last = failure.getClass().getSimpleName();
     for (Throwable each = failure; each != null; each = each.getCause()) {
       if (each.getMessage() != null) {

@@ -19,7 +19,7 @@ import javax.security.auth.x500.X500Principal;
  * in a token only together with a certificate, and has no API to create a certificate. The
  * placeholder has no valid signature, so it certifies nothing.
  */
-public final class PlaceholderCertificate {
+final class PlaceholderCertificate {
 
   private static final int INTEGER = 0x02;
   private static final int BIT_STRING = 0x03;
@@ -36,7 +36,7 @@ public final class PlaceholderCertificate {
 
   private PlaceholderCertificate() {}
 
-  public static Certificate of(String label, PublicKey key, Instant createdAt)
+  static Certificate of(String label, PublicKey key, Instant createdAt)
       throws CertificateException {
     byte[] algorithm = HexFormat.of().parseHex(ECDSA_WITH_SHA256);
     byte[] name = new X500Principal("CN=" + label).getEncoded();

@@ -40,7 +40,7 @@ import org.springframework.util.ClassUtils;
  * Finds attributes annotated with {@code @Encrypted} in compiled classes. Loads none of them, so
  * that the libraries of the application are not necessary.
  */
-public record EncryptedAttributes(Map<String, CompiledClass> classes, Naming naming) {
+record EncryptedAttributes(Map<String, CompiledClass> classes, Naming naming) {
 
   /** The types that drivers return as the application sees them. */
   private static final Set<Class<?>> ROW_TYPES =
@@ -84,7 +84,7 @@ public record EncryptedAttributes(Map<String, CompiledClass> classes, Naming nam
   /**
    * @param directories those of the compiled classes and resources that exist
    */
-  public static List<AttributeDescription> in(List<Path> directories, Environment environment)
+  static List<AttributeDescription> in(List<Path> directories, Environment environment)
       throws IOException {
     List<Path> files = new ArrayList<>();
     for (Path directory : directories) {
@@ -103,7 +103,7 @@ public record EncryptedAttributes(Map<String, CompiledClass> classes, Naming nam
   }
 
   /** The directories into which Maven, or else Gradle, has compiled a project. */
-  public static List<Path> buildOutput(Path project) {
+  static List<Path> buildOutput(Path project) {
     Path maven = project.resolve("target/classes");
     return Files.exists(maven)
         ? List.of(maven)

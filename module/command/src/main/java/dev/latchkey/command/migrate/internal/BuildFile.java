@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The dependencies of a project, for Maven or Gradle. */
-public record BuildFile(TextFile file) {
+record BuildFile(TextFile file) {
 
   static final String SPRING_CLOUD_VAULT =
       "org.springframework.cloud:spring-cloud-starter-vault-config";
@@ -23,7 +23,7 @@ public record BuildFile(TextFile file) {
 
   private static final List<String> NAMES = List.of("pom.xml", "build.gradle", "build.gradle.kts");
 
-  public static Optional<BuildFile> in(Path directory) throws IOException {
+  static Optional<BuildFile> in(Path directory) throws IOException {
     for (String name : NAMES) {
       Path path = directory.resolve(name);
       if (Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)) {

@@ -10,9 +10,9 @@ import org.springframework.core.env.Environment;
 /**
  * The markers that jasypt's starter expects around an encrypted value, in any profile of a project.
  */
-public record JasyptMarkers(Set<String> prefixes, Set<String> suffixes) {
+record JasyptMarkers(Set<String> prefixes, Set<String> suffixes) {
 
-  public static JasyptMarkers of(List<Setting> settings, Environment environment) {
+  static JasyptMarkers of(List<Setting> settings, Environment environment) {
     return new JasyptMarkers(
         values("prefix", "ENC(", settings, environment),
         values("suffix", ")", settings, environment));
@@ -31,7 +31,7 @@ public record JasyptMarkers(Set<String> prefixes, Set<String> suffixes) {
   }
 
   /** Returns the text between the markers, if the whole value is encrypted. */
-  public Optional<String> ciphertext(String value) {
+  Optional<String> ciphertext(String value) {
     String text = value.strip();
     for (String prefix : prefixes) {
       for (String suffix : suffixes) {
@@ -47,7 +47,7 @@ public record JasyptMarkers(Set<String> prefixes, Set<String> suffixes) {
   }
 
   /** Whether a value is encrypted, or has an encrypted default. */
-  public boolean occurIn(String value) {
+  boolean occurIn(String value) {
     return ciphertext(value).isPresent()
         || (value.contains("${")
             && prefixes.stream().anyMatch(each -> !each.isEmpty() && value.contains(":" + each)));

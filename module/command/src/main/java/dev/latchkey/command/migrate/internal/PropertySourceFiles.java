@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The files that an application loads with {@code @PropertySource}. */
-public final class PropertySourceFiles {
+final class PropertySourceFiles {
 
   private static final Pattern SOURCE = Pattern.compile(".*\\.(?:java|kt|groovy)");
   private static final Pattern ANNOTATION =
@@ -35,7 +35,7 @@ public final class PropertySourceFiles {
     this.locations = locations;
   }
 
-  public static PropertySourceFiles in(Scan scan) throws IOException {
+  static PropertySourceFiles in(Scan scan) throws IOException {
     List<Pattern> locations = new ArrayList<>();
     for (Map.Entry<String, Path> file : scan.files().entrySet()) {
       if (SOURCE.matcher(file.getKey()).matches()) {
@@ -59,7 +59,7 @@ public final class PropertySourceFiles {
   }
 
   /** Whether the application loads the file with this path in the project. */
-  public boolean contains(String file) {
+  boolean contains(String file) {
     return locations.stream().anyMatch(each -> each.matcher(file).matches());
   }
 }

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /** The texts that mean true and false in a plain column, in any letter case. */
-public final class PlaintextBooleans {
+final class PlaintextBooleans {
 
   private static final List<String> TRUE = inEveryCase("true", "t", "y", "1");
   private static final List<String> FALSE = inEveryCase("false", "f", "n", "0");
@@ -16,17 +16,17 @@ public final class PlaintextBooleans {
    * Returns the texts that a search compares. The byte of a former {@code bit} column is not among
    * them: PostgreSQL rejects a zero byte, and Unicode collations ignore both bytes.
    */
-  public static List<String> spellings(boolean value) {
+  static List<String> spellings(boolean value) {
     return value ? TRUE : FALSE;
   }
 
   /** Returns the byte of a former {@code bit} column, as text. */
-  public static String bit(boolean value) {
+  static String bit(boolean value) {
     return value ? "\1" : "\0";
   }
 
   /** Reads a spelling, or the byte of a former {@code bit} column. */
-  public static boolean read(String text) {
+  static boolean read(String text) {
     if (TRUE.contains(text) || text.equals(bit(true))) {
       return true;
     }

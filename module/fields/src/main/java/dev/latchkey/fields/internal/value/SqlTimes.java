@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes dates and times in the text of SQL, which {@link PlaintextTimes} reads. */
 @SuppressWarnings("JavaUtilDate") // the types of attributes
-public record SqlTimes(Conventions conventions) {
+record SqlTimes(Conventions conventions) {
 
   private static final DateTimeFormatter FRACTION =
       new DateTimeFormatterBuilder()
@@ -39,7 +39,7 @@ public record SqlTimes(Conventions conventions) {
   private static final String TIME = "HH:mm:ss";
 
   /** Formats a date or time; returns null for another type. */
-  public @Nullable String write(Class<?> type, Object value) {
+  @Nullable String write(Class<?> type, Object value) {
     ZoneId jdbc = conventions.timestamps();
     if (value instanceof LocalDate date) {
       return date.toString();

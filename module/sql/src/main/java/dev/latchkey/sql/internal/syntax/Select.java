@@ -15,15 +15,14 @@ import org.jspecify.annotations.Nullable;
  * @param sources what it reads from
  * @param clauses the other clauses by their first keyword, such as {@code where} and {@code order}
  */
-public record Select(
-    Sql modifiers, List<Item> items, List<Source> sources, Map<String, Sql> clauses) {
+record Select(Sql modifiers, List<Item> items, List<Source> sources, Map<String, Sql> clauses) {
 
   /**
    * What a query returns in one column.
    *
    * @param name its alias, or the name that it selects; empty if it has neither
    */
-  public record Item(Sql value, String name) {
+  record Item(Sql value, String name) {
 
     static Item of(Sql item) {
       int last = item.size() - 1;
@@ -51,10 +50,10 @@ public record Select(
    * @param rest what else is said about it, such as a sample or new names for its columns
    * @param condition on which it is joined; may be empty
    */
-  public record Source(Token origin, String alias, Sql rest, Sql condition) {}
+  record Source(Token origin, String alias, Sql rest, Sql condition) {}
 
   /** The queries that {@code union} and the like combine, or the query itself. */
-  public static List<Sql> branches(Sql query) {
+  static List<Sql> branches(Sql query) {
     Sql whole = query.last().is(";") ? query.before(query.size() - 1) : query;
     return whole.unwrapped().split("union", "except", "intersect", "minus").stream()
         .map(each -> each.at(0).is("all", "distinct") ? each.from(1) : each)
@@ -65,7 +64,7 @@ public record Select(
   /**
    * Parses a query; empty if one of the {@link #branches} is not recognized as a {@code select}.
    */
-  public static Optional<Select> of(Sql query) {
+  static Optional<Select> of(Sql query) {
     if (!query.at(0).is("select") || branches(query).size() > 1) {
       return Optional.empty();
     }

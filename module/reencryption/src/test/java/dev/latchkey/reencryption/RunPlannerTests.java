@@ -15,7 +15,7 @@ import java.time.Clock;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class JobTriggersTests {
+class RunPlannerTests {
 
   @Test
   void asksForNewIndexesOnlyOnceACompromisedKeyIsReplaced() {
@@ -29,8 +29,7 @@ class JobTriggersTests {
                 Clock.systemUTC(),
                 event -> {});
     index.open();
-    JobTriggers triggers =
-        new JobTriggers(index.data(), /* automatic= */ false, /* indexed= */ true);
+    RunPlanner triggers = new RunPlanner(index.data(), /* automatic= */ false, /* indexed= */ true);
     long compromised = index.data().metadata().active().id();
 
     index.perform(KeyAction.COMPROMISE, null, false, "alice");

@@ -15,8 +15,11 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Decides whether the data of a keyset needs another re-encryption, and who is to request it. */
-final class JobTriggers {
+/**
+ * Decides whether the rows of a keyset need another run of re-encryption, as they do after a
+ * rotation. The run then starts automatically, or a problem asks an operator to request it.
+ */
+final class RunPlanner {
 
   private static final ProblemKind REENCRYPTION_INCOMPLETE =
       ProblemKind.warning("reencryption-incomplete");
@@ -34,7 +37,7 @@ final class JobTriggers {
    * @param automatic whether a re-encryption starts without a request
    * @param indexed whether searches rely on equal outputs of the keyset
    */
-  JobTriggers(DataReencryption.Keyset keyset, boolean automatic, boolean indexed) {
+  RunPlanner(DataReencryption.Keyset keyset, boolean automatic, boolean indexed) {
     this.keyset = keyset;
     this.automatic = automatic;
     this.indexed = indexed;
@@ -48,7 +51,7 @@ final class JobTriggers {
   /** Notes that a count found rows of an older key, such as those of an instance that lagged. */
   boolean referencesRemain(long key) {
     boolean helps =
-        isAutomatic() && keyset.metadata().find(key).filter(JobTriggers::isOlder).isPresent();
+        isAutomatic() && keyset.metadata().find(key).filter(RunPlanner::isOlder).isPresent();
     if (helps) {
       referencesRemain = true;
     }
