@@ -96,13 +96,29 @@ public final class DataSources {
     return HAS_SPRING_JDBC ? SpringJdbc.outsideTransactions(dataSource) : dataSource;
   }
 
+  /** Whether a data source hands the same connection to all threads at once. */
+  static boolean sharesConnection(DataSource dataSource) {
+    return HAS_SPRING_JDBC && SpringJdbc.single(dataSource) != null;
+  }
+
+  /** Whether all threads share one connection, and one of them has a transaction on it. */
+  public static boolean isBusy(DataSource dataSource) {
+    return HAS_SPRING_JDBC && SpringJdbc.isBusy(dataSource);
+  }
+
   /** Latchkey would commit or roll back the caller's work, and count what is not committed. */
-  static void requireOwnTransaction(Connection connection) throws SQLException {
+  static void requireOwnTransaction(DataSource dataSource, Connection connection)
+      throws SQLException {
     if (HAS_SPRING_JDBC && SpringJdbc.isInCallersTransaction(connection)) {
       throw new LatchkeyException(
           "The DataSource returned the connection of the caller's transaction",
           "Count and re-encrypt outside of transactions, or use a DataSource that returns"
               + " separate connections.");
+    }
+    if (isBusy(dataSource)) {
+      throw new LatchkeyException(
+          "The DataSource shares one connection, which is in a transaction",
+          "Try again after that transaction, or use a connection pool.");
     }
   }
 }

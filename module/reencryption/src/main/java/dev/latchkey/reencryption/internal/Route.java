@@ -58,7 +58,8 @@ public record Route(
   public <T> T read(Work<T> work) throws SQLException {
     return connected(
         connection ->
-            setup == null && connection.getAutoCommit()
+            setup == null
+                    && (connection.getAutoCommit() || DataSources.sharesConnection(dataSource))
                 ? work.with(connection)
                 : inTransaction(connection, work));
   }
@@ -67,6 +68,10 @@ public record Route(
   public <T> T readCommitted(Work<T> work) throws SQLException {
     return connected(
         connection -> {
+          if (setup == null && DataSources.sharesConnection(dataSource)) {
+            return work.with(
+                connection); // a rollback could undo what the application begins meanwhile
+          }
           if (connection.getTransactionIsolation() != Connection.TRANSACTION_READ_UNCOMMITTED
               || !Dialects.of(connection).hasDirtyReads()) {
             return inTransaction(connection, work);
@@ -129,7 +134,7 @@ public record Route(
     runAs.accept(
         () -> {
           try (Connection connection = connect()) {
-            DataSources.requireOwnTransaction(connection);
+            DataSources.requireOwnTransaction(dataSource, connection);
             result.set(work.with(connection));
           } catch (SQLException | RuntimeException ex) {
             failure.set(ex);

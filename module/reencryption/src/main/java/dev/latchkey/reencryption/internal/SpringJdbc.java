@@ -6,9 +6,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.jdbc.datasource.ShardingKeyDataSourceAdapter;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -62,6 +64,27 @@ final class SpringJdbc {
             ? ((TransactionAwareDataSourceProxy) dataSource).getTargetDataSource()
             : null;
     return target == null ? dataSource : outsideTransactions(target);
+  }
+
+  /** A router is not asked, since that would make it choose a target. */
+  static @Nullable SingleConnectionDataSource single(DataSource dataSource) {
+    return unwrap(dataSource, AbstractRoutingDataSource.class) == null
+        ? unwrap(dataSource, SingleConnectionDataSource.class)
+        : null;
+  }
+
+  /**
+   * A connection that is configured without auto-commit does not show when a transaction begins.
+   */
+  static boolean isBusy(DataSource dataSource) {
+    SingleConnectionDataSource single = single(dataSource);
+    try {
+      return single != null
+          && !single.getConnection().getAutoCommit()
+          && !Boolean.FALSE.equals(new DirectFieldAccessor(single).getPropertyValue("autoCommit"));
+    } catch (SQLException ex) {
+      return false; // the work that follows reports it
+    }
   }
 
   static boolean isInCallersTransaction(Connection connection) throws SQLException {
