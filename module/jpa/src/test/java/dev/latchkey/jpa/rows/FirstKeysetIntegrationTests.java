@@ -23,6 +23,8 @@ import dev.latchkey.reencryption.Tenants;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.Id;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -35,6 +37,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceInitializationAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.support.GenericApplicationContext;
 
@@ -86,6 +89,44 @@ class FirstKeysetIntegrationTests {
     run(
         withOneConnection().withBean(Seed.class),
         application -> assertThat(application.find(Account.class, 1L).mail).isEqualTo("ann@a"));
+  }
+
+  @Test
+  void startsOnPlaintextRowsWithTheJdbcStoreAndOneConnection() {
+    schema.execute("create table account " + COLUMNS, "insert into account values (1, 'plain')");
+
+    run(
+        withOneConnection().withPropertyValues("latchkey.fields.plaintext.account.mail=write"),
+        application -> assertThat(application.find(Account.class, 1L).mail).isEqualTo("plain"));
+  }
+
+  @Test
+  void judgesTheRowsThatADeferredScriptLeaves() throws IOException {
+    schema.execute(
+        "create table account " + COLUMNS, "insert into account values (2, %s)".formatted(FOREIGN));
+    Path script = Files.writeString(keys.resolve("data.sql"), "select 1");
+    ApplicationContextRunner demo =
+        first(schema)
+            .withConfiguration(
+                AutoConfigurations.of(DataSourceInitializationAutoConfiguration.class))
+            .withPropertyValues(
+                "latchkey.fields.plaintext.account.mail=refuse",
+                "spring.jpa.defer-datasource-initialization=true",
+                "spring.sql.init.mode=always",
+                "spring.sql.init.data-locations=" + script.toUri());
+
+    assertThat(refusalWithoutKeys(demo)).hasMessageContaining("with other keys");
+    assertThat(refusalWithoutKeys(demo.withBean(Seed.class)))
+        .hasMessageContaining("with other keys");
+
+    Files.writeString(script, "delete from account");
+    run(
+        demo,
+        application -> {
+          assertThat(rotation(application).keysets()).hasSize(2);
+          application.save(ann());
+          assertThat(application.reencrypt("customers").read()).isOne();
+        });
   }
 
   static final class Seed {

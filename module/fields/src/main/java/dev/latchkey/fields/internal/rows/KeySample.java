@@ -43,6 +43,11 @@ public record KeySample(AttributeColumn column, String name, List<String> keyset
     return column.declared().keysets().get(0).registry();
   }
 
+  /** Creates its keysets that do not exist yet, unless their checks fail. */
+  public void createKeysets() {
+    keysets.forEach(registry().absent()::create);
+  }
+
   public boolean isIndex() {
     return !name.equals(column.name());
   }

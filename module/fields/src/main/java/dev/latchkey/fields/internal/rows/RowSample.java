@@ -15,6 +15,7 @@ import dev.latchkey.sql.internal.dialect.Dialects;
 import dev.latchkey.sql.internal.syntax.Filter;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -30,7 +31,7 @@ public final class RowSample {
   /** How many rows are read if none of the first few opens. */
   private static final int MORE = 200;
 
-  /** The timeout of the query. Finding rows that are not null may read the whole table. */
+  /** The timeout of the query. */
   private static final int TIMEOUT_SECONDS = 2;
 
   private final AttributeColumn column;
@@ -39,7 +40,6 @@ public final class RowSample {
   private int unopened;
   private int unreadable;
   private int unindexed;
-  private int indexedWithUnknownKeys;
   private int ofUnknownKeys;
   private @Nullable String problem;
 
@@ -50,17 +50,24 @@ public final class RowSample {
   /**
    * Samples a column.
    *
+   * @param among how many rows of the table to search for values; 0 for all
    * @throws LatchkeyException if there are rows whose key is enabled, and none of them opens
    */
-  public static void check(AttributeColumn column, Connection connection) throws SQLException {
+  public static void check(AttributeColumn column, int among, Connection connection)
+      throws SQLException {
 
-    RowSample first = of(column, Filter.ALL, FEW, connection);
+    RowSample first = of(column, Filter.ALL, FEW, among, connection);
     RowSample sample = first;
     if (first.opened == 0 && first.read == FEW) {
       Filter ciphertexts =
           CiphertextCondition.of(column.name(), column.form(), Dialects.of(connection));
       sample =
-          of(column, column.form() == StoredForm.TEXT ? ciphertexts : Filter.ALL, MORE, connection);
+          of(
+              column,
+              column.form() == StoredForm.TEXT ? ciphertexts : Filter.ALL,
+              MORE,
+              among,
+              connection);
     }
     if (sample.opened == 0 && sample.unopened > 0) {
       throw sample.refusal();
@@ -83,16 +90,6 @@ public final class RowSample {
           first.problem);
     }
     AttributeColumn.Index index = column.index();
-    if (index != null && first.indexedWithUnknownKeys > 0) {
-      logger.warn(
-          "{} of {} sampled rows of {} have a blind index of a key that keyset {} does not have. A"
-              + " search cannot find them, and a unique constraint accepts their values again. Run"
-              + " the application with --latchkey.action=reencrypt for that keyset",
-          first.indexedWithUnknownKeys,
-          first.read,
-          column,
-          index.index().keyset());
-    }
     if (index != null && first.unindexed > 0 && !column.declared().cipher().writesPlaintext()) {
       logger.warn(
           "{} of {} sampled rows of {} have no blind index yet, so a unique"
@@ -105,10 +102,41 @@ public final class RowSample {
     }
   }
 
+  /** Whether the first rows of a table have a value, so that a sample needs keys. */
+  public static boolean hasValues(AttributeColumn column, int among, Connection connection)
+      throws SQLException {
+    return matches(column, Filter.ALL, among, connection) > 0;
+  }
+
+  /** How many of the first rows meet a condition. A query for more of them could read the table. */
+  private static int matches(
+      AttributeColumn column, Filter condition, int among, Connection connection)
+      throws SQLException {
+    AtomicInteger found = new AtomicInteger();
+    String sql =
+        "select case when %s is not null%s then 1 else 0 end from %s"
+            .formatted(column.name(), condition.appended(), column.table());
+    new RowQueries(connection)
+        .first(
+            sql,
+            condition.parameters(),
+            among,
+            TIMEOUT_SECONDS,
+            row -> found.addAndGet(row.getInt(1)));
+    return found.get();
+  }
+
   private static RowSample of(
-      AttributeColumn column, Filter condition, int rows, Connection connection)
+      AttributeColumn column, Filter condition, int wanted, int among, Connection connection)
       throws SQLException {
     RowSample sample = new RowSample(column);
+    int rows =
+        among == 0 || matches(column, condition, wanted, connection) == wanted
+            ? wanted
+            : Math.min(wanted, matches(column, condition, among, connection));
+    if (rows == 0) {
+      return sample;
+    }
     AttributeColumn.Index index = column.index();
     String selected =
         Stream.concat(Stream.ofNullable(index).map(AttributeColumn.Index::name), column.columns())
@@ -133,7 +161,7 @@ public final class RowSample {
 
   private void takeIndex(byte @Nullable [] index, String keyset) {
     if (index == null) {
-      unindexed++;
+      unindexed += column.declared().cipher().acceptsPlaintext() ? 1 : 0; // else it is a problem
       return;
     }
     KeysetRegistry registry = column.declared().keysets().get(0).registry();
@@ -141,7 +169,6 @@ public final class RowSample {
     if (key != KeyIds.NONE
         && registry.snapshot(keyset).metadata().state(key).orElse(KeyState.DESTROYED)
             == KeyState.DESTROYED) {
-      indexedWithUnknownKeys++;
       registry.storedDataFailed(keyset, index);
     }
   }
@@ -160,8 +187,13 @@ public final class RowSample {
     try {
       Object unused = cipher.read(stored, column.form());
     } catch (IllegalStateException | IllegalArgumentException ex) {
-      unreadable++;
-      problem = ex.getMessage();
+      // the count lists refused plaintext and unusable keys as problems
+      if (cipher.isPlaintext(stored, column.form())
+          ? cipher.acceptsPlaintext()
+          : cipher.hasEnabledKey(stored, column.form())) {
+        unreadable++;
+        problem = ex.getMessage();
+      }
     }
   }
 

@@ -2,6 +2,7 @@ package dev.latchkey.fields.internal.watch;
 
 import dev.latchkey.fields.internal.mapping.AttributeColumn;
 import dev.latchkey.fields.internal.mapping.DeclaredEncryption;
+import dev.latchkey.fields.internal.rows.KeySample;
 import dev.latchkey.fields.internal.write.ColumnGuard;
 import dev.latchkey.fields.internal.write.WriteChecks;
 import dev.latchkey.reencryption.Reencryption;
@@ -15,6 +16,7 @@ import java.util.concurrent.CopyOnWriteArraySet;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.core.env.Environment;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
@@ -23,6 +25,8 @@ import org.springframework.util.function.SingletonSupplier;
  * counted and re-encrypted.
  */
 public final class EncryptedColumns {
+
+  private static final String DEFERRED_SCRIPTS = "spring.jpa.defer-datasource-initialization";
 
   private final BeanFactory beans;
   private final Set<InDatabase> databases = new CopyOnWriteArraySet<>();
@@ -47,8 +51,9 @@ public final class EncryptedColumns {
     TenantRoutes tenants =
         beans.getBeanProvider(TenantRoutes.class).getIfAvailable(() -> database -> List.of());
     databases.forEach(each -> ForeignRows.refuse(each.readable, each.database, tenants));
+    databases.forEach(each -> each.heldBack.forEach(KeySample::createKeysets));
     databases.forEach(InDatabase::checkDefinitions);
-    databases.forEach(each -> StartupChecks.checkRows(each.readable, each.database));
+    databases.forEach(each -> StartupChecks.checkFirstRows(each.readable, each.database));
   }
 
   /** Returns the jobs of the columns so far. Later columns hand in their jobs themselves. */
@@ -71,6 +76,7 @@ public final class EncryptedColumns {
     private final List<ColumnGuard> guards = new CopyOnWriteArrayList<>();
     private final List<AttributeColumn> readable = new CopyOnWriteArrayList<>();
     private final List<AttributeColumn> unregistered = new ArrayList<>();
+    private final List<KeySample> heldBack = new CopyOnWriteArrayList<>();
     private final UnindexedRows searches;
 
     private InDatabase(DataSource database) {
@@ -93,9 +99,16 @@ public final class EncryptedColumns {
       unregistered.add(column);
     }
 
-    /** Fails if the added columns have rows of other keys, before a write creates their keysets. */
+    /**
+     * Fails if the added columns have rows of other keys, before a write creates their keysets. If
+     * {@code data.sql} has yet to run, that write or {@link #check} fails instead.
+     */
     public void checkAbsentKeysets() {
-      ForeignRows.refuse(unregistered, database);
+      if (beans.getBean(Environment.class).getProperty(DEFERRED_SCRIPTS, Boolean.class, false)) {
+        heldBack.addAll(ForeignRows.holdBack(unregistered, database));
+      } else {
+        ForeignRows.refuse(unregistered, database);
+      }
     }
 
     /** Judges the tables, and fails once with the statements for all that cannot be written. */

@@ -50,6 +50,34 @@ final class ForeignRows {
     checkNowOrLater(columns, column -> refuse(column, Route.to(database)));
   }
 
+  /**
+   * Samples rows that a script may still delete. Where they have other keys, the creation of a
+   * keyset samples them again, and fails only then.
+   *
+   * @return the columns whose keysets wait
+   */
+  static List<KeySample> holdBack(List<AttributeColumn> columns, DataSource database) {
+    try {
+      refuse(columns, database);
+      return List.of();
+    } catch (LatchkeyException refusal) {
+      List<KeySample> held = columns.stream().flatMap(KeySample::of).toList();
+      for (KeySample column : held) {
+        absentKeysets(column)
+            .forEach(
+                keyset ->
+                    column
+                        .registry()
+                        .absent()
+                        .postpone(
+                            keyset,
+                            refusal,
+                            () -> held.forEach(each -> refuse(each, Route.to(database)))));
+      }
+      return held;
+    }
+  }
+
   /** Fails if the rows of a declared tenant are encrypted with unknown keys. */
   static void refuse(List<AttributeColumn> columns, DataSource database, TenantRoutes tenants) {
     checkNowOrLater(
@@ -95,6 +123,12 @@ final class ForeignRows {
 
   private static List<String> absentKeysets(KeySample column) {
     return column.keysets().stream().filter(column.registry().absent()::contains).toList();
+  }
+
+  /** Whether a keyset of the column does not exist yet, and nothing holds it back. */
+  static boolean awaitsFirstUse(KeySample column) {
+    return waits(column)
+        && column.keysets().stream().noneMatch(column.registry().absent()::isPostponed);
   }
 
   private static boolean waits(KeySample column) {

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.internal.mapping.AttributeColumn;
+import dev.latchkey.fields.internal.rows.KeySample;
 import dev.latchkey.fields.internal.rows.RowSample;
 import dev.latchkey.fields.internal.schema.Finding.Weight;
 import dev.latchkey.fields.internal.schema.Step;
@@ -83,7 +84,27 @@ public final class StartupChecks {
    * @throws LatchkeyException if none of a column's rows with an enabled key opens
    */
   public static void checkRows(List<AttributeColumn> columns, DataSource database) {
-    each(columns, database, RowSample::check);
+    each(columns, database, (column, connection) -> RowSample.check(column, 0, connection));
+  }
+
+  /**
+   * Does the same among the first rows of each table. The keysets that this needs are created
+   * beforehand, since their store may need the only connection.
+   */
+  static void checkFirstRows(List<AttributeColumn> columns, DataSource database) {
+    List<KeySample> needed = new ArrayList<>();
+    CheckLoop.run(
+        columns.stream().flatMap(KeySample::of).filter(ForeignRows::awaitsFirstUse).toList(),
+        database,
+        (sample, connection) -> {
+          if (RowSample.hasValues(sample.column(), Pass.RANGE, connection)) {
+            needed.add(sample);
+          }
+        },
+        (text, ex) -> logger.debug(text)); // the check below warns
+    needed.forEach(KeySample::createKeysets);
+    each(
+        columns, database, (column, connection) -> RowSample.check(column, Pass.RANGE, connection));
   }
 
   private static <C> void each(List<C> columns, DataSource database, CheckLoop.Check<C> check) {
