@@ -95,9 +95,14 @@ record ColumnSource<I>(
     return all.stream().filter(each -> !each.column().isViewOfAnother()).toList();
   }
 
-  RegisteredColumn registered(String name, Reencryptor reencryptor, LongSupplier failedRows) {
+  RegisteredColumn registered(
+      String name,
+      Reencryptor reencryptor,
+      LongSupplier failedRows,
+      Supplier<Optional<RegisteredColumn.OpenRun>> openRun) {
     Column<I> direct = new Column<>(sql, encoding, Route.to(dataSource));
-    return new RegisteredColumn(name, reencryptor, direct, associatedData, this::parts, failedRows);
+    return new RegisteredColumn(
+        name, reencryptor, direct, associatedData, this::parts, failedRows, openRun);
   }
 
   private List<RegisteredColumn.Part> parts() {

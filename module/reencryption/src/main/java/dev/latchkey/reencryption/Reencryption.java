@@ -211,9 +211,10 @@ public final class Reencryption<I> implements KeyReferences, KeyCensus {
   }
 
   /** This data for a module that counts more than its references; empty if it is not a column. */
-  Optional<RegisteredColumn> asColumn(String name, LongSupplier failedRows) {
+  Optional<RegisteredColumn> asColumn(
+      String name, LongSupplier failedRows, Supplier<Optional<RegisteredColumn.OpenRun>> openRun) {
     return source instanceof ColumnSource<I> column
-        ? Optional.of(column.registered(name, reencryptor, failedRows))
+        ? Optional.of(column.registered(name, reencryptor, failedRows, openRun))
         : Optional.empty();
   }
 

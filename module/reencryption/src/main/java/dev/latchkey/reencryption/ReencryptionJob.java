@@ -21,6 +21,7 @@ import dev.latchkey.key.rotation.internal.column.RowCheck;
 import dev.latchkey.key.rotation.internal.data.DataReencryption;
 import dev.latchkey.key.rotation.internal.data.InstanceName;
 import dev.latchkey.reencryption.JobStore.Stored;
+import dev.latchkey.reencryption.internal.jdbc.RegisteredColumn;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -231,6 +232,13 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
 
   private boolean canWorkOn(JobState job) {
     return data.plain().containsAll(job.decrypts());
+  }
+
+  /** Reads how far an unfinished run has come in a column. Changes nothing, so it needs no lock. */
+  Optional<RegisteredColumn.OpenRun> openRunOf(String name) {
+    return data.names().contains(name)
+        ? documents.load().flatMap(it -> it.state().progress().openIn(name))
+        : Optional.empty();
   }
 
   /** How many rows of a column have failed, and are not known to be fixed. */

@@ -104,9 +104,16 @@ final class ReencryptionJobs implements SmartInitializingSingleton, SmartLifecyc
     return jobs.stream().mapToLong(job -> job.failedIn(name)).max().orElse(0);
   }
 
+  private Optional<RegisteredColumn.OpenRun> openRunOf(String name) {
+    return jobs.stream().flatMap(job -> job.openRunOf(name).stream()).findFirst();
+  }
+
   private void count(Reencryption<?> data, @Nullable String bean) {
     Optional<RegisteredColumn> column =
-        data.asColumn(ReferenceSource.name(data, bean), () -> failedIn(data.what()));
+        data.asColumn(
+            ReferenceSource.name(data, bean),
+            () -> failedIn(data.what()),
+            () -> openRunOf(data.what()));
     rotation.addReferences(
         data.keyset(),
         new ReferenceSource(

@@ -4,6 +4,7 @@ import static dev.latchkey.jpa.Application.refusal;
 import static dev.latchkey.jpa.Application.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import dev.latchkey.fields.annotation.BlindIndex;
@@ -35,6 +36,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
@@ -42,6 +44,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 /** What is wrong with rows is found outside of requests, and our advice mends it. */
@@ -236,6 +240,97 @@ class KnownRowsIntegrationTests {
         });
   }
 
+  /** The trigger interrupts the run shortly before its end. */
+  @ParameterizedTest
+  @CsvSource({"id > 2989, false", "true, true"})
+  void refusesDuringARunOnlyIfThatRunFillsTheIndex(String lacking, boolean isRefused) {
+    ApplicationContextRunner version = version("latchkey.refresh.interval=100ms");
+    run(
+        version,
+        running -> {
+          fill(3000, running);
+          change("update account set email_index = null where " + lacking, running);
+          schema.execute(
+              "create function stop() returns trigger language plpgsql as 'begin raise connection_failure; end'",
+              "create trigger stop before update on account for each row when (new.id > 2900) execute function stop()");
+
+          KeysetStatus.Reencryption job = running.reencrypt("index");
+
+          assertThat(job.complete()).isFalse();
+          assertThat(job.read()).isGreaterThan(1500);
+          await()
+              .until(
+                  () -> !running.keyset("index").data().attendedRun().orElseThrow().isUnderWay());
+          change("analyze account", running);
+          assertThat(refuses(running)).isEqualTo(isRefused);
+          run(version, restarted -> assertThat(refuses(restarted)).isEqualTo(isRefused));
+        });
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+    5000  | email_index = null where id > 4989                | false | index-missing
+    1000  | email_index = null where id > 1                   | true  | index-missing
+    1000  | email_index = null, email = 'plain'               | true  | plaintext-refused
+    1     | email_index = null, email = 'plain'               | false | plaintext-refused
+    """)
+  void decidesAlikeBeforeAndAfterARestart(int rows, String damage, boolean isRefused, String kind) {
+    Consumer<Application> check =
+        application -> {
+          awaitOnly(kind, application);
+          assertThat(refuses(application)).isEqualTo(isRefused);
+        };
+    run(
+        version(),
+        running -> {
+          fill(rows, running);
+          assertThat(refuses(running)).isFalse();
+          change("update account set " + damage, running);
+          check.accept(running);
+        });
+    run(version(), check);
+  }
+
+  @ParameterizedTest
+  @Tag("thorough")
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+    true  | email_index = null where id between 40001 and 40011 | false | index-missing
+    false | email_index = null where id < 30000                 | false | index-missing
+    true  | email_index = null where id < 50000                 | true  | index-missing
+    false | email_index = null                                  | true  | index-missing
+    true  | email_index = null, email = 'plain'                 | true  | plaintext-refused
+    """)
+  void decidesAlikeForALargeTable(
+      boolean hasDatabaseIndex, String damage, boolean isRefused, String kind) {
+    if (hasDatabaseIndex) {
+      schema.execute("create index on account (email_index)");
+    }
+    decidesAlikeBeforeAndAfterARestart(80_000, damage, isRefused, kind);
+  }
+
+  private void fill(int rows, Application application) {
+    save(application, 1);
+    schema.execute(
+        "insert into account select n, email, email_index from account, generate_series(2, %s) n"
+            .formatted(rows));
+  }
+
+  private static boolean refuses(Application application) {
+    Throwable failure = catchThrowable(() -> search("none@x", application));
+    if (failure != null) {
+      assertThat(failure).hasStackTraceContaining("cannot be searched");
+    }
+    return failure != null;
+  }
+
   static class Seeding {
 
     Seeding(EntityManagerFactory factory) {
@@ -392,7 +487,7 @@ class KnownRowsIntegrationTests {
                       false,
                       "alice");
                   assertThat(awaitOnly("compromised-key-active", first).asText())
-                      .containsSubsequence("pause writes", "\"force\": true");
+                      .containsSubsequence("Pause writes", "\"force\": true");
                   first.rotate("index");
 
                   KeysetStatus.Reencryption waiting = first.reencrypt("index");
@@ -451,7 +546,7 @@ class KnownRowsIntegrationTests {
 
   /** The first property that a text advises. */
   private static String property(String advice) {
-    Matcher property = Pattern.compile("`(latchkey\\.[^`]+=\\w+)`").matcher(advice);
+    Matcher property = Pattern.compile("(latchkey\\.[\\w.]+=\\w+)").matcher(advice);
     assertThat(property.find()).as(advice).isTrue();
     return property.group(1);
   }

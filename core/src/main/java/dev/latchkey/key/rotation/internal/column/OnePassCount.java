@@ -11,8 +11,9 @@ public interface OnePassCount {
    * The references by key ID, without the keys that have none.
    *
    * @param at when the pass began
+   * @param isPartial whether it has read only some rows, so that there may be more references
    */
-  record Totals(Map<Long, Long> byKey, Instant at) {
+  record Totals(Map<Long, Long> byKey, Instant at, boolean isPartial) {
 
     public long of(long key) {
       return byKey.getOrDefault(key, 0L);

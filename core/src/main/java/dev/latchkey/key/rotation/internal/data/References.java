@@ -189,6 +189,12 @@ final class References {
     boolean isComplete = columns.size() == listed.size();
     for (ReferenceSource source : columns) {
       OnePassCount.Totals totals = passes.get(source);
+      if (totals != null && totals.isPartial()) {
+        isComplete = false;
+        if (totals.of(key) == 0) {
+          continue; // unknown, and not zero
+        }
+      }
       try {
         counted.merge(
             source.name(),
@@ -236,14 +242,19 @@ final class References {
     passes.values().removeIf(it -> it.at().isBefore(movedAt));
     if (!passes.isEmpty()) {
       Instant at = Collections.min(passes.values().stream().map(OnePassCount.Totals::at).toList());
+      boolean isPartial = passes.values().stream().anyMatch(OnePassCount.Totals::isPartial);
       for (long key : keys) {
-        last.merge(
-            key,
-            shown(key, passes.keySet(), passes, at),
-            (before, next) ->
-                at.isAfter(before.countedAt()) && (next.complete() || next.count() > 0)
-                    ? next
-                    : before);
+        KeysetStatus.References found = shown(key, passes.keySet(), passes, at);
+        if (!isPartial || found.count() > 0) {
+          last.merge(
+              key,
+              found,
+              (before, next) ->
+                  at.isAfter(before.countedAt())
+                          && (next.complete() || next.count() > (isPartial ? before.count() : 0))
+                      ? next
+                      : before);
+        }
       }
     }
     return last;

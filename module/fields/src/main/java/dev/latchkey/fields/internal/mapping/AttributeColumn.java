@@ -210,7 +210,7 @@ public record AttributeColumn(
             throw new LatchkeyException(
                 "%s stays plaintext: the index of the row is not the index of its value"
                     .formatted(this),
-                "If the value is a duplicate, correct it. Then send \"reencrypt\" again.");
+                "If the value is a duplicate, correct it. Then repeat the re-encryption.");
           }
           return contexts;
         },

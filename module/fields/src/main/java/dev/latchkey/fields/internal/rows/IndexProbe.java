@@ -1,42 +1,151 @@
 package dev.latchkey.fields.internal.rows;
 
 import dev.latchkey.reencryption.internal.jdbc.JdbcColumnSql;
+import dev.latchkey.sql.internal.catalog.SqlName;
+import dev.latchkey.sql.internal.catalog.Syntax;
+import dev.latchkey.sql.internal.catalog.TableIndex;
+import dev.latchkey.sql.internal.dialect.Dialects;
 import dev.latchkey.sql.internal.syntax.Filter;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * Looks for the first ciphertexts with or without a usable index. Its conditions are ranges, which
- * a database index finds without reading the table.
+ * Looks for rows with or without a usable index. Its conditions are ranges, which a database index
+ * finds without reading the table.
  *
  * @param keys the keys by whose indexes a search looks; at least one
  * @param timeoutSeconds after which the database cancels a query
  */
 public record IndexProbe(RowGroups<?> rows, Set<Long> keys, int timeoutSeconds) {
 
-  /** The IDs of ciphertexts whose index is null, or is in a gap between the keys. */
-  public List<String> unindexed(int most) {
+  /**
+   * The values without a usable index that one look has found.
+   *
+   * @param ids those of the first ciphertexts
+   * @param isWhole whether there are no others
+   */
+  public record Unindexed(long ciphertexts, List<String> ids, long plaintexts, boolean isWhole) {}
+
+  /**
+   * Reads at most so many of the rows without an index. If no database index leads to them, or if
+   * there are more, reads that many rows at the ends of the table.
+   */
+  public Unindexed unindexed(int most, int named) {
+    JdbcColumnSql<?> sql = rows.column().sql();
+    Unindexed first = look(rows, hasDatabaseIndex() ? unusable() : Filter.ALL, "", most, named);
+    return first.isWhole || first.ciphertexts + first.plaintexts > 0 || !sql.hasKey()
+        ? first
+        : look(rows, Filter.ALL, sql.id().descending(), most, named);
+  }
+
+  /** Whether a database index leads to all rows with a key, and to those without one. */
+  boolean hasDatabaseIndex() {
+    String name = SqlName.of(rows.column().sql().column()).name();
+    return rows
+        .column()
+        .query("inspected", connection -> rows.column().entry(connection).indexes())
+        .stream()
+        .anyMatch(
+            it ->
+                it.filter() == null
+                    && it.state() != TableIndex.State.INVALID
+                    && name.equalsIgnoreCase(it.parts().get(0).column()));
+  }
+
+  private <I> Unindexed look(RowGroups<I> groups, Filter among, String order, int most, int named) {
+    JdbcColumnSql<I> sql = groups.column().sql();
+    Filter ciphertext = unusable().and(groups.with(RowGroups.Content.CIPHERTEXT));
+    Filter plaintext = unusable().and(groups.with(RowGroups.Content.PLAINTEXT));
+    List<String> ids = new ArrayList<>();
+    long[] found = new long[3];
+    query(
+        syntax ->
+            "select %s, case when 1 = 1%s then 1 when 1 = 1%s then 2 else 0 end as lk_kind from %s where not %s%s %s"
+                .formatted(
+                    sql.id(),
+                    ciphertext.appended(),
+                    plaintext.appended(),
+                    sql.table(),
+                    sql.id().missing(),
+                    among.appended(),
+                    order.isEmpty() ? "" : "order by " + order + " " + syntax.limit(most)),
+        ciphertext.and(plaintext).and(among),
+        most,
+        row -> {
+          int kind = row.getInt("lk_kind");
+          if (found[kind]++ < named && kind == 1) {
+            ids.add(groups.text(sql.id().read(row)));
+          }
+        });
+    return new Unindexed(found[1], ids, found[2], LongStream.of(found).sum() < most);
+  }
+
+  /** Counts the values without a usable index, up to a limit. */
+  public long countUnindexed(RowGroups.Content content, long most) {
+    return count(unusable().and(rows.with(content)), most);
+  }
+
+  /** Counts the rows that are indexed with some of the keys, up to a limit. */
+  public long countIndexed(Set<Long> with, long most) {
+    return with.isEmpty()
+        ? 0
+        : count(
+            Filter.of(ranges(with.size()).formatted(rows.column().sql().column()), bounds(with)),
+            most);
+  }
+
+  private long count(Filter filter, long most) {
+    AtomicLong count = new AtomicLong();
+    query(
+        syntax ->
+            "select count(*) from (select 1 as x from %s where 1 = 1%s %s) first_rows"
+                .formatted(
+                    rows.column().sql().table(),
+                    filter.appended(),
+                    syntax.limitUnordered((int) Math.min(most, Integer.MAX_VALUE))),
+        filter,
+        1,
+        row -> count.set(row.getLong(1)));
+    return count.get();
+  }
+
+  private void query(
+      Function<Syntax, String> sql, Filter parameters, int most, RowQueries.Visitor visitor) {
+    rows.column()
+        .query(
+            "counted",
+            connection -> {
+              new RowQueries(connection)
+                  .first(
+                      sql.apply(Dialects.of(connection)),
+                      parameters.parameters(),
+                      most,
+                      timeoutSeconds,
+                      visitor);
+              return true;
+            });
+  }
+
+  /** Selects the rows whose index is null, or is in a gap between the keys. */
+  private Filter unusable() {
     String gaps = " or (%1$s >= ? and %1$s < ?)".repeat(keys.size() - 1);
-    return ids(
-        "(%1$s is null or %1$s < ?" + gaps + " or %1$s >= ?)",
-        rows.with(RowGroups.Content.CIPHERTEXT),
-        most);
+    return Filter.of(
+        ("(%1$s is null or %1$s < ?" + gaps + " or %1$s >= ?)")
+            .formatted(rows.column().sql().column()),
+        bounds(keys));
   }
 
   /** The IDs of rows with a usable index. */
   public List<String> indexed(int most) {
-    return ids(ranges(keys.size()), Filter.ALL, most);
-  }
-
-  private List<String> ids(String condition, Filter among, int most) {
-
     return ids(
-        Filter.of(condition.formatted(rows.column().sql().column()), bounds(keys)).and(among),
-        most);
+        Filter.of(ranges(keys.size()).formatted(rows.column().sql().column()), bounds(keys)), most);
   }
 
   /** Selects the rows whose index in a column names another key than these. */

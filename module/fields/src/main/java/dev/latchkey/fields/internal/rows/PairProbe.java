@@ -4,6 +4,7 @@ import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.rotation.internal.column.IndexKeys;
+import dev.latchkey.reencryption.internal.jdbc.Ranges;
 import dev.latchkey.sql.internal.syntax.Filter;
 import java.util.List;
 import java.util.Set;
@@ -18,6 +19,26 @@ import java.util.stream.Stream;
  * @param next the name of the next column
  */
 public record PairProbe(RowGroups<?> rows, String next, KeysetMetadata keys, int timeoutSeconds) {
+
+  /**
+   * Whether the queries below would read a large table, of which a random part has only the active
+   * key.
+   */
+  public boolean canBeSpared(int part) {
+    Ranges<?> ranges = Ranges.ofAtMost(part, rows.column());
+    if (probe().hasDatabaseIndex() || !rows.column().sql().hasKey() || !ranges.isLarge()) {
+      return false;
+    }
+    ranges.startAfter(null);
+    while (ranges.passed() == 0 && !ranges.hasEnded()) {
+      if (!ranges
+          .next(range -> probe().ids(firstIsNotCurrent().and(range), 1).isEmpty())
+          .orElse(true)) {
+        return false;
+      }
+    }
+    return true;
+  }
 
   /** The IDs of rows that no constraint compares with what these keys write. */
   public List<String> unguarded(int most) {

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
@@ -39,6 +40,7 @@ public final class RowGroups<I> {
   private static final int ENCODED_PREFIX = 7;
 
   private static final int PAGE = 500;
+  private static final int FEW = 10;
 
   /** What a row stores. */
   public enum Content {
@@ -223,15 +225,12 @@ public final class RowGroups<I> {
     return groups;
   }
 
-  /** The first rows with a ciphertext in a range that follow an ID, as a run would read them. */
-  public List<StoredRow<I>> sample(
-      Filter range, @Nullable I after, int most, Pages.AssociatedData associatedData) {
-    List<StoredRow<I>> rows = new ArrayList<>();
-    Pages<I> pages = new Pages<>(column, after, most, associatedData, range.and(isCiphertext));
-    while (rows.size() < most && pages.hasNext()) {
-      rows.add(pages.next());
-    }
-    return rows;
+  /**
+   * The rows with a ciphertext in a range that follow an ID. Values can be large, so pages are not.
+   */
+  public Iterator<StoredRow<I>> ciphertexts(
+      Filter range, @Nullable I after, Pages.AssociatedData associatedData) {
+    return new Pages<>(column, after, FEW, associatedData, range.and(isCiphertext));
   }
 
   /** Whether the database keeps earlier versions of rows, which are in no group. */

@@ -2,6 +2,7 @@ package dev.latchkey.fields.internal.watch;
 
 import dev.latchkey.fields.internal.rows.IndexProbe;
 import dev.latchkey.fields.internal.rows.RowGroups;
+import dev.latchkey.fields.internal.watch.SearchRule.Effect;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.reencryption.internal.Route;
 import dev.latchkey.reencryption.internal.jdbc.Column;
@@ -15,28 +16,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Decides whether one blind index covers enough ciphertexts to be searched. The count finds every
- * gap in the end. A short probe finds a new index before the first search, and notices soon when a
- * gap has been filled. An empty tenant means all rows.
+ * Remembers which rows of one blind index a search would miss, and what the {@link SearchRule}
+ * makes of that. A probe asks before the first search, and whenever a count leaves a doubt. An
+ * empty tenant means all rows.
  */
 final class IndexCoverage {
-
-  /** What a gap does to searches. */
-  enum Effect {
-    /** Searches miss stray rows, or rows that a run has reported as failed. */
-    MISSES_FEW,
-    /**
-     * Searches miss more rows, but refusing them in a running application would do greater harm.
-     */
-    MISSES_MANY,
-    REFUSED
-  }
 
   /** The ciphertexts of one tenant that a search would miss. */
   record Gap(SomeRows rows, Effect effect) {}
@@ -48,22 +41,34 @@ final class IndexCoverage {
    * @param failedRows how many of them runs have reported as failed
    */
   record Index(
-      String keyset, Column<?> direct, Supplier<List<Column<?>>> places, LongSupplier failedRows) {
+      String keyset,
+      Column<?> direct,
+      Supplier<List<Column<?>>> places,
+      LongSupplier failedRows,
+      Supplier<Optional<RegisteredColumn.OpenRun>> openRun,
+      BooleanSupplier refusesPlaintext) {
 
-    static Index of(RegisteredColumn column) {
+    static Index of(RegisteredColumn column, BooleanSupplier refusesPlaintext) {
       return new Index(
           column.keyset(),
           column.direct(),
           () ->
               column.parts().get().stream().<Column<?>>map(RegisteredColumn.Part::column).toList(),
-          column.failedRows());
+          column.failedRows(),
+          column.openRun(),
+          refusesPlaintext);
     }
 
     /** An index that is searched while beans are created, before tenants and runs are known. */
-    static Index unregistered(String keyset, Column<?> direct) {
-      return new Index(keyset, direct, () -> List.of(direct), () -> 0);
+    static Index unregistered(String keyset, Column<?> direct, boolean refusesPlaintext) {
+      return new Index(
+          keyset, direct, () -> List.of(direct), () -> 0, Optional::empty, () -> refusesPlaintext);
     }
   }
+
+  private static final Logger logger = LoggerFactory.getLogger(IndexCoverage.class);
+
+  private static final Gap NONE = new Gap(SomeRows.NONE, Effect.MISSES_FEW);
 
   private final Index index;
   private final KeysetRegistry registry;
@@ -104,20 +109,22 @@ final class IndexCoverage {
         .findFirst();
   }
 
-  /** Whether to refuse a search. Sends no query, but may wait briefly for a probe. */
-  boolean blocksSearches(Optional<String> tenant) {
+  /** Why to refuse a search. Sends no query, but may wait briefly for a probe. */
+  Optional<Effect> refusal(Optional<String> tenant) {
     // another instance or the command may have filled the indexes since the last probe
-    boolean wasRefused = isRefused(tenant);
+    boolean wasRefused = knownRefusal(tenant).isPresent();
     if (wasRefused || !answered.contains(tenant)) {
       probeOf(tenant).await(wasRefused);
     } else if (!gapsOf(tenant).isEmpty()) {
       CompletableFuture<?> unused = probeOf(tenant).start(false);
     }
-    return isRefused(tenant);
+    return knownRefusal(tenant);
   }
 
-  private boolean isRefused(Optional<String> tenant) {
-    return !gaps.isEmpty() && gapsOf(tenant).stream().anyMatch(gap -> gap.effect == Effect.REFUSED);
+  private Optional<Effect> knownRefusal(Optional<String> tenant) {
+    return gaps.isEmpty()
+        ? Optional.empty()
+        : gapsOf(tenant).stream().map(Gap::effect).filter(Effect::refuses).findFirst();
   }
 
   private List<Gap> gapsOf(Optional<String> tenant) {
@@ -134,7 +141,7 @@ final class IndexCoverage {
 
   private void probeTenant(String tenant) {
     DataSource database = index.direct.route().dataSource();
-    probe(index.direct.on(Route.toTenant(database, tenant)));
+    probe(index.direct.on(Route.toTenant(database, tenant)), Tally.EMPTY, runs.get());
   }
 
   private void probeAll() {
@@ -144,7 +151,7 @@ final class IndexCoverage {
     RuntimeException failure = null;
     for (Column<?> place : places) {
       try {
-        probe(place);
+        probe(place, Tally.EMPTY, runs.get());
       } catch (RuntimeException ex) {
         failure = ex;
       }
@@ -157,70 +164,83 @@ final class IndexCoverage {
     }
   }
 
-  private void probe(Column<?> place) {
-    long run = runs.get();
-    Set<Long> keys = keys().enabled();
-    if (keys.isEmpty() || place.encoding().isText()) {
+  /** Applies the rule to the rows that a probe finds, and to those that a count has found. */
+  private void probe(Column<?> place, Tally counted, long run) {
+    UsableKeys keys = keys();
+    if (keys.enabled().isEmpty() || place.encoding().isText()) {
       return;
     }
     IndexProbe probe =
-        new IndexProbe(RowGroups.of(place), keys, (int) ProbeAttempts.TIMEOUT.toSeconds());
-    List<String> missed = probe.unindexed(SomeRows.NAMED + 1);
-    long excused = excused(missed.size());
-    if (excused > 0) {
-      missed = probe.unindexed((int) Math.min(excused + SomeRows.NAMED + 1, Integer.MAX_VALUE));
+        new IndexProbe(
+            RowGroups.of(place), keys.enabled(), (int) ProbeAttempts.TIMEOUT.toSeconds());
+    IndexProbe.Unindexed seen = probe.unindexed(Pass.RANGE, SomeRows.NAMED);
+    SomeRows missed = new SomeRows(seen.ciphertexts(), seen.ids());
+    Gap before = gaps.getOrDefault(tenant(place), NONE);
+    if (!seen.isWhole()) {
+      missed =
+          missed
+              .atLeast(counted.unusable())
+              .atLeast(before.effect.refuses() ? SomeRows.NONE : before.rows);
+      seen =
+          new IndexProbe.Unindexed(
+              missed.count(),
+              missed.ids(),
+              Math.max(seen.plaintexts(), counted.plaintext().count()),
+              false);
     }
-    long open = missed.size() - excused;
-    long sound = open > 0 && open <= SomeRows.NAMED ? probe.indexed(SomeRows.NAMED).size() : 0;
-    synchronized (this) {
-      // only a count knows how much more than the limit there is
-      if (run == runs.get() && (open <= SomeRows.NAMED || !answered.contains(tenant(place)))) {
-        judge(tenant(place), SomeRows.of(missed), sound, excused);
-      }
-    }
-  }
-
-  /** How many rows a run had to leave. They are reported as failed, and block no search. */
-  long excused(long missed) {
-    return missed == 0 ? 0 : index.failedRows.getAsLong();
+    SearchRule rule =
+        new SearchRule(probe, keys, index, missed.exist() ? index.failedRows.getAsLong() : 0);
+    keep(place, new Gap(missed, rule.apply(seen, before.effect == Effect.REFUSED)), run);
   }
 
   /**
-   * Records a count's result for one tenant. Until the count has ended, a gap is certain only if it
-   * exceeds a few stray rows.
+   * Takes what a count has found so far for one tenant. The count only reports: a refusal always
+   * rests on a probe.
+   *
+   * @param isCurrent whether no run and no newer count has outdated it
    */
-  synchronized void counted(Pass.Share share, long excused) {
+  void counted(Pass.Share share, BooleanSupplier isCurrent) {
+    long run = runs.get();
+    if (!isCurrent.getAsBoolean()) {
+      return;
+    }
     SomeRows missed = share.tally().unusable();
-    Optional<String> tenant = tenant(share.rows());
     if (share.hasEnded()
-        || (missed.count() - excused > SomeRows.NAMED && !answered.contains(tenant))) {
-      judge(tenant, missed, share.tally().sound(), excused);
+        && !missed.exist()
+        && !SearchRule.hasRefusedPlaintext(index, share.tally().plaintext().count())) {
+      keep(share.rows(), NONE, run);
+      return;
+    }
+    Gap before = gaps.getOrDefault(tenant(share.rows()), NONE);
+    if (!before.effect.refuses() && (share.hasEnded() || missed.count() > before.rows.count())) {
+      boolean areFew =
+          SomeRows.areStrays(missed.count() - index.failedRows.getAsLong(), share.tally().sound());
+      report(share.rows(), new Gap(missed, areFew ? Effect.MISSES_FEW : Effect.MISSES_MANY), run);
+    }
+    try {
+      probe(share.rows(), share.tally(), run);
+    } catch (RuntimeException ex) {
+      logger.debug(
+          "The {} are probed again later: {}", share.rows().what(), ex.getClass().getName());
+    }
+  }
+
+  private synchronized void report(Column<?> place, Gap gap, long run) {
+    if (run == runs.get()) {
+      gaps.merge(tenant(place), gap, (last, next) -> last.effect.refuses() ? last : next);
+    }
+  }
+
+  private synchronized void keep(Column<?> place, Gap gap, long run) {
+    if (run == runs.get()) {
+      gaps.compute(tenant(place), (tenant, last) -> gap.equals(NONE) ? null : gap);
+      answered.add(tenant(place));
     }
   }
 
   /** Notes that there is an answer for each declared tenant. */
   void countedAll() {
     answered.add(Optional.empty());
-  }
-
-  private void judge(Optional<String> tenant, SomeRows missed, long sound, long excused) {
-    if (missed.exist()) {
-      gaps.put(tenant, new Gap(missed, effect(tenant, missed.count() - excused, sound)));
-    } else {
-      gaps.remove(tenant);
-    }
-    answered.add(tenant);
-  }
-
-  private Effect effect(Optional<String> tenant, long open, long sound) {
-    Gap before = gaps.get(tenant);
-    if (open > 0 && before != null && before.effect == Effect.REFUSED) {
-      return Effect.REFUSED; // the last rows of a new index are not strays
-    }
-    if (SomeRows.areStrays(open, sound)) {
-      return Effect.MISSES_FEW;
-    }
-    return answered.contains(tenant) && open <= sound ? Effect.MISSES_MANY : Effect.REFUSED;
   }
 
   private static Optional<String> tenant(Column<?> place) {
@@ -232,7 +252,7 @@ final class IndexCoverage {
     runs.incrementAndGet();
     answered.removeIf(tenant -> tenant.isPresent() && gaps.containsKey(tenant));
     probes.clear();
-    gaps.clear();
+    gaps.values().removeIf(gap -> gap.effect != Effect.REFUSED_FOR_PLAINTEXT);
     countedAll();
   }
 }

@@ -10,15 +10,13 @@ import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.internal.column.ColumnPair;
 import dev.latchkey.key.rotation.internal.column.IndexKeys;
 import dev.latchkey.key.rotation.internal.plan.Step.Block;
+import dev.latchkey.reencryption.internal.DataSources;
 import dev.latchkey.reencryption.internal.jdbc.Column;
 import dev.latchkey.reencryption.internal.jdbc.OtherTenants;
 import dev.latchkey.reencryption.internal.jdbc.RegisteredColumn;
 import dev.latchkey.sql.internal.dialect.RowErrors;
-import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -32,9 +30,6 @@ import org.jspecify.annotations.Nullable;
  * for other rows, which show that this instance or the database lags by two steps.
  */
 final class IndexPair implements ColumnPair, Followed {
-
-  /** A probe that has to read a table uses a connection for one hundredth of the time. */
-  private static final int PAUSE_PER_WORK = 100;
 
   private static final int LIMIT = SomeRows.NAMED + 1;
 
@@ -51,8 +46,7 @@ final class IndexPair implements ColumnPair, Followed {
       Predicate<String> refresh,
       TableProblems tables,
       Duration interval,
-      boolean isRegular,
-      Clock clock) {}
+      boolean isRegular) {}
 
   /**
    * The rows that have the current key in neither column.
@@ -126,9 +120,13 @@ final class IndexPair implements ColumnPair, Followed {
   /** Refuses a write or a search that would admit a duplicate or miss rows. Sends no query. */
   void requireKeys() {
     if (found != null && unguarded().filter(Unguarded::isRefused).isPresent()) {
-      throw new LatchkeyException(
-          "Keyset %s lacks a key with which the %s are indexed".formatted(first.keyset(), what()),
-          RowProblems.TO_GET_KEYS);
+      throw RowProblems.toGetKeys()
+          .failure(
+              fix ->
+                  new LatchkeyException(
+                      "Keyset %s lacks a key with which the %s are indexed"
+                          .formatted(first.keyset(), what()),
+                      fix));
     }
   }
 
@@ -139,29 +137,32 @@ final class IndexPair implements ColumnPair, Followed {
 
   @Override
   public Step step() {
-    Instant start = setting.clock.instant();
-    if (setting.registry.absent().contains(first.keyset())) {
+    return step(found != null);
+  }
+
+  /**
+   * Probes now. Unless it is thorough, it reads only a part of a table without a database index.
+   */
+  Step step(boolean isThorough) {
+    if (setting.registry.absent().contains(first.keyset())
+        || DataSources.isBusy(first.direct().route().dataSource())) {
       return new Step(setting.interval, true);
     }
-    Unguarded rows = look();
-    Duration work = Duration.between(start, setting.clock.instant());
-
+    Unguarded rows = look(isThorough);
     if (rows.rows.exist() || failure == null) { // an outage does not repair what was found
       found = rows.rows.exist() ? rows : null;
     }
-    Duration pause =
-        found != null || failure != null
-            ? CountPauses.after(work)
-            : work.multipliedBy(PAUSE_PER_WORK);
     boolean continues = setting.isRegular || found != null;
-    return new Step(continues ? Collections.max(List.of(setting.interval, pause)) : null, true);
+    return new Step(continues ? setting.interval : null, true);
   }
 
   /** A tenant that fails does not hold up the others. */
-  private Unguarded look() {
+  private Unguarded look(boolean isThorough) {
+    Predicate<PairProbe> isSpared = it -> !isThorough && it.canBeSpared(Pass.RANGE);
     KeysetMetadata keys = keys();
     List<RuntimeException> failures = new ArrayList<>();
-    SomeRows rows = find(keys, it -> it.unguarded(LIMIT), failures::add);
+    SomeRows rows =
+        find(keys, it -> isSpared.test(it) ? List.of() : it.unguarded(LIMIT), failures::add);
     SomeRows unknown =
         rows.exist() ? find(keys, it -> it.unguardedOfUnknownKeys(LIMIT), failures::add) : rows;
     long sound = unknown.exist() ? find(keys, it -> it.indexed(LIMIT), failures::add).count() : 0;
@@ -169,7 +170,7 @@ final class IndexPair implements ColumnPair, Followed {
     SomeRows withoutNext =
         find(
             keys,
-            it -> it.unguardedWithoutNext(LIMIT),
+            it -> isSpared.test(it) ? List.of() : it.unguardedWithoutNext(LIMIT),
             ex -> {
               if (!RowErrors.isTimeout(ex)) {
                 failures.add(ex);
@@ -247,7 +248,7 @@ final class IndexPair implements ColumnPair, Followed {
     SomeRows unknown = find(keys, it -> it.ofUnknownKeys(LIMIT), IndexPair::failUnlessSlow);
     return unknown.exist()
         ? Optional.of(
-            new Block(RowProblems.ofUnknownKeys(unknown, what()), RowProblems.TO_GET_KEYS))
+            new Block(RowProblems.ofUnknownKeys(unknown, what()), RowProblems.toGetKeys()))
         : undeclaredTenant(first.direct(), keys)
             .map(it -> new Block(String.valueOf(it.getMessage()), it.action()));
   }

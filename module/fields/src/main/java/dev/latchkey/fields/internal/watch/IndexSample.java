@@ -8,6 +8,7 @@ import dev.latchkey.sql.internal.syntax.Filter;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -40,6 +41,7 @@ final class IndexSample {
     private int left = ROWS;
 
     private @Nullable I last;
+    private @Nullable I beforeStale;
 
     private boolean isClean = true;
 
@@ -50,20 +52,36 @@ final class IndexSample {
       this.last = (I) positions.get(what);
     }
 
+    /** The ID after which the sample begins; null for the first row. */
+    @Nullable I position() {
+      return last;
+    }
+
+    /** Samples one part of a large table afresh. The next pass begins at a row that is wrong. */
+    SomeRows staleInPart(Filter range) {
+      left = ROWS;
+      last = null;
+      SomeRows stale = staleIn(range);
+      last = null;
+      if (beforeStale != null) {
+        positions.put(what, beforeStale);
+      }
+      return stale;
+    }
+
     /** The sampled rows in a range whose index differs from their value. */
     SomeRows staleIn(Filter range) {
-      if (left == 0) {
-        return SomeRows.NONE;
-      }
       List<String> stale = new ArrayList<>();
-      for (StoredRow<I> row : rows.sample(range, last, left, index.associatedData())) {
-        left--;
-        last = row.id();
+      Iterator<StoredRow<I>> sample = rows.ciphertexts(range, last, index.associatedData());
+      for (; left > 0 && sample.hasNext(); left--) {
+        StoredRow<I> row = sample.next();
         if (isStale(row)) {
           stale.add(rows.text(row.id()));
+          beforeStale = isClean ? last : beforeStale;
+          isClean = false;
         }
+        last = row.id();
       }
-      isClean &= stale.isEmpty();
       return SomeRows.of(stale);
     }
 

@@ -90,8 +90,7 @@ public final class KnownRows
     this.reads = ciphers.failedReads();
     this.followers = followers;
     this.clock = clock;
-    this.pairing =
-        new IndexPair.Setting(registry, refresh, tables, soonest, !interval.isZero(), clock);
+    this.pairing = new IndexPair.Setting(registry, refresh, tables, soonest, !interval.isZero());
     this.schedule =
         interval.isZero()
             ? null
@@ -106,7 +105,11 @@ public final class KnownRows
     } else if (column.reencryptor() instanceof IndexReencryptor
         && column.direct().sql().isComputed()) {
       IndexCoverage coverage =
-          new IndexCoverage(IndexCoverage.Index.of(column), registry, probes, clock);
+          new IndexCoverage(
+              IndexCoverage.Index.of(column, () -> refusesPlaintext(column)),
+              registry,
+              probes,
+              clock);
       indexes.add(coverage);
       count = WatchedColumn.ofIndexes(column, coverage, clock);
     } else if (column.reencryptor() instanceof NextIndexReencryptor
@@ -122,6 +125,13 @@ public final class KnownRows
     }
     follow();
     return Optional.of(count);
+  }
+
+  private boolean refusesPlaintext(RegisteredColumn index) {
+    return columns.stream()
+        .filter(each -> haveSameSource(each.column().direct(), index.direct()))
+        .map(WatchedColumn::cipher)
+        .anyMatch(cipher -> cipher != null && !cipher.acceptsPlaintext());
   }
 
   private void pair(RegisteredColumn first, RegisteredColumn next) {
@@ -167,12 +177,12 @@ public final class KnownRows
   }
 
   /**
-   * Whether ciphertexts of a column are known to lack their index, and are more than strays.
+   * Why to refuse the searches of an index, by the {@link SearchRule}.
    *
    * @param tenant whose own tables are searched; null if that is unknown
    */
-  boolean blocksSearches(String keyset, Column<?> index, @Nullable String tenant) {
-    return coverageOf(keyset, index).blocksSearches(Optional.ofNullable(tenant));
+  Optional<SearchRule.Effect> refusal(IndexCoverage.Index index, @Nullable String tenant) {
+    return coverageOf(index).refusal(Optional.ofNullable(tenant));
   }
 
   private @Nullable IndexCoverage registered(Column<?> index) {
@@ -185,16 +195,13 @@ public final class KnownRows
     return null;
   }
 
-  private IndexCoverage coverageOf(String keyset, Column<?> index) {
-    IndexCoverage registered = registered(index);
+  private IndexCoverage coverageOf(IndexCoverage.Index index) {
+    IndexCoverage registered = registered(index.direct());
     if (registered != null) {
       return registered;
     }
     return unregistered.computeIfAbsent(
-        index,
-        it ->
-            new IndexCoverage(
-                IndexCoverage.Index.unregistered(keyset, it), registry, probes, clock));
+        index.direct(), it -> new IndexCoverage(index, registry, probes, clock));
   }
 
   private static boolean haveSameSource(Column<?> one, Column<?> other) {
@@ -274,9 +281,9 @@ public final class KnownRows
   public void inspect() {
     List<RegisteredColumn> registered = columns.stream().map(WatchedColumn::column).toList();
     pairing.tables().judgeSkippedTables(registered);
-    pairs.keySet().forEach(IndexPair::step);
+    pairs.keySet().forEach(each -> each.step(true));
     for (WatchedColumn each : columns) {
-      for (int attempt = 0; attempt < 2 && (each.isOutdated() || each.failures() == 1); attempt++) {
+      for (int attempt = 0; attempt < 2 && (!each.isCounted() || each.failures() == 1); attempt++) {
         Optional<OnePassCount.Totals> ignored = each.countNow();
       }
     }
@@ -296,7 +303,7 @@ public final class KnownRows
                 pairs.values().stream().flatMap(Optional::stream).map(Following::refresh),
                 indexes.stream().map(each -> each.probeOf(Optional.empty()).start(true)),
                 Stream.ofNullable(columns.isEmpty() ? null : schedule)
-                    .map(CountSchedule::smallTablesCounted))
+                    .map(CountSchedule::firstPartsCounted))
             .flatMap(each -> each));
   }
 

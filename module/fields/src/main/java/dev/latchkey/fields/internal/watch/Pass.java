@@ -7,21 +7,31 @@ import dev.latchkey.reencryption.internal.jdbc.RegisteredColumn;
 import dev.latchkey.sql.internal.syntax.Filter;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
-import java.util.Optional;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** One count of a column, tenant by tenant and range by range. Each step counts one range. */
+/**
+ * One count of a column. Each step reads a bounded part, in which the tenants take turns. An
+ * unasked pass begins at a random place, so that instances which stop before its end read different
+ * rows.
+ */
 final class Pass {
 
-  /** How many rows one statement reads at most. */
-  static final int RANGE = 20_000;
+  /** How many rows one step reads. */
+  static final int RANGE = 25_000;
 
   /**
    * What a pass has found so far.
    *
    * @param keys as they were when it began
-   * @param failure why there may be rows that it has not seen, or null
+   * @param failure why a query has failed, or null
+   * @param seesAllRows whether no rows are hidden from it, as by row-level security
    * @param hasAllReferences whether no history and no schema of an undeclared tenant may have more
    */
   record Result(
@@ -30,15 +40,17 @@ final class Pass {
       Tally tally,
       boolean hasEnded,
       @Nullable RuntimeException failure,
+      boolean seesAllRows,
       boolean hasAllReferences) {
 
     Result keeping(Tally earlier) {
-      return new Result(beganAt, keys, tally.atLeast(earlier), hasEnded, failure, false);
+      return new Result(
+          beganAt, keys, tally.atLeast(earlier), hasEnded, failure, seesAllRows, hasAllReferences);
     }
 
     /** Whether the pass has seen every row, so that a zero is established. */
     boolean isComplete() {
-      return hasEnded && failure == null;
+      return hasEnded && failure == null && seesAllRows;
     }
   }
 
@@ -53,95 +65,99 @@ final class Pass {
 
   private final Instant beganAt;
 
-  private @Nullable Deque<RegisteredColumn.Part> waiting;
+  private final boolean isAsked;
+  private final Deque<Supplier<Walk<?>>> waiting = new ArrayDeque<>();
+  private final List<Walk<?>> walks = new ArrayList<>();
 
-  private @Nullable Walk<?> current;
-
-  private Tally finished = Tally.EMPTY;
-
+  private boolean hasBegun;
+  private boolean hasSkipped;
+  private long left;
   private @Nullable RuntimeException failure;
-
+  private boolean seesAllRows = true;
   private boolean hasAllReferences;
 
-  private boolean wasCutShort;
-
-  Pass(RegisteredColumn column, UsableKeys keys, @Nullable IndexSample sample, Instant now) {
+  Pass(
+      RegisteredColumn column,
+      UsableKeys keys,
+      @Nullable IndexSample sample,
+      Instant now,
+      boolean isAsked) {
     this.column = column;
     this.keys = keys;
     this.sample = sample;
     this.beganAt = now;
+    this.isAsked = isAsked;
     this.hasAllReferences = !keys.someLackId();
   }
 
-  /** Counts the next range. A tenant that fails does not hold up the others. */
-  Optional<Share> step() {
-    try {
-      Optional<Share> share = Optional.ofNullable(walk()).map(Walk::step);
-      if (share.filter(Share::hasEnded).isPresent()) {
-        endWalk();
+  /** Counts the next rows. A tenant that fails does not hold up the others. */
+  List<Share> step() {
+    List<Share> shares = new ArrayList<>();
+    left = RANGE;
+    while (left > 0 && !hasEnded()) {
+      try {
+        if (hasBegun) {
+          shares.add(waiting.remove().get().step());
+        } else {
+          listTenants();
+        }
+      } catch (RuntimeException ex) {
+        failure = failure == null ? ex : failure;
       }
-      return share;
-    } catch (RuntimeException ex) {
-      fail(ex);
-      wasCutShort = true;
-      endWalk();
-      return Optional.empty();
     }
+    return shares;
   }
 
-  private @Nullable Walk<?> walk() {
-    if (waiting == null) {
-      waiting = new ArrayDeque<>(); // stays empty if the tenants cannot be listed
-      waiting.addAll(column.parts().get());
-    }
-    if (current == null && !waiting.isEmpty()) {
-      RegisteredColumn.Part next = waiting.remove();
-      next.hidden().get().ifPresent(this::fail);
-      current = begin(next.column());
-    }
-    return current;
+  private void listTenants() {
+    hasBegun = true;
+    List<RegisteredColumn.Part> parts = new ArrayList<>(column.parts().get());
+    Collections.rotate(parts, isAsked ? 0 : ThreadLocalRandom.current().nextInt());
+    parts.forEach(part -> waiting.add(() -> begin(part)));
+  }
+
+  private Walk<?> begin(RegisteredColumn.Part part) {
+    seesAllRows &= part.hidden().get().isEmpty();
+    return begin(part.column());
   }
 
   private <I> Walk<I> begin(Column<I> rows) {
-    RowGroups<I> groups = RowGroups.of(rows);
-    hasAllReferences &= rows.route().tenant() == null && !groups.omitsHistory();
-    return new Walk<>(rows, groups);
+    Walk<I> walk = new Walk<>(rows, RowGroups.of(rows));
+    hasAllReferences &= rows.route().tenant() == null && !walk.groups.omitsHistory();
+    walk.chooseStart();
+    walks.add(walk);
+    return walk;
   }
 
-  private void endWalk() {
-    finished = tally();
-    current = null;
+  boolean hasEnded() {
+    return hasBegun && waiting.isEmpty();
   }
 
-  private void fail(RuntimeException reason) {
-    failure = failure == null ? reason : failure;
+  /** Whether the pass has ended, and has skipped no table for its size. */
+  boolean hasReadAll() {
+    return hasEnded() && !hasSkipped;
   }
 
-  private Tally tally() {
-    return current == null ? finished : finished.plus(current.tally);
-  }
-
-  /** Whether the pass has left out rows that are visible. */
-  boolean wasCutShort() {
-    return wasCutShort;
+  UsableKeys keys() {
+    return keys;
   }
 
   Result result() {
-    boolean hasEnded = current == null && waiting != null && waiting.isEmpty();
-    return new Result(beganAt, keys, tally(), hasEnded, failure, hasAllReferences);
+    Tally tally =
+        walks.stream()
+            .sorted(Comparator.comparing(each -> each.rows.what()))
+            .map(each -> each.tally)
+            .reduce(Tally.EMPTY, Tally::plus);
+    return new Result(beganAt, keys, tally, hasEnded(), failure, seesAllRows, hasAllReferences);
   }
 
   /** The way through the rows of one tenant. */
   private final class Walk<I> {
 
     private final Column<I> rows;
-
     private final RowGroups<I> groups;
-
     private final Ranges<I> ranges;
-
     private final IndexSample.@Nullable Draw<I> draw;
-
+    private boolean isInParts;
     private Tally tally = Tally.EMPTY;
 
     Walk(Column<I> rows, RowGroups<I> groups) {
@@ -154,9 +170,28 @@ final class Pass {
               : sample.new Draw<>(groups, rows.what());
     }
 
+    void chooseStart() {
+      isInParts = !isAsked && ranges.isLarge();
+      if (isInParts && rows.sql().hasKey()) {
+        ranges.startAfter(draw == null ? null : draw.position());
+      }
+    }
+
     Share step() {
-      tally = ranges.next(this::with).orElse(tally);
-      if (ranges.hasEnded() && draw != null) {
+      if (isInParts && !rows.sql().hasKey()) { // it has no parts, so it is counted only on request
+        seesAllRows = false;
+        hasSkipped = true;
+        return new Share(rows, tally, false);
+      }
+      while (left > 0 && !ranges.hasEnded()) {
+        long passed = ranges.passed();
+        long counted = tally.rows();
+        tally = ranges.next((int) left, this::with).orElse(tally);
+        left -= Math.max(ranges.passed() - passed, tally.rows() - counted);
+      }
+      if (!ranges.hasEnded()) {
+        waiting.add(() -> this);
+      } else if (draw != null) {
         draw.end();
       }
       return new Share(rows, tally, ranges.hasEnded());
@@ -169,7 +204,9 @@ final class Pass {
         hasCiphertexts |= each.content() == RowGroups.Content.CIPHERTEXT;
         sum = sum.plus(each, keys);
       }
-      return draw == null || !hasCiphertexts ? sum : sum.plusStale(draw.staleIn(range));
+      return draw == null || !hasCiphertexts
+          ? sum
+          : sum.plusStale(isInParts ? draw.staleInPart(range) : draw.staleIn(range));
     }
   }
 }

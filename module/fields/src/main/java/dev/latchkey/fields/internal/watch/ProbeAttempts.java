@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Runs one probe in the background when searches ask for it, with growing pauses. */
 final class ProbeAttempts {
 
-  /** How long a probe may take. A table that has to be read whole is left to the count. */
+  /** How long a probe may take. */
   static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   private static final Duration LEAST_PAUSE = Duration.ofSeconds(1);
@@ -72,19 +72,16 @@ final class ProbeAttempts {
   }
 
   private void run() {
-    Instant start = clock.instant();
     RuntimeException failed = null;
     try {
       probe.run();
     } catch (RuntimeException ex) {
       failed = ex;
     }
-    Instant end = clock.instant();
-    boolean hasWorked = failed == null || RowErrors.isTimeout(failed);
     synchronized (this) {
       failure = failed;
       attempts++;
-      restedAt = hasWorked ? end.plus(CountPauses.after(Duration.between(start, end))) : end;
+      restedAt = clock.instant();
     }
   }
 

@@ -27,7 +27,7 @@ final class RolloutStatus {
     return new ColumnStatus(
         values.column().data(),
         mode,
-        known == null
+        known == null || (!known.isComplete() && !known.tally().plaintext().exist())
             ? null
             : new ColumnStatus.Count(
                 known.tally().plaintext().count(), known.beganAt(), known.isComplete()),
@@ -49,13 +49,16 @@ final class RolloutStatus {
       return new Next(Text.of("When all instances run in this mode, %s", accept), null);
     }
     Pass.Result indexes = index.known();
-    if (indexes == null
-        || !indexes.isComplete()
-        || indexes.tally().plaintext().exist()
-        || index.hasFindings()) {
+    if (indexes == null || indexes.tally().plaintext().exist() || index.hasFindings()) {
+
       return new Next(
           Text.of("When the last instance without Latchkey has stopped, fill the index."),
           Request.reencrypt());
+    }
+    if (!indexes.isComplete()) {
+      return new Next(
+          Text.of("Count the rows, to learn whether all have an index."),
+          Request.count().to(index.column().keyset()));
     }
     return new Next(
         Text.of(

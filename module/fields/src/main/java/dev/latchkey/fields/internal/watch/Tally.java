@@ -19,8 +19,7 @@ record Tally(
   static final Tally EMPTY = new Tally(Map.of(), 0, SomeRows.NONE, SomeRows.NONE, SomeRows.NONE);
 
   Tally plus(RowGroups.Group rows, UsableKeys keys) {
-    Map<Long, Long> counts =
-        keys.known().contains(rows.key()) ? sum(Map.of(rows.key(), rows.rows())) : byKey;
+    Map<Long, Long> counts = keys.has(rows.key()) ? sum(Map.of(rows.key(), rows.rows())) : byKey;
     return switch (rows.content()) {
       case NULL -> new Tally(counts, sound, plaintext, unusable, stale.plus(rows));
       case PLAINTEXT ->
@@ -41,6 +40,25 @@ record Tally(
         plaintext.plus(more.plaintext),
         unusable.plus(more.unusable),
         stale.plus(more.stale));
+  }
+
+  /** How many rows with a value were counted. */
+  long rows() {
+    return sound + plaintext.count() + unusable.count();
+  }
+
+  /**
+   * Whether this tally has more findings than another, or more rows of a key that is not written.
+   */
+  boolean exceeds(Tally other, long activeKey) {
+    return plaintext.count() > other.plaintext.count()
+        || unusable.count() > other.unusable.count()
+        || stale.count() > other.stale.count()
+        || byKey.entrySet().stream()
+            .anyMatch(
+                it ->
+                    it.getKey() != activeKey
+                        && it.getValue() > other.byKey.getOrDefault(it.getKey(), 0L));
   }
 
   /** The larger finding of each kind. */

@@ -17,12 +17,12 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses a search whose ciphertexts are known to lack their index, as after an index was added to
- * an encrypted column. Sends no query: {@link KnownRows} looks at the rows outside of requests.
+ * Refuses a search as the {@link SearchRule} demands. Sends no query: {@link KnownRows} looks at
+ * the rows outside of requests.
  */
 final class UnindexedRows {
 
-  private record Indexed(AttributeColumn column, String keyset, Column<?> index) {}
+  private record Indexed(AttributeColumn column, IndexCoverage.Index index) {}
 
   private final DataSource database;
   private final Supplier<KnownRows> rows;
@@ -47,16 +47,24 @@ final class UnindexedRows {
             .computedFrom(column.name());
     return new Indexed(
         column,
-        index.index().keyset(),
-        new Column<>(sql, CiphertextEncoding.NONE, Route.to(database)));
+        IndexCoverage.Index.unregistered(
+            index.index().keyset(),
+            new Column<>(sql, CiphertextEncoding.NONE, Route.to(database)),
+            !column.declared().cipher().acceptsPlaintext()));
   }
 
-  /** Fails if a search of an attribute is known to miss more than stray rows. */
+  /** Fails if a search of an attribute is known to miss most rows. */
   void requireNone(DeclaredEncryption attribute, @Nullable String tenant) {
     for (Indexed each : indexed) {
-      if (stores(each.column, attribute)
-          && rows.get().blocksSearches(each.keyset, each.index, tenant)) {
-        throw refusal(attribute, each.column);
+      if (stores(each.column, attribute)) {
+        rows.get()
+            .refusal(each.index, tenant)
+            .ifPresent(
+                effect -> {
+                  throw effect == SearchRule.Effect.REFUSED
+                      ? refusal(attribute, each.column)
+                      : refusalOfPlaintext(attribute, each.column);
+                });
       }
     }
   }
@@ -73,6 +81,15 @@ final class UnindexedRows {
   /** Whether a column stores an attribute. Attributes that share a column have the same name. */
   private static boolean isOf(AttributeColumn column, DeclaredEncryption attribute) {
     return column.declared().cipher().name().equals(attribute.cipher().name());
+  }
+
+  private static LatchkeyException refusalOfPlaintext(
+      DeclaredEncryption attribute, AttributeColumn column) {
+    return new LatchkeyException(
+        "%s cannot be searched: most rows of %s are plaintext, and have no index yet"
+            .formatted(attribute.attribute(), column),
+        "The column refuses plaintext. Set %s=write, and follow the steps that `latchkey encrypt-column` prints."
+            .formatted(RowProblems.modeProperty(column.declared().cipher())));
   }
 
   private static LatchkeyException refusal(DeclaredEncryption attribute, AttributeColumn column) {

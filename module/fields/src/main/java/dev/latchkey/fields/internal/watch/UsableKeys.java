@@ -5,18 +5,23 @@ import dev.latchkey.key.KeyState;
 import dev.latchkey.key.internal.KeyIds;
 import dev.latchkey.key.internal.KeysetSnapshot;
 import dev.latchkey.key.live.internal.KeysetRegistry;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
  * The keys with which a column can be read or searched at one moment.
  *
  * @param active the key that is written; {@link KeyIds#NONE} if its keyset does not exist yet
- * @param known the enabled keys and all others that are not destroyed
+ * @param ended the keys that are neither enabled nor destroyed
  * @param someLackId whether the output of an enabled key does not name it
  */
-record UsableKeys(long active, Set<Long> enabled, Set<Long> known, boolean someLackId) {
+record UsableKeys(long active, Set<Long> enabled, Map<Long, Ended> ended, boolean someLackId) {
+
+  /** Why a key of a keyset does not decrypt. */
+  record Ended(String keyset, KeyState state) {}
 
   /**
    * Reads the keys in use. Creates no keyset.
@@ -26,7 +31,7 @@ record UsableKeys(long active, Set<Long> enabled, Set<Long> known, boolean someL
   static UsableKeys ofValues(List<String> keysets, KeysetRegistry registry) {
     long active = KeyIds.NONE;
     Set<Long> enabled = new HashSet<>();
-    Set<Long> known = new HashSet<>();
+    Map<Long, Ended> ended = new HashMap<>();
     boolean someLackId = false;
     for (String keyset : keysets) {
       if (registry.absent().contains(keyset)) {
@@ -35,26 +40,29 @@ record UsableKeys(long active, Set<Long> enabled, Set<Long> known, boolean someL
       KeysetSnapshot snapshot = registry.snapshot(keyset);
       active = active == KeyIds.NONE ? snapshot.metadata().active().id() : active;
       for (KeyMetadata key : snapshot.metadata().keys()) {
-        if (key.state() != KeyState.DESTROYED) {
-          known.add(key.id());
-        }
         if (snapshot.isEnabled(key.id())) {
           enabled.add(key.id());
           someLackId |= !registry.countsUsesOf(keyset, key.id());
+        } else if (key.state() != KeyState.DESTROYED) {
+          ended.put(key.id(), new Ended(keyset, key.state()));
         }
       }
     }
-    return new UsableKeys(active, enabled, known, someLackId);
+    return new UsableKeys(active, enabled, ended, someLackId);
   }
 
   /** Reads the keys in use for indexes, each of which begins with the ID of its key. */
   static UsableKeys ofIndexes(String keyset, KeysetRegistry registry) {
     UsableKeys keys = ofValues(List.of(keyset), registry);
-    return new UsableKeys(keys.active, keys.enabled, keys.known, false);
+    return new UsableKeys(keys.active, keys.enabled, keys.ended, false);
   }
 
   /** Whether a value that begins with the ID of a key may be usable. */
   boolean mayOpen(long key) {
-    return enabled.contains(key) || (someLackId && !known.contains(key));
+    return enabled.contains(key) || (someLackId && !ended.containsKey(key));
+  }
+
+  boolean has(long key) {
+    return enabled.contains(key) || ended.containsKey(key);
   }
 }

@@ -7,6 +7,7 @@ import dev.latchkey.reencryption.internal.jdbc.RegisteredColumn;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -24,9 +25,13 @@ final class WatchedColumn implements OnePassCount {
   private final @Nullable IndexSample sample;
 
   private final Clock clock;
+  private final AtomicInteger requested = new AtomicInteger();
 
   /** The pass that began last. What an earlier one still finds may be outdated. */
   private @Nullable Pass newest;
+
+  /** The pass that the schedule continues. */
+  private @Nullable Pass unasked;
 
   private volatile Pass.@Nullable Result known;
 
@@ -77,12 +82,15 @@ final class WatchedColumn implements OnePassCount {
     return cipher;
   }
 
-  /** The last pass that has ended, or the first one so far. Null if there is none since a run. */
+  /**
+   * The last pass that has ended, unless the next has found more. Null if there is none since a
+   * run.
+   */
   Pass.@Nullable Result known() {
     return known;
   }
 
-  /** How many passes in a row have not seen all rows. */
+  /** How many passes in a row have failed. */
   synchronized int failures() {
     return failures;
   }
@@ -94,8 +102,7 @@ final class WatchedColumn implements OnePassCount {
 
   /** Whether no pass has begun since startup, a run, or a change of the keys. */
   synchronized boolean isOutdated() {
-    Pass.Result last = known;
-    return newest == null || (last != null && !last.keys().equals(keys.get()));
+    return newest == null || !newest.keys().equals(keys.get());
   }
 
   /** Whether the last pass has found something that a person may be repairing. */
@@ -116,54 +123,83 @@ final class WatchedColumn implements OnePassCount {
     }
   }
 
-  synchronized Pass begin() {
-    newest = new Pass(column, keys.get(), sample, clock.instant());
+  private synchronized Pass begin(boolean isAsked) {
+    newest = new Pass(column, keys.get(), sample, clock.instant(), isAsked);
+    unasked = isAsked ? null : newest;
     return newest;
   }
 
-  /** Counts one range of a pass, and returns whether it has ended or has become pointless. */
-  boolean advance(Pass pass) {
-    Optional<Pass.Share> share = pass.step();
-    Pass.Result result = pass.result();
-    // may read the store, so it precedes the lock
-    long excused = coverage == null ? 0 : coverage.excused(result.tally().unusable().count());
+  /**
+   * Counts the next part of the table, which is all of a small one. Leaves a requested count alone.
+   */
+  void countPart() {
+    Pass pass;
     synchronized (this) {
-      if (!pass.equals(newest)) {
-        return true;
+      if (requested.get() > 0) {
+        return;
       }
-      if (!result.keys().equals(keys.get())) {
-        newest = null;
-        return true;
+      pass = unasked == null || unasked.hasEnded() || isOutdated() ? begin(false) : unasked;
+    }
+    advance(pass, false);
+  }
+
+  private void advance(Pass pass, boolean isAsked) {
+    List<Pass.Share> shares = pass.step();
+    if (coverage != null) {
+      for (Pass.Share each : shares) {
+        if (each.hasEnded() || !isAsked) {
+          coverage.counted(each, () -> isCurrent(pass));
+        }
       }
-      if (coverage != null && share.isPresent()) {
-        coverage.counted(share.get(), excused);
-      }
-      if (coverage != null && result.isComplete()) {
-        coverage.countedAll();
-      }
-      accept(result, pass.wasCutShort());
-      return result.hasEnded();
+    }
+    accept(pass);
+  }
+
+  private synchronized boolean isCurrent(Pass pass) {
+    return pass.equals(newest) && !isOutdated();
+  }
+
+  /** Neither an outage nor a sound part of the table repairs what was found. */
+  private synchronized void accept(Pass pass) {
+    if (!isCurrent(pass)) {
+      return;
+    }
+    Pass.Result result = pass.result();
+    Pass.Result before = known;
+    if (result.hasEnded() || result.failure() == null) {
+      failures = result.failure() == null ? 0 : failures + 1;
+    }
+    if (coverage != null && result.isComplete()) {
+      coverage.countedAll();
+    }
+    if (before == null
+        || (result.failure() == null
+            && (pass.hasReadAll() || !before.keys().equals(result.keys())))) {
+      known = result;
+    } else if (result.failure() != null
+        || !before.isComplete()
+        || result.tally().exceeds(before.tally(), result.keys().active())) {
+      known = result.keeping(before.tally());
     }
   }
 
-  private void accept(Pass.Result result, boolean wasCutShort) {
-    Pass.Result before = known;
-    if (result.hasEnded()) {
-      failures = result.isComplete() ? 0 : failures + 1;
-    }
-    if (result.hasEnded() || before == null || !before.hasEnded()) {
-      // an outage does not repair what was found
-      known = before != null && wasCutShort ? result.keeping(before.tally()) : result;
-    }
+  /** Whether all visible rows were counted since the last run or change of the keys. */
+  synchronized boolean isCounted() {
+    return newest != null && newest.hasReadAll() && !isOutdated();
   }
 
   @Override
   public Optional<OnePassCount.Totals> countNow() {
-    Pass pass = begin();
-    while (!pass.result().hasEnded()) {
-      advance(pass);
+    requested.incrementAndGet();
+    try {
+      Pass pass = begin(true);
+      while (!pass.hasEnded()) {
+        advance(pass, true);
+      }
+      return totals(pass.result()).filter(it -> !it.isPartial());
+    } finally {
+      requested.decrementAndGet();
     }
-    return totals(pass.result());
   }
 
   @Override
@@ -172,10 +208,12 @@ final class WatchedColumn implements OnePassCount {
   }
 
   private Optional<OnePassCount.Totals> totals(Pass.Result result) {
-    return result.isComplete()
+    return result.failure() == null
+            && result.seesAllRows()
             && result.hasAllReferences()
             && result.keys().active() == keys.get().active()
-        ? Optional.of(new OnePassCount.Totals(result.tally().byKey(), result.beganAt()))
+        ? Optional.of(
+            new OnePassCount.Totals(result.tally().byKey(), result.beganAt(), !result.hasEnded()))
         : Optional.empty();
   }
 }

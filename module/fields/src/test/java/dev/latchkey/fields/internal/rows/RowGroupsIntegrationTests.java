@@ -14,6 +14,7 @@ import dev.latchkey.reencryption.internal.jdbc.Ranges;
 import dev.latchkey.test.internal.database.MariaDbServer;
 import dev.latchkey.test.internal.database.PostgresServer;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -114,11 +115,60 @@ class RowGroupsIntegrationTests {
 
     Set<Long> searched = Set.of(7L, 0xFFFF_FFFFL);
     IndexProbe probe = new IndexProbe(RowGroups.of(hash), searched, 60);
+    assertThat(probe.countIndexed(searched, 120))
+        .isEqualTo(ids(kind -> searched.contains(kind.key)).size());
+    assertThat(probe.countUnindexed(Content.PLAINTEXT, 3)).isEqualTo(3);
     assertThat(probe.indexed(120))
         .containsExactlyInAnyOrderElementsOf(ids(kind -> searched.contains(kind.key)));
-    assertThat(probe.unindexed(120))
+    assertThat(probe.unindexed(121, 120).ids())
         .containsExactlyInAnyOrderElementsOf(
             ids(kind -> kind.content == Content.CIPHERTEXT && !searched.contains(kind.key)));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+    POSTGRESQL | uuid          | md5(n::text)::uuid
+    POSTGRESQL | text          | concat('user-', md5(n::text))
+    POSTGRESQL | numeric       | n
+    MARIADB    | binary(16)    | unhex(md5(n))
+    MARIADB    | char(32)      | md5(n)
+    """)
+  void beginsAtDifferentRowsAndReadsEachOnce(Database database, String type, String id) {
+    pool.setJdbcUrl(database.url());
+    pool.setMaximumPoolSize(1);
+    JdbcTemplate jdbc = new JdbcTemplate(pool);
+    jdbc.execute("drop table if exists grouped");
+    jdbc.execute(
+        "create table grouped (shop int, id %s, mail text, primary key (shop, id))"
+            .formatted(type));
+    jdbc.execute(
+        "insert into grouped with recursive s (n) as (select 1 union all select n + 1 from s where n < 200) select 1, %s, 'plain' from s"
+            .formatted(id));
+    Column<?> column =
+        new Column<>(
+            JdbcColumnSql.of(
+                "grouped", IdColumns.of("shop", Object.class).and("id", Object.class), "mail"),
+            CiphertextEncoding.marked("lk:"),
+            Route.to(pool));
+    RowGroups<?> groups = RowGroups.of(column);
+    Set<String> first = new HashSet<>();
+
+    for (int instance = 0; instance < 8; instance++) {
+      Ranges<?> ranges = Ranges.ofAtMost(150, column);
+      ranges.startAfter(null);
+      List<String> ids = new ArrayList<>();
+      while (!ranges.hasEnded()) {
+        ranges.next(groups::in).orElseThrow().forEach(each -> ids.addAll(each.ids().apply(200)));
+      }
+      assertThat(ids).hasSize(200).doesNotHaveDuplicates();
+      first.add(ids.get(0));
+    }
+
+    assertThat(first).hasSizeGreaterThan(2);
   }
 
   private List<String> ids(Predicate<Kind> selected) {
@@ -174,7 +224,10 @@ class RowGroupsIntegrationTests {
   private static Map<Kind, Set<String>> groups(Column<Integer> column) {
     RowGroups<Integer> groups = RowGroups.of(column);
     Map<Kind, Set<String>> found = new HashMap<>();
-    for (Ranges<Integer> ranges = Ranges.ofAtMost(50, column); !ranges.hasEnded(); ) {
+    Ranges<Integer> ranges = Ranges.ofAtMost(50, column);
+    assertThat(ranges.isLarge()).isTrue();
+    ranges.startAfter(null);
+    while (!ranges.hasEnded()) {
       List<RowGroups.Group> range = ranges.next(groups::in).orElseThrow();
       assertThat(range.stream().mapToLong(RowGroups.Group::rows).sum()).isLessThanOrEqualTo(50);
       for (RowGroups.Group each : range) {

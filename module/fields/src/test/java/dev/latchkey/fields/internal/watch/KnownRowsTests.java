@@ -36,7 +36,6 @@ import dev.latchkey.reencryption.internal.jdbc.CiphertextEncoding;
 import dev.latchkey.reencryption.internal.jdbc.Column;
 import dev.latchkey.reencryption.internal.jdbc.IdColumns;
 import dev.latchkey.reencryption.internal.jdbc.JdbcColumnSql;
-import dev.latchkey.reencryption.internal.jdbc.RegisteredColumn;
 import dev.latchkey.test.MutableClock;
 import dev.latchkey.test.internal.ShownProblems;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -72,8 +71,6 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 /** The count of the columns of a {@code FieldCipher}, and what it costs. */
 class KnownRowsTests {
 
-  private static final Duration PER_CONNECTION = Duration.ofMillis(400);
-
   private final MutableClock clock = new MutableClock(Instant.now());
 
   private final DataSource h2 =
@@ -83,13 +80,12 @@ class KnownRowsTests {
 
   private final AtomicInteger connections = new AtomicInteger();
 
-  /** A database that takes time on the test's clock. */
+  /** A database that counts its connections. */
   private final DataSource database =
       new DelegatingDataSource(h2) {
         @Override
         public Connection getConnection() throws SQLException {
           connections.incrementAndGet();
-          clock.advance(PER_CONNECTION);
           return super.getConnection();
         }
       };
@@ -262,16 +258,16 @@ class KnownRowsTests {
                   Route.to(h2));
           IndexCoverage coverage =
               new IndexCoverage(
-                  IndexCoverage.Index.unregistered("customers", index),
+                  IndexCoverage.Index.unregistered("customers", index, true),
                   context.getBean(ColumnCiphers.class).keysets(),
                   Runnable::run,
                   clock);
-          assertThat(coverage.blocksSearches(Optional.empty())).isTrue();
+          assertThat(coverage.refusal(Optional.empty())).isPresent();
 
           jdbc.update("update customer set iban_index = ?", iban.toBytes("names its key"));
           clock.advance(Duration.ofSeconds(2));
 
-          assertThat(coverage.blocksSearches(Optional.empty())).isFalse();
+          assertThat(coverage.refusal(Optional.empty())).isEmpty();
         });
   }
 
@@ -353,7 +349,11 @@ class KnownRowsTests {
             context -> {
               KnownRows rows = context.getBean(KnownRows.class);
 
-              await().until(() -> rows.blocksSearches("index", index, null));
+              await()
+                  .until(
+                      () ->
+                          rows.refusal(IndexCoverage.Index.unregistered("index", index, true), null)
+                              .isPresent());
 
               assertThat(rows.problems())
                   .singleElement()
@@ -398,60 +398,5 @@ class KnownRowsTests {
 
   private JdbcColumn<String> indexColumn(String name) {
     return JdbcColumn.of(database, "customer", "id", String.class, name).computedFrom("iban");
-  }
-
-  @Test
-  void usesABoundedShareOfOneConnection() {
-    jdbc.execute("insert into customer (id) select x from system_range(1, 45000)");
-    application.run(
-        context -> {
-          ColumnCiphers ciphers = context.getBean(ColumnCiphers.class);
-          CountSchedule schedule =
-              new CountSchedule(
-                  List.of(ibans(ciphers)),
-                  it -> false,
-                  Duration.ofMinutes(10),
-                  Duration.ofMinutes(1),
-                  clock);
-
-          Duration atFirst = workIn(Duration.ofSeconds(45), schedule);
-          Duration inOneDay = workIn(Duration.ofDays(1), schedule);
-
-          assertThat(atFirst)
-              .as("5%, and one range")
-              .isBetween(Duration.ofSeconds(2), Duration.ofMillis(3_050));
-          assertThat(inOneDay)
-              .as("a second in each interval")
-              .isBetween(Duration.ofSeconds(110), Duration.ofSeconds(144));
-        });
-  }
-
-  private Duration workIn(Duration time, CountSchedule schedule) {
-    connections.set(0);
-    for (Instant end = clock.instant().plus(time); clock.instant().isBefore(end); ) {
-      clock.advance(schedule.step().next());
-    }
-    return PER_CONNECTION.multipliedBy(connections.get());
-  }
-
-  private WatchedColumn ibans(ColumnCiphers ciphers) {
-    Column<String> column =
-        new Column<>(
-            JdbcColumnSql.of("customer", IdColumns.of("id", String.class), "iban"),
-            CiphertextEncoding.marked("lk:"),
-            Route.to(database));
-    RegisteredColumn registered =
-        new RegisteredColumn(
-            "ibans",
-            ciphers.keysets().reencryptor("customers"),
-            column,
-            row -> new byte[0],
-            () -> List.of(new RegisteredColumn.Part(column, Optional::empty)),
-            () -> 0);
-    return WatchedColumn.ofIndexes(
-        registered,
-        new IndexCoverage(
-            IndexCoverage.Index.of(registered), ciphers.keysets(), Runnable::run, clock),
-        clock);
   }
 }

@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -53,6 +54,23 @@ public record IdColumns<I>(Map<String, Class<?>> types, boolean isList) {
       return row.getBytes(index);
     }
     return type == Object.class ? row.getObject(index) : row.getObject(index, type);
+  }
+
+  /** A random position between two IDs, for comparisons only. */
+  @SuppressWarnings("unchecked") // only bound to parameters
+  I between(I first, I last) {
+    List<Object> parts = new ArrayList<>();
+    for (int i = 0; i < count(); i++) {
+      parts.add(
+          RandomIds.between(
+              values(first).get(i), values(last).get(i), ThreadLocalRandom.current()));
+    }
+    return (I) (isList ? parts : parts.get(0));
+  }
+
+  /** Lists the columns for an {@code order by} that begins with the last row. */
+  public String descending() {
+    return String.join(" desc, ", names()) + " desc";
   }
 
   /** The value of each column. */

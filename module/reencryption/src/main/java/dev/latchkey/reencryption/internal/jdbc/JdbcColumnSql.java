@@ -117,6 +117,11 @@ public record JdbcColumnSql<I>(
     return id.names().contains(column);
   }
 
+  /** Whether the table has a key, without which each range of IDs would read all rows. */
+  public boolean hasKey() {
+    return !id.names().contains(source);
+  }
+
   /** Includes computed values that have outlived their source. */
   public String hasValue() {
     String unclaimed =

@@ -9,6 +9,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
@@ -48,6 +49,12 @@ public final class Ranges<I> {
 
   private @Nullable I done;
 
+  /** The ID after which the ranges began, and up to which they continue from the first row. */
+  private @Nullable I start;
+
+  private boolean hasWrapped;
+  private long passed;
+
   /** Tries the whole table first. */
   Ranges(Column<I> column) {
     this(column, Stage.WHOLE_TABLE, MOST_ROWS);
@@ -65,11 +72,40 @@ public final class Ranges<I> {
    */
   public static <I> Ranges<I> ofAtMost(int rows, Column<I> column) {
     return new Ranges<>(
-        column,
-        column.sql().id().names().contains(column.sql().source())
-            ? Stage.WHOLE_TABLE
-            : Stage.ROWS_WITHOUT_ID,
-        rows);
+        column, column.sql().hasKey() ? Stage.ROWS_WITHOUT_ID : Stage.WHOLE_TABLE, rows);
+  }
+
+  /** Whether the table has more rows than one range takes. Reads no more than that. */
+  public boolean isLarge() {
+    return column.counted(
+        connection -> {
+          String query =
+              "select count(*) from (select 1 as x from %s %s) first_rows"
+                  .formatted(column.sql().table(), Dialects.of(connection).limitUnordered(size));
+          return Column.count(connection, query, List.of()) == size;
+        });
+  }
+
+  /** Begins after an ID, or at a random place if it is null. The rows before it come last. */
+  public void startAfter(@Nullable I place) {
+    start = place != null ? place : column.counted(this::randomPlace).orElse(null);
+    done = start;
+  }
+
+  private Optional<I> randomPlace(Connection connection) throws SQLException {
+    Dialect dialect = Dialects.of(connection);
+    String query =
+        "select %s from %s where not %s order by "
+            .formatted(id, column.sql().table(), id.missing());
+    Optional<I> low = first(query + id + " " + dialect.limit(1), Filter.ALL, connection);
+    Optional<I> high =
+        first(query + id.descending() + " " + dialect.limit(1), Filter.ALL, connection);
+    return low.flatMap(from -> high.map(to -> id.between(from, to)));
+  }
+
+  /** How many rows the ranges so far had, without a range that the end of the rows cut short. */
+  public long passed() {
+    return passed;
   }
 
   /** Adds up a count for filters that together select each row once. */
@@ -87,6 +123,12 @@ public final class Ranges<I> {
 
   /** Counts the next rows. Empty if the database has canceled that: the next call takes fewer. */
   public <T> Optional<T> next(Function<Filter, T> count) {
+    return next(size, count);
+  }
+
+  /** Counts the next rows, but no more than so many. */
+  public <T> Optional<T> next(int most, Function<Filter, T> count) {
+    int rows = Math.min(size, most);
     if (stage == Stage.ROWS_WITHOUT_ID) {
       stage = Stage.RANGES;
       if (column.counted(column::mayLackId)) {
@@ -94,10 +136,12 @@ public final class Ranges<I> {
       }
     }
     try {
-      Range<I> range = stage == Stage.WHOLE_TABLE ? new Range<>(Filter.ALL, null) : nextRange();
+      Range<I> range = stage == Stage.WHOLE_TABLE ? new Range<>(Filter.ALL, null) : nextRange(rows);
       T counted = count.apply(range.rows);
       done = range.end;
-      stage = done == null ? Stage.ENDED : Stage.RANGES;
+      passed += done == null ? 0 : rows;
+      stage = done == null && (start == null || hasWrapped) ? Stage.ENDED : Stage.RANGES;
+      hasWrapped |= done == null;
       return Optional.of(counted);
     } catch (LatchkeyException ex) {
       if (stage == Stage.WHOLE_TABLE) {
@@ -112,7 +156,7 @@ public final class Ranges<I> {
     }
   }
 
-  private Range<I> nextRange() {
+  private Range<I> nextRange(int rows) {
     return column.counted(
         connection -> {
           Dialect dialect = Dialects.of(connection);
@@ -121,7 +165,10 @@ public final class Ranges<I> {
           if (done != null) {
             rest = rest.and(Filter.of(order.after(dialect), id.afterValues(done, dialect)));
           }
-          String query = column.sql().idAfter(size - 1, rest, order, dialect);
+          if (start != null && hasWrapped) {
+            rest = rest.and(Filter.of(order.upTo(dialect), id.afterValues(start, dialect)));
+          }
+          String query = column.sql().idAfter(rows - 1, rest, order, dialect);
           I end = first(query, rest, connection).orElse(null);
           return new Range<>(
               end == null

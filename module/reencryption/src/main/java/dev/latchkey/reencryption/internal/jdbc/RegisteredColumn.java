@@ -14,6 +14,7 @@ import java.util.function.Supplier;
  * @param direct the column as its data source shows it without a tenant
  * @param parts the rows of each tenant that exists now; without tenants, all of them
  * @param failedRows how many of its rows runs have reported as failed, and are not fixed
+ * @param openRun reads from the store whether a run has yet to finish the column
  */
 public record RegisteredColumn(
     String data,
@@ -21,7 +22,11 @@ public record RegisteredColumn(
     Column<?> direct,
     Pages.AssociatedData associatedData,
     Supplier<List<Part>> parts,
-    LongSupplier failedRows) {
+    LongSupplier failedRows,
+    Supplier<Optional<OpenRun>> openRun) {
+
+  /** The rows that an unfinished run has read and changed, as of its last report. */
+  public record OpenRun(long read, long changed) {}
 
   /**
    * The rows of one tenant.

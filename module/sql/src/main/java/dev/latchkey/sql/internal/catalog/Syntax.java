@@ -13,6 +13,11 @@ public interface Syntax {
     return "offset 0 rows fetch next " + rows + " rows only";
   }
 
+  /** Limits a query that has no {@code order by}. */
+  default String limitUnordered(int rows) {
+    return limit(rows);
+  }
+
   /** Follows {@code order by}, and selects the row after so many others. */
   default String rowAfter(int skipped) {
     return "offset " + skipped + " rows fetch next 1 rows only";

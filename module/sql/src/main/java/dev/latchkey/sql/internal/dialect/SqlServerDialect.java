@@ -32,6 +32,11 @@ final class SqlServerDialect extends Dialect {
   }
 
   @Override
+  public String limitUnordered(int rows) {
+    return "order by (select null) " + limit(rows);
+  }
+
+  @Override
   public String updateOne(String table, String assignments, String condition) {
     return "update top (1) %s set %s where %s".formatted(table, assignments, condition);
   }
