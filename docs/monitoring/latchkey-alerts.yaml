@@ -18,12 +18,12 @@ groups:
           summary: 'Latchkey reports {{ $labels.kind }} on {{ $labels.instance }}'
           description: 'Something fails later unless you act. The rotation endpoint of this instance shows the fix.'
       - alert: LatchkeyAttentionInfo
-        expr: latchkey_attention{severity="info"} > 0
+        expr: max by (job, namespace, application, kind) (max_over_time(latchkey_attention{severity="info"}[30m])) > 0
         for: 1d
         labels:
           severity: info
         annotations:
-          summary: 'Latchkey reports {{ $labels.kind }} on {{ $labels.instance }}'
+          summary: 'Latchkey reports {{ $labels.kind }} in {{ $labels.job }}'
           description: 'A procedure has waited a day for its next step. The rotation endpoint shows the step.'
       - alert: LatchkeyKeysetStale
         expr: latchkey_stale == 1

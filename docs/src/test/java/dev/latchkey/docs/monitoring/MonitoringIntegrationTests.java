@@ -182,6 +182,22 @@ class MonitoringIntegrationTests {
     testRules(directory, withProblem.get(Severity.INFO));
   }
 
+  @Test
+  void aWaitingProcedureFiresItsAlertAlthoughNoInstanceLivesForADay(@TempDir Path directory)
+      throws Exception {
+    String series =
+        "latchkey_attention{job=\"shop\",kind=\"new-kind\",severity=\"info\",instance=\"%s\"}";
+    Sample first = new Sample(series.formatted("first"), "1+0x700 stale");
+
+    testRules(
+        directory,
+        "25h",
+        List.of(first, new Sample(series.formatted("second"), "_x710 1+0x800")),
+        "LatchkeyAttentionInfo");
+    testRules(
+        directory, "25h", List.of(first, new Sample(series.formatted("second"), "_x710 0+0x800")));
+  }
+
   private static void testRules(Path directory, List<Sample> series, String... firing)
       throws Exception {
     testRules(directory, "110m", series, firing);
