@@ -53,11 +53,6 @@ public interface Syntax {
     throw new IllegalStateException("This database cannot compare the bytes of text");
   }
 
-  /** A condition for texts that begin with a constant, which contains no wildcard. */
-  default String startsWith(String column, String constant) {
-    return column + " like " + SqlText.quoted(constant + "%", '\'');
-  }
-
   /** The first characters of a column, in UTF-8. */
   default String head(String column, int length) {
     return utf8("substring(%s, 1, %s)".formatted(column, length));

@@ -164,12 +164,6 @@ final class PostgresDialect extends Dialect {
     return "convert_to(concat(%s), 'UTF8')".formatted(text); // keeps the padding
   }
 
-  /** Before PostgreSQL 18, {@code like} fails with a collation that ignores case. */
-  @Override
-  public String startsWith(String column, String constant) {
-    return super.startsWith("cast(%s as text) collate \"C\"".formatted(column), constant);
-  }
-
   @Override
   public String head(String column, int length) {
     return utf8("substring(cast(%s as text), 1, %s)".formatted(column, length));
