@@ -132,6 +132,7 @@ final class MappedTables {
         new AttributeColumn.Mapping(
             isWritten,
             GeneratedColumns.plaintextBytes(attribute),
+            attribute.limits().hasLength() ? GeneratedColumns.plaintextBytes(attribute) : 0,
             attribute.columnType().wasLargeObject()));
   }
 

@@ -5,6 +5,8 @@ import static dev.latchkey.jpa.Application.version;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
 import dev.latchkey.fields.annotation.BlindIndex;
 import dev.latchkey.fields.annotation.Encrypted;
 import dev.latchkey.fields.internal.watch.TableProblems;
@@ -14,21 +16,46 @@ import dev.latchkey.jpa.Database;
 import dev.latchkey.jpa.Database.Schema;
 import dev.latchkey.reencryption.Tenants;
 import dev.latchkey.sql.internal.catalog.Queries;
+import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** What a running application says about its tables, tested by following it. */
+@ExtendWith(OutputCaptureExtension.class)
 class TableProblemsIntegrationTests {
 
+  private static final Logger TABLES = (Logger) LoggerFactory.getLogger("dev.latchkey.tables");
+
   @TempDir Path keys;
+  private CapturedOutput log;
+
+  @BeforeEach
+  void logStatements(CapturedOutput output) {
+    log = output;
+    TABLES.setLevel(Level.DEBUG);
+  }
+
+  @AfterEach
+  void resetLog() {
+    TABLES.setLevel(null);
+  }
 
   @Entity(name = "account")
   static class Account {
@@ -73,9 +100,46 @@ class TableProblemsIntegrationTests {
 
     run(
         version(schema, keys, Account.class),
-        application -> followProblem("deadlock", application, schema));
+        application -> followProblem("still has the unique key", application, schema));
 
     saveDuringAPurchase(schema);
+  }
+
+  /** Stands for the constraint of Bean Validation. */
+  @Retention(RetentionPolicy.RUNTIME)
+  @interface Size {
+    int max();
+  }
+
+  @Entity(name = "card")
+  static class Card {
+    @Id Long id;
+
+    @Size(max = 255)
+    @Encrypted("customers")
+    String holder;
+
+    @Column(length = 20)
+    @Encrypted("customers")
+    String digits;
+
+    @Encrypted("customers")
+    String note;
+  }
+
+  @Test
+  void asksForRoomOnlyIfADeclaredLengthDoesNotFit() {
+    Schema schema =
+        Database.POSTGRESQL
+            .create()
+            .execute(
+                "create table card (id bigint primary key, holder varchar(255), digits varchar(200), note varchar(255))");
+
+    run(
+        version(schema, keys, Card.class),
+        application -> followProblem("card.holder", application, schema));
+
+    assertThat(log).doesNotContain("card.digits", "card.note");
   }
 
   @Entity(name = "subscriber")
@@ -128,14 +192,18 @@ class TableProblemsIntegrationTests {
     }
   }
 
-  private static void followProblem(String text, Application application, Schema schema) {
+  private void followProblem(String text, Application application, Schema schema) {
     TableProblems problems = application.context().getBean(TableProblems.class);
     assertThat(problems.problems())
         .singleElement()
         .extracting(Problem::text)
         .asString()
         .contains(text);
-    schema.execute(String.join("\n", problems.problems().get(0).remedy().commands()));
+    List<String> commands = problems.problems().get(0).remedy().commands();
+    if (commands.equals(List.of("latchkey encrypt-column"))) {
+      commands = log.getAll().lines().filter(line -> line.matches(" {4}.*;")).toList();
+    }
+    schema.execute(String.join("\n", commands));
     problems.judgeAgain();
     assertThat(problems.problems()).isEmpty();
   }

@@ -104,7 +104,7 @@ class AddingAnIndexIntegrationTests {
     run(
         version(schema, keys, Indexed.class),
         application -> assertThat(search("a@x", application)).containsExactly(1L));
-    assertThat(output).doesNotContain(COLLATION, "TableProblems");
+    assertThat(output).doesNotContain(COLLATION, "latchkey.tables");
 
     schema.execute("update account set email_index = overlay(email_index placing 'lost' from 2)");
     run(
@@ -174,7 +174,7 @@ class AddingAnIndexIntegrationTests {
             .withPropertyValues("latchkey.fields.accept-plaintext=true"),
         application -> assertThat(search("a@x", application)).containsExactly(1L));
     assertThat(output)
-        .containsPattern(
-            "(?s)WARN[^\\n]*admits duplicates.*add unique index `uk_account_email_index`");
+        .containsPattern("WARN.*admits duplicates.*latchkey encrypt-column")
+        .doesNotContain("add unique index");
   }
 }

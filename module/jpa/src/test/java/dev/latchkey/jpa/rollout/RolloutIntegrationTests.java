@@ -53,7 +53,7 @@ class RolloutIntegrationTests {
               StoredForm.TEXT,
               StoredForm.LEAST_OVERHEAD,
               false,
-              new AttributeColumn.Mapping(true, 1020, false),
+              new AttributeColumn.Mapping(true, 1020, 0, false),
               List.of("id"),
               List.of(),
               new ColumnNeeds.Index(

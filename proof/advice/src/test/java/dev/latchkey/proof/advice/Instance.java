@@ -50,7 +50,7 @@ import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
 /**
  * One running version of the application.
  *
- * @param warnings what Latchkey has logged during startup
+ * @param warnings what Latchkey has logged during startup, with the statements that are due now
  */
 record Instance(Shop shop, ConfigurableApplicationContext context, List<String> warnings)
     implements AutoCloseable {
@@ -111,6 +111,7 @@ record Instance(Shop shop, ConfigurableApplicationContext context, List<String> 
               .initializers(
                   starting -> {
                     logger.setLevel(Level.WARN);
+                    ((Logger) LoggerFactory.getLogger("dev.latchkey.tables")).setLevel(Level.DEBUG);
                     logger.setAdditive(false);
                     logger.addAppender(log);
                     starting
@@ -125,7 +126,13 @@ record Instance(Shop shop, ConfigurableApplicationContext context, List<String> 
       return new Instance(
           new Shop(version, blueprint, database, factory),
           context,
-          log.list.stream().map(ILoggingEvent::getFormattedMessage).toList());
+          log.list.stream()
+              .filter(
+                  each ->
+                      each.getLevel().isGreaterOrEqual(Level.WARN)
+                          || each.getMessage().startsWith("Due now"))
+              .map(ILoggingEvent::getFormattedMessage)
+              .toList());
     } finally {
       logger.detachAppender(log);
     }

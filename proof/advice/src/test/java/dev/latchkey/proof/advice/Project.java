@@ -25,6 +25,7 @@ record Project(Blueprint blueprint, Database database, Path directory) {
     List<String> lastStep() {
       return text.lines()
           .dropWhile(line -> !line.contains("-- 6."))
+          .takeWhile(line -> !line.contains("-- Optional"))
           .filter(line -> line.endsWith(";"))
           .toList();
     }

@@ -62,7 +62,7 @@ record ApplicationDatabase(Project project, Console console) {
           url.startsWith("jdbc:mysql:")
               ? "This URL has options that only MySQL's driver understands. Set the variable"
                   + " SPRING_DATASOURCE_URL to a jdbc:mariadb: URL with that driver's options for TLS."
-              : "Let the application encrypt the rows: run the jar with --latchkey.action=reencrypt.");
+              : "Let the application encrypt the rows: run the jar with --latchkey.action=reencrypt. For the statements of a table, start it with logging.level.dev.latchkey.tables=debug.");
     }
   }
 }

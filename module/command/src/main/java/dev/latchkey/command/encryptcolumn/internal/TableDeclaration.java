@@ -45,12 +45,15 @@ final class TableDeclaration {
                 annotations.value("Column", "secondPrecision"),
                 annotations.value("FractionalSeconds", "value"))
             .orElse(null);
+    long bytes = PlaintextSize.inBytes(length, field.type().equals("byte[]"), isShort);
+    boolean isDeclared =
+        length != PlaintextSize.DEFAULT_LENGTH
+            || first(annotations.value("Size", "max"), annotations.value("Length", "max"))
+                .isPresent();
     return new Storage(
         form,
         new AttributeColumn.Mapping(
-            /* isWritten= */ true,
-            PlaintextSize.inBytes(length, field.type().equals("byte[]"), isShort),
-            annotations.has("Lob")),
+            /* isWritten= */ true, bytes, isDeclared ? bytes : 0, annotations.has("Lob")),
         field.type().matches("java\\..*(BigDecimal|Time|Timestamp|Instant)")
             ? new Decimal(scale)
             : null);

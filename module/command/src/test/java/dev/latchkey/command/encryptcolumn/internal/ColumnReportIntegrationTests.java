@@ -1,5 +1,6 @@
 package dev.latchkey.command.encryptcolumn.internal;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -25,6 +26,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -124,19 +126,70 @@ class ColumnReportIntegrationTests {
         .isThrownBy(
             () -> jdbc.execute("insert into club_member values (5, 'ann@example.com', null)"));
     assertThat(save("V2__unique.sql").out()).contains("No statement can run now");
+    assertThat(steps()).isEqualTo("23456");
 
     Files.delete(project.resolve("target/classes/Members.class"));
     jdbc.execute("delete from club_member where id = 3");
     index(1, "ann@example.com");
     index(2, emails().get(1));
+    assertThat(steps()).isEqualTo("3456");
     assertThat(save("V2__unique.sql").code()).isOne();
     migrate();
 
     Run ready = Run.in(project, "encrypt-column");
     assertThat(ready.code()).as(ready.out()).isZero();
-    assertThat(ready.out()).doesNotContain("-- 1.");
+    assertThat(steps()).isEqualTo("456");
+    assertThat(ready.out()).doesNotContain("drop index");
     encryptAndDecrypt();
     return first.out();
+  }
+
+  /** The numbers of the steps that the command prints. */
+  private String steps() {
+    return Pattern.compile("-- (\\d)\\.")
+        .matcher(Run.in(project, "encrypt-column").out())
+        .results()
+        .map(each -> each.group(1))
+        .collect(joining());
+  }
+
+  @Test
+  void sendsOnlyANewColumnOfAFinishedTableThroughTheSteps() throws IOException {
+    usePostgres();
+    compile(Club.Guest.class);
+    jdbc.execute(
+        "create table club_guest (id int, login text, login_index bytea, address varchar(255), phone varchar(255))");
+    jdbc.execute("insert into club_guest (id, address) values (1, 'Main Street')");
+    assertThat(Run.in(project, "encrypt-column", "--apply").out()).contains("Encrypted 1");
+    jdbc.execute("update club_guest set phone = '123'");
+
+    assertThat(Run.in(project, "encrypt-column").out())
+        .contains("club_guest.phone=write", "phone set data type varchar(1435)")
+        .doesNotContain("address=", "address set data type", "login=");
+  }
+
+  @Test
+  void keepsTheTimeOfTheLastChangeWithTheTriggerOfTheManual() throws IOException {
+    createIndexedMembers();
+    jdbc.execute("alter table club_member add name text, add city text, add last_update timestamp");
+    jdbc.execute(
+        "create function set_last_update() returns trigger language plpgsql as $$ begin new.last_update = now(); return new; end $$");
+    jdbc.execute(
+        "create trigger last_updated before update on club_member for each row execute function set_last_update()");
+    assertThat(Run.in(project, "encrypt-column").out())
+        .containsPattern("trigger last_updated .* overwrites that time in every row");
+    String page = Files.readString(Path.of("../../docs/fields/columns.md"));
+    int start = page.indexOf("create or replace trigger");
+    jdbc.execute(
+        page.substring(start, page.indexOf(';', start)).replace("customer", "club_member"));
+
+    assertThat(Run.in(project, "encrypt-column", "--apply").out()).contains("Encrypted 3");
+    jdbc.execute("update club_member set email = email, name = name, city = city where id = 2");
+
+    assertThat(
+            jdbc.queryForList(
+                "select id from club_member where last_update is not null", Long.class))
+        .containsExactly(2L);
   }
 
   private void encryptAndDecrypt() throws IOException {
@@ -147,6 +200,7 @@ class ColumnReportIntegrationTests {
 
     setMode("accept");
     assertThat(Run.in(project, "encrypt-column", "--apply").code()).isZero();
+    assertThat(steps()).isEqualTo("56");
     assertThat(Run.in(project, "encrypt-column", "--decrypt", "--apply").err())
         .contains("No column is in Plaintext.WRITE");
     setMode("write");

@@ -324,7 +324,8 @@ class EncryptColumnCommandIntegrationTests {
 
       assertThat(List.of(asOperator, refused, asApplication))
           .allSatisfy(each -> assertThat(each.out()).contains("first_name: 3 plain"));
-      assertThat(asOperator.out()).contains("with the token in VAULT_TOKEN");
+      assertThat(asOperator.out())
+          .contains("with the token in VAULT_TOKEN", "app.jar --spring.profiles.active=prod");
       assertThat(refused.err()).contains("Trying the application's login");
       assertThat(asApplication.out()).contains("with the application's login");
     }

@@ -109,13 +109,20 @@ public record AttributeColumn(
    * @param isWritten whether the application writes it
    * @param plaintextBytes how many bytes its length allows; 0 for a short value, or if it has no
    *     length
+   * @param certainBytes how many bytes are declared, or have occurred; 0 if the length is only a
+   *     default
    * @param wasLargeObject whether the database stored its plaintext as a large object
    */
-  public record Mapping(boolean isWritten, long plaintextBytes, boolean wasLargeObject) {
+  public record Mapping(
+      boolean isWritten, long plaintextBytes, long certainBytes, boolean wasLargeObject) {
 
     /** A column that is written, and about which nothing else is declared. */
     public static final Mapping PLAIN =
-        new Mapping(/* isWritten= */ true, /* plaintextBytes= */ 0, /* wasLargeObject= */ false);
+        new Mapping(
+            /* isWritten= */ true,
+            /* plaintextBytes= */ 0,
+            /* certainBytes= */ 0,
+            /* wasLargeObject= */ false);
   }
 
   public StoredForm form() {

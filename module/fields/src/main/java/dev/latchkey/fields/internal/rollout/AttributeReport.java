@@ -38,7 +38,7 @@ record AttributeReport(List<String> lines, Weight weight, boolean isCountable) {
   static AttributeReport withoutColumn(AttributeDescription attribute) {
     List<String> lines = new ArrayList<>(of(attribute, List.of(), true).lines);
     lines.add(
-        "Its column was not examined. Startup in Plaintext.WRITE prints the statements of steps 1 and 3.");
+        "Its column was not examined. Start the application with logging.level.dev.latchkey.tables=debug for its findings and statements.");
     return new AttributeReport(lines, Weight.PROBLEM, true);
   }
 

@@ -6,15 +6,12 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.BlindIndexes;
 import dev.latchkey.fields.internal.mapping.AttributeColumn;
 import dev.latchkey.fields.internal.mapping.AttributeDescription;
-import dev.latchkey.fields.internal.mapping.ColumnDefinition;
 import dev.latchkey.fields.internal.rows.KeylessCounter;
 import dev.latchkey.fields.internal.rows.KeylessCounter.Counts;
 import dev.latchkey.fields.internal.rows.StaleIndexes;
-import dev.latchkey.fields.internal.schema.Step;
 import dev.latchkey.fields.internal.value.StoredForm;
 import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.live.internal.KeysetRegistry;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 record IndexAndHistory(
     List<AttributeDescription> attributes,
     @Nullable KeysetLoader keysets,
-    RolloutPlan steps,
+    RolloutPlan plan,
     Lines out) {
 
   /** Whether the blind indexes of a column are those of its values. */
@@ -40,13 +37,6 @@ record IndexAndHistory(
     CURRENT,
     STALE,
     UNKNOWN
-  }
-
-  /** The command with which the application rewrites all data of a keyset. */
-  static String request(String keyset, boolean decrypts) {
-    return "java -jar app.jar --latchkey.action=%s --latchkey.keyset=%s%s"
-        .formatted(
-            decrypts ? "decrypt" : "reencrypt", keyset, decrypts ? " --latchkey.force=true" : "");
   }
 
   /**
@@ -60,11 +50,14 @@ record IndexAndHistory(
     if (declared == null) {
       return Indexes.CURRENT;
     }
-    if (!hasIndexColumn(stored, declared.column())) {
+    if (!stored.hasColumn(declared.column(), StoredForm.BYTES)) {
       return Indexes.UNKNOWN;
     }
     if (run == null) {
-      out.line("  Without keysets, its blind indexes are not compared with the values.");
+      out.line(
+          attribute.doubt() != null
+              ? "  Only the application can compare its blind indexes with the values."
+              : "  Without keysets, its blind indexes are not compared with the values.");
       return Indexes.UNKNOWN;
     }
     String keyset = declared.keyset();
@@ -75,14 +68,14 @@ record IndexAndHistory(
       out.line(
           "  Its blind indexes were not compared with the values: %s",
           String.valueOf(ex.getMessage()));
-      out.line("  Let the application compare them: %s", request(keyset, false));
+      out.line("  Let the application compare them: %s", plan.request(keyset, false));
       return Indexes.UNKNOWN;
     }
     if (reportStale(declared.column(), run, keys)) {
       return Indexes.STALE;
     }
     String next = declared.next();
-    return next != null && hasIndexColumn(stored, next) && reportStale(next, run, keys)
+    return next != null && stored.hasColumn(next, StoredForm.BYTES) && reportStale(next, run, keys)
         ? Indexes.STALE
         : Indexes.CURRENT;
   }
@@ -118,17 +111,9 @@ record IndexAndHistory(
         stale.count(),
         String.join(", ", stale.ids()),
         stale.count() > stale.ids().size() ? ", and more" : "");
-    out.line("  Let the application correct the indexes: %s", request(keyset, false));
-    steps.holdBack(Step.CONSTRAIN);
+    out.line("  Let the application correct the indexes: %s", plan.request(keyset, false));
+    plan.table(attribute.qualifiedTable()).awaitIndexes();
     return true;
-  }
-
-  private static boolean hasIndexColumn(KeylessCounter stored, String name) throws SQLException {
-    try (Connection connection = stored.database().getConnection()) {
-      return ColumnDefinition.find(connection, stored.attribute().qualifiedTable(), name)
-          .filter(column -> column.stores(StoredForm.BYTES))
-          .isPresent();
-    }
   }
 
   private List<String> sharers(AttributeDescription attribute, AttributeDescription.Index index) {
@@ -156,6 +141,9 @@ record IndexAndHistory(
     if (left.equals(Optional.of(0L))) {
       return true;
     }
+    if (left.isPresent() && !decrypts) {
+      plan.table(attribute.qualifiedTable()).notePlainHistory();
+    }
     out.line(
         "  The command does not rewrite the history in %s, which %s.",
         history.table(),
@@ -164,7 +152,7 @@ record IndexAndHistory(
                     "has %s in %s of its rows"
                         .formatted(decrypts ? "ciphertext" : "plaintext", rows))
             .orElse("it cannot count"));
-    out.line("  Let the application rewrite it: %s", request(attribute.keyset(), decrypts));
+    out.line("  Let the application rewrite it: %s", plan.request(attribute.keyset(), decrypts));
     return false;
   }
 }

@@ -1,5 +1,7 @@
 package dev.latchkey.fields.internal.rollout;
 
+import dev.latchkey.fields.internal.mapping.AttributeDescription;
+import dev.latchkey.fields.internal.rows.KeylessCounter;
 import java.util.function.Consumer;
 
 /** Where a report is printed. */
@@ -13,5 +15,15 @@ record Lines(Consumer<String> consumer) {
   /** A name or an ID must neither end a comment nor control a terminal. */
   static String inOneLine(String text) {
     return text.replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", "?");
+  }
+
+  /** Begins the report of an attribute. */
+  void counts(AttributeDescription attribute, KeylessCounter.Counts counts) {
+    line("%s: %s plain, %s encrypted", attribute, counts.plain(), counts.encrypted());
+    if (counts.foreign() > 0) {
+      line(
+          "  %s more look encrypted, but with no key of keyset %s. Check that this store is the application's.",
+          counts.foreign(), attribute.keyset());
+    }
   }
 }

@@ -15,20 +15,9 @@ import java.util.List;
 /**
  * Statements under the heading that says when to run them.
  *
- * @param id the number of their step, or {@code back}
+ * @param id the number of their step, {@code now} or {@code back}
  */
 public record MigrationFile(String id, String heading, Script script) {
-
-  /** Returns the lines of the SQL file. */
-  List<String> lines() {
-    List<String> lines = new ArrayList<>(List.of("-- " + heading));
-    if (script.isEmpty()) {
-      lines.add("--    No statement is needed.");
-    }
-    script.effects().forEach(each -> lines.add("--    " + Lines.inOneLine(each)));
-    script.statements().forEach(each -> lines.add(each + ";"));
-    return lines;
-  }
 
   /** Saves the statements so that Flyway, Liquibase and a database's own client all run them. */
   public void save(Path file) throws IOException {
@@ -36,7 +25,9 @@ public record MigrationFile(String id, String heading, Script script) {
     List<String> lines = new ArrayList<>();
     lines.add("-- liquibase formatted sql");
     lines.add("-- changeset latchkey:" + id + (autoCommits ? " runInTransaction:false" : ""));
-    lines.addAll(lines());
+    lines.add("-- " + heading);
+    script.effects().forEach(each -> lines.add("--    " + Lines.inOneLine(each)));
+    script.statements().forEach(each -> lines.add(each + ";"));
     List<String> ofFlyway = new ArrayList<>();
     if (autoCommits) {
       ofFlyway.add("executeInTransaction=false");

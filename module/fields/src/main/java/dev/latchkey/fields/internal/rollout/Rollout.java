@@ -52,7 +52,7 @@ public final class Rollout {
   private final Environment environment;
   private final Options options;
   private final Lines out;
-  private boolean hasWork;
+  private final RolloutPlan plan;
 
   /**
    * Reads nothing yet.
@@ -73,51 +73,54 @@ public final class Rollout {
     this.keysets = keysets;
     this.environment = environment;
     this.options = options;
+    this.plan = new RolloutPlan(options.concurrently, List.of(environment.getActiveProfiles()));
     this.out = new Lines(lines);
   }
 
   /** Takes the way to ciphertext. */
   public Outcome encrypt() throws SQLException {
-    RolloutPlan steps = new RolloutPlan(Procedure.ENCRYPT, options.concurrently);
     Map<AttributeDescription, RowRewriter> runs = runs(attributes, Plaintext.ACCEPT);
-    TableReports reports = reports(attributes, runs, steps);
-    IndexAndHistory leftovers = new IndexAndHistory(attributes, keysets, steps, out);
-    boolean isDone = true;
+    List<Position> positions = new ArrayList<>();
     for (AttributeDescription each : attributes) {
-      KeylessCounter stored = new KeylessCounter(each, database);
-      if (mode(each) == Plaintext.WRITE) {
-        steps.notePlaintext(each);
-      }
-      if (each.doubt() != null) {
-        isDone = false;
-        reportInDoubt(each, reports, /* decrypt= */ false);
-      } else {
-        isDone &= encryptRows(stored, runs.get(each), mode(each), reports.of(each), leftovers);
-        isDone &= leftovers.reportHistory(stored, /* decrypts= */ false) || !options.apply;
+      if (each.place().isCertain()) {
+        positions.add(Position.of(new KeylessCounter(each, database), runs.get(each), mode(each)));
       }
     }
-    return conclude(isDone, steps);
+    Position.settled(positions, runs.keySet(), database)
+        .forEach(each -> plan.table(each.attribute().qualifiedTable()).put(each));
+    boolean isDone =
+        new Encryption(database, runs, reports(attributes, runs), related(), options.apply, out)
+            .process(attributes, plan);
+    return conclude(
+        isDone, positions.stream().anyMatch(each -> each.counts().plain() > 0), plan.encrypting());
   }
 
   /** Takes the way back, for the columns that are in {@link Plaintext#WRITE}. */
   public Outcome decrypt() throws SQLException {
     List<AttributeDescription> chosen = writingPlaintext();
-    RolloutPlan steps = new RolloutPlan(Procedure.DECRYPT, options.concurrently);
     Map<AttributeDescription, RowRewriter> runs = runs(chosen, Plaintext.WRITE);
-    TableReports reports = reports(chosen, runs, steps);
-    IndexAndHistory leftovers = new IndexAndHistory(attributes, keysets, steps, out);
     boolean isDone = true;
+    boolean hasWork = false;
     for (AttributeDescription each : chosen) {
-      KeylessCounter stored = new KeylessCounter(each, database);
       if (each.doubt() != null) {
         isDone = false;
-        reportInDoubt(each, reports, /* decrypt= */ true);
-      } else {
-        isDone &= decryptRows(stored, runs.get(each));
-        isDone &= leftovers.reportHistory(stored, /* decrypts= */ true) || !options.apply;
+        out.line("%s: only the application knows %s.", each, each.doubt());
+        out.line("  Let it decrypt the rows: %s", plan.request(each.keyset(), true));
+        continue;
       }
+      KeylessCounter stored = new KeylessCounter(each, database);
+      RowRewriter run = runs.get(each);
+      KeylessCounter.Counts counts = run == null ? stored.count() : run.count(stored.count());
+      out.counts(each, counts);
+      hasWork |= counts.encrypted() > 0;
+      if (run != null && options.apply && counts.encrypted() > 0) {
+        isDone &= run.decrypt(counts, out);
+      }
+      isDone &= counts.foreign() == 0;
+      isDone &= related().reportHistory(stored, /* decrypts= */ true) || !options.apply;
     }
-    return conclude(report(reports.wayBack()) && isDone, steps);
+    isDone &= report(reports(chosen, runs).wayBack());
+    return conclude(isDone, hasWork, plan.decrypting());
   }
 
   /**
@@ -126,8 +129,12 @@ public final class Rollout {
    * @param name such as {@code customer.email_index_next}
    */
   public Outcome removeNextColumn(String name) throws SQLException {
-    RolloutPlan steps = new RolloutPlan(Procedure.REMOVE_NEXT_COLUMN, options.concurrently);
-    return conclude(report(reports(attributes, Map.of(), steps).withoutNextColumn(name)), steps);
+    boolean isDone = report(reports(attributes, Map.of()).withoutNextColumn(name));
+    return conclude(isDone, /* hasWork= */ false, plan.removingNextColumn());
+  }
+
+  private IndexAndHistory related() {
+    return new IndexAndHistory(attributes, keysets, plan, out);
   }
 
   private List<AttributeDescription> writingPlaintext() {
@@ -160,14 +167,12 @@ public final class Rollout {
   }
 
   private TableReports reports(
-      List<AttributeDescription> chosen,
-      Map<AttributeDescription, RowRewriter> runs,
-      RolloutPlan steps) {
+      List<AttributeDescription> chosen, Map<AttributeDescription, RowRewriter> runs) {
     return new TableReports(
         chosen,
         database,
         each -> runs.containsKey(each) ? runs.get(each).overhead() : StoredForm.MOST_OVERHEAD,
-        steps);
+        plan);
   }
 
   /** The runs of the attributes whose mapping is certain, and whose keyset is available. */
@@ -212,12 +217,12 @@ public final class Rollout {
     }
   }
 
-  private Outcome conclude(boolean isDone, RolloutPlan steps) {
+  private Outcome conclude(boolean isDone, boolean hasWork, Instructions steps) {
     if (!steps.lines().isEmpty()) {
       out.line("%nThe steps, with their statements:%n");
       steps.lines().forEach(each -> out.line("  %s", each));
     }
-    return new Outcome(isDone, hasWork, steps.next().orElse(null));
+    return new Outcome(isDone, hasWork, steps.next());
   }
 
   /** Prints findings, and returns false if a finding is a problem. */
@@ -228,88 +233,5 @@ public final class Rollout {
       isDone &= !each.weight().isAtLeast(Finding.Weight.PROBLEM);
     }
     return isDone;
-  }
-
-  /** Reports what is certain about an attribute whose rows the command does not rewrite. */
-  private void reportInDoubt(AttributeDescription attribute, TableReports reports, boolean decrypt)
-      throws SQLException {
-    out.line("%s: only the application knows %s.", attribute, String.valueOf(attribute.doubt()));
-    if (!decrypt) {
-      print(reports.of(attribute));
-    }
-    out.line(
-        "  Let it %s the rows: %s",
-        decrypt ? "decrypt" : "encrypt", IndexAndHistory.request(attribute.keyset(), decrypt));
-  }
-
-  /**
-   * Counts or encrypts a column, and returns false if something needs attention, or rows remain
-   * that cannot be encrypted.
-   *
-   * @param run null to only count and check
-   */
-  private boolean encryptRows(
-      KeylessCounter stored,
-      @Nullable RowRewriter run,
-      Plaintext mode,
-      AttributeReport report,
-      IndexAndHistory leftovers)
-      throws SQLException {
-    if (!report.isCountable()) {
-      out.line("%s: contains large objects.", stored.attribute());
-      print(report);
-      return false;
-    }
-    KeylessCounter.Counts counts = count(stored, run);
-    print(report);
-    hasWork |= counts.plain() > 0;
-    if (counts.plain() > 0) {
-      leftovers.steps().notePlaintext(stored.attribute());
-    }
-    IndexAndHistory.Indexes indexes = leftovers.reportIndexes(stored, run);
-    if (indexes == IndexAndHistory.Indexes.STALE) {
-      return false;
-    }
-    if (run == null || !options.apply) {
-      return !report.hasProblems() && counts.foreign() == 0;
-    }
-    if (report.blocks() || counts.plain() == 0) {
-      return !report.blocks()
-          && indexes == IndexAndHistory.Indexes.CURRENT
-          && counts.foreign() == 0;
-    }
-    if (mode == Plaintext.WRITE) {
-      out.line("  Nothing is encrypted in Plaintext.WRITE. Deploy with Plaintext.ACCEPT first.");
-      return false;
-    }
-    return run.encrypt(counts, out) && indexes == IndexAndHistory.Indexes.CURRENT;
-  }
-
-  /** Counts or decrypts a column, and returns false if rows remain that cannot be decrypted. */
-  private boolean decryptRows(KeylessCounter stored, @Nullable RowRewriter run)
-      throws SQLException {
-    KeylessCounter.Counts counts = count(stored, run);
-    hasWork |= counts.encrypted() > 0;
-    boolean isDecrypted =
-        run == null || !options.apply || counts.encrypted() == 0 || run.decrypt(counts, out);
-    return isDecrypted && counts.foreign() == 0;
-  }
-
-  private KeylessCounter.Counts count(KeylessCounter stored, @Nullable RowRewriter run)
-      throws SQLException {
-    AttributeDescription attribute = stored.attribute();
-    KeylessCounter.Counts counts = run == null ? stored.count() : run.count();
-    out.line("%s: %s plain, %s encrypted", attribute, counts.plain(), counts.encrypted());
-    if (counts.foreign() > 0) {
-      out.line(
-          "  %s more look encrypted, but with no key of keyset %s. Check that this store is the"
-              + " application's.",
-          counts.foreign(), attribute.keyset());
-    }
-    return counts;
-  }
-
-  private void print(AttributeReport report) {
-    report.lines().forEach(each -> out.line("  %s", each));
   }
 }

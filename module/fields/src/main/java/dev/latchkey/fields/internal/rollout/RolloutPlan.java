@@ -2,146 +2,216 @@ package dev.latchkey.fields.internal.rollout;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.latchkey.fields.internal.mapping.AttributeDescription;
-import dev.latchkey.fields.internal.schema.ColumnNeeds;
-import dev.latchkey.fields.internal.schema.Finding;
+import dev.latchkey.fields.annotation.Plaintext;
 import dev.latchkey.fields.internal.schema.Step;
-import dev.latchkey.fields.internal.schema.Verdict;
-import dev.latchkey.sql.internal.catalog.SqlName;
 import dev.latchkey.sql.internal.ddl.Change;
 import dev.latchkey.sql.internal.ddl.Ddl;
 import dev.latchkey.sql.internal.ddl.Script;
-import java.util.ArrayList;
-import java.util.EnumMap;
-import java.util.EnumSet;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
-/** The statements of all tables, between the deployments, with the numbers of the guide. */
+/** Joins the plans of all tables into the steps of the manual, from the step that is due. */
 final class RolloutPlan {
 
-  private static final String REWRITE =
-      "6. Run these once all rows are encrypted, to remove the plaintext from the files of"
-          + " the tables. Logs and backups keep it until they expire.";
-
-  private final Procedure requested;
+  private final Map<String, TablePlan> tables = new LinkedHashMap<>();
+  private final Instructions steps = new Instructions();
   private final boolean isConcurrent;
-  private final Map<Step, Script> scripts = new EnumMap<>(Step.class);
-  private final Set<Step> heldBack = EnumSet.noneOf(Step.class);
-  private final List<Change> rewrites = new ArrayList<>();
+  private final List<String> profiles;
 
-  /** The columns that have yet to be encrypted, or need statements for that. */
-  private final Set<String> rollingOut = new HashSet<>();
-
-  /** The columns whose next column needs statements. */
-  private final Set<ColumnNeeds> gettingNext = new LinkedHashSet<>();
-
-  RolloutPlan(Procedure requested, boolean isConcurrent) {
-    this.requested = requested;
+  RolloutPlan(boolean isConcurrent, List<String> profiles) {
+    this.profiles = profiles;
     this.isConcurrent = isConcurrent;
   }
 
-  /** Notes that a column has plaintext rows, or is written as plaintext. */
-  void notePlaintext(AttributeDescription attribute) {
-    rollingOut.add(attribute.qualifiedTable() + "." + attribute.column());
+  TablePlan table(String name) {
+    return tables.computeIfAbsent(name, it -> new TablePlan());
   }
 
-  /** A table that is already encrypted must not be sent through Plaintext.WRITE again. */
-  private Procedure guide() {
-    return requested == Procedure.ENCRYPT && rollingOut.isEmpty() && !gettingNext.isEmpty()
-        ? Procedure.ADD_NEXT_COLUMN
-        : requested;
+  /** The command with which the application rewrites all data of a keyset. */
+  String request(String keyset, boolean decrypts) {
+    return "java -jar app.jar%s --latchkey.action=%s --latchkey.keyset=%s%s"
+        .formatted(
+            profiles.isEmpty() ? "" : " --spring.profiles.active=" + String.join(",", profiles),
+            decrypts ? "decrypt" : "reencrypt",
+            keyset,
+            decrypts ? " --latchkey.force=true" : "");
   }
 
-  void add(Verdict verdict) {
-    for (Finding each : verdict.only(Finding::belongsToScript).findings()) {
-      if (each.isOfNextColumn()) {
-        gettingNext.add(each.column());
-      } else {
-        rollingOut.add(each.column().toString());
-      }
+  /** One deployment can encrypt some columns, and give others a next column. */
+  Instructions encrypting() {
+    List<TablePlan> inSteps = all().filter(TablePlan::isInSteps).toList();
+    if (inSteps.stream().anyMatch(each -> each.needs(Step.PREPARE))) {
+      migration(
+          "1",
+          heading(Stage.PREPARE, "1. Run these before you deploy with nextColumn."),
+          inSteps,
+          Step.PREPARE);
     }
-    for (Step step : Step.values()) {
-      List<Change> changes = verdict.changes(step);
-      scripts.merge(
-          step,
-          isConcurrent ? verdict.ddl().concurrentScript(changes) : verdict.ddl().script(changes),
-          Script::then);
+    if (isLeft(Stage.WRITE) || all().flatMap(TablePlan::deployingNext).findAny().isPresent()) {
+      steps.step(heading(Stage.WRITE, "2. Deploy with nextColumn."), toWriteIndexes());
+    }
+    if (!inSteps.isEmpty()) {
+      migration(
+          "3",
+          heading(
+              Stage.CONSTRAIN, "3. Run these after step 2 is complete. The index then rotates."),
+          inSteps,
+          Step.CONSTRAIN);
+    }
+    List<TablePlan> faulty =
+        all()
+            .filter(each -> !each.isInSteps() && !script(List.of(each), Step.values()).isEmpty())
+            .toList();
+    if (!faulty.isEmpty()) {
+      migration(
+          "now",
+          "Run these now, and leave the mode as it is. Their columns are already in use with ciphertexts.",
+          faulty,
+          Step.values());
+    }
+    if (isLeft(Stage.ENCRYPT)) {
+      steps.step(
+          Stage.ENCRYPT.heading(),
+          Stream.concat(
+              before(Stage.ENCRYPT).map(each -> "Set %s=accept".formatted(each.property())),
+              before(Stage.ENCRYPT)
+                  .map(each -> afterwards("encrypt the rows", each.attribute().keyset()))));
+    }
+    if (isLeft(Stage.REFUSE)) {
+      steps.step(Stage.REFUSE.heading(), before(Stage.REFUSE).map(RolloutPlan::toRefuse));
+    }
+    if (isLeft(Stage.ENCRYPT) || !steps.hasMigration()) {
+      cleanUp();
+    }
+    return steps;
+  }
+
+  private Stream<String> toWriteIndexes() {
+    return Stream.of(
+            before(Stage.WRITE).map(each -> "Set %s=write".formatted(each.property())),
+            before(Stage.WRITE)
+                .map(Position::attribute)
+                .filter(each -> each.index() != null)
+                .map(each -> afterwards("fill the indexes", each.keyset())),
+            all()
+                .flatMap(TablePlan::deployingNext)
+                .map(Position::attribute)
+                .map(
+                    each ->
+                        "%s only gets its nextColumn, and keeps its mode. %s"
+                            .formatted(
+                                each,
+                                afterwards(
+                                    "fill that column", requireNonNull(each.index()).keyset()))))
+        .flatMap(each -> each);
+  }
+
+  private String afterwards(String task, String keyset) {
+    return "Once no older instance runs, %s: %s".formatted(task, request(keyset, false));
+  }
+
+  private static String toRefuse(Position column) {
+    return column.attribute().encryption().plaintext() == Plaintext.REFUSE
+        ? "Remove " + column.property()
+        : "Remove %s, and plaintext from the annotation of %s"
+            .formatted(column.property(), column.attribute().name());
+  }
+
+  /**
+   * The catalog does not show whether a table was rewritten. While others are on their way, a
+   * finished table is left alone.
+   */
+  private void cleanUp() {
+    Stage last = isLeft(Stage.REFUSE) ? Stage.REFUSE : Stage.CLEAN_UP;
+    List<Change> rewrites =
+        all()
+            .filter(each -> each.before(last).findAny().isPresent())
+            .flatMap(each -> each.rewrites().stream())
+            .toList();
+    if (!rewrites.isEmpty()) {
+      steps.script(
+          Stage.CLEAN_UP.heading(),
+          Script.of(
+              rewrites,
+              List.of(
+                  isLeft(Stage.ENCRYPT)
+                      ? "Run the command again first, to learn whether indexes are left over."
+                      : "Skip them if they have run, or if the tables never held plaintext."),
+              Ddl.statements(rewrites)));
+    }
+    Script leftovers = all().map(TablePlan::leftovers).reduce(Script.EMPTY, Script::then);
+    if (!leftovers.isEmpty()) {
+      steps.script(
+          "Optional: these make saves cheaper. Run them once every environment refuses plaintext, and you no longer need the way back.",
+          leftovers);
     }
   }
 
-  /** Adds a table to the last step. */
-  void rewrite(String table, Ddl ddl) {
-    rewrites.addAll(ddl.rewrite(SqlName.of(table)));
+  Instructions decrypting() {
+    if (!script(tables.values(), Step.CONSTRAIN).isEmpty()) {
+      migration(
+          "back",
+          "Run these once all rows are decrypted, and before you deploy the version without Latchkey.",
+          tables.values(),
+          Step.CONSTRAIN);
+    }
+    return steps;
   }
 
-  /** Notes that the statements of a step would fail or do harm now. */
-  void holdBack(Step step) {
-    heldBack.add(step);
+  Instructions removingNextColumn() {
+    if (!script(tables.values(), Step.PREPARE).isEmpty()) {
+      migration(
+          "1",
+          "1. Run these while no rotation is in progress or due, and before you deploy without nextColumn.",
+          tables.values(),
+          Step.PREPARE);
+    }
+    if (!script(tables.values(), Step.values()).isEmpty()) {
+      steps.step("2. Deploy without nextColumn.", Stream.empty());
+      migration(
+          "3",
+          "3. Run these once no instance with nextColumn runs. Do not ship them with step 2.",
+          tables.values(),
+          Step.CONSTRAIN);
+      steps.step(
+          "4. Let the keyset of the index forget the column, with the command that its status shows.",
+          Stream.empty());
+    }
+    return steps;
   }
 
-  /** The steps from the first one that may remain. */
-  List<String> lines() {
-    MigrationFile prepare = migration(Step.PREPARE);
-    MigrationFile constrain = migration(Step.CONSTRAIN);
-    if (requested == Procedure.DECRYPT) {
-      return constrain.script().isEmpty() ? List.of() : constrain.lines();
-    }
-    List<String> lines = new ArrayList<>();
-    if (!prepare.script().isEmpty() || !constrain.script().isEmpty()) {
-      lines.addAll(prepare.lines());
-      lines.add("-- " + guide().headings().get(1));
-      toDeploy().forEach(each -> lines.add("--    " + Lines.inOneLine(each)));
-      lines.addAll(constrain.lines());
-      guide().headings().stream()
-          .skip(Step.CONSTRAIN.number())
-          .forEach(each -> lines.add("-- " + each));
-    }
-    if (!rewrites.isEmpty() && (lines.isEmpty() || guide() == Procedure.ENCRYPT)) {
-      lines.addAll(
-          new MigrationFile("6", REWRITE, Script.of(rewrites, List.of(), Ddl.statements(rewrites)))
-              .lines());
-    }
-    return lines;
+  private void migration(String id, String heading, Collection<TablePlan> some, Step... parts) {
+    boolean isHeldBack =
+        Stream.of(parts)
+            .anyMatch(
+                step ->
+                    !script(some, step).isEmpty()
+                        && some.stream().anyMatch(each -> each.isHeldBack(step)));
+    steps.migration(new MigrationFile(id, heading, script(some, parts)), isHeldBack);
   }
 
-  /** How to take step 2. One deployment can encrypt some columns, and give others a next column. */
-  private List<String> toDeploy() {
-    List<String> lines = new ArrayList<>();
-    if (guide() == Procedure.ENCRYPT) {
-      lines.add("The mode of a column: latchkey.fields.plaintext.TABLE.COLUMN=write");
-      lines.add("The request: " + IndexAndHistory.request("NAME", false));
-    }
-    for (ColumnNeeds each : gettingNext) {
-      if (!rollingOut.contains(each.toString())) {
-        lines.add(
-            "%s only gets its nextColumn, and keeps its mode. Fill that column: %s"
-                .formatted(
-                    each, IndexAndHistory.request(requireNonNull(each.index()).keyset(), false)));
-      }
-    }
-    return lines;
+  private Script script(Collection<TablePlan> some, Step... parts) {
+    return Stream.of(parts)
+        .flatMap(step -> some.stream().map(each -> each.script(step, isConcurrent)))
+        .reduce(Script.EMPTY, Script::then);
   }
 
-  /** The first step that has statements, unless something holds it back. */
-  Optional<MigrationFile> next() {
-    return Stream.of(Step.values())
-        .filter(step -> !migration(step).script().isEmpty())
-        .findFirst()
-        .filter(step -> !heldBack.contains(step))
-        .map(this::migration);
+  private String heading(Stage stage, String ofNextColumns) {
+    return isLeft(stage) ? stage.heading() : ofNextColumns;
   }
 
-  private MigrationFile migration(Step step) {
-    Script script = scripts.getOrDefault(step, Script.EMPTY);
-    List<String> headings = guide().headings();
-    return requested == Procedure.DECRYPT
-        ? new MigrationFile("back", headings.get(0), script)
-        : new MigrationFile(String.valueOf(step.number()), headings.get(step.number() - 1), script);
+  private boolean isLeft(Stage stage) {
+    return before(stage).findAny().isPresent();
+  }
+
+  private Stream<Position> before(Stage stage) {
+    return all().flatMap(each -> each.before(stage));
+  }
+
+  private Stream<TablePlan> all() {
+    return tables.values().stream();
   }
 }

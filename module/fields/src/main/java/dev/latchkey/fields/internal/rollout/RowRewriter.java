@@ -83,9 +83,9 @@ record RowRewriter(KeylessCounter stored, AttributeColumn column) {
   }
 
   /** Counts the rows, and separately those with ciphertexts of other keys. */
-  KeylessCounter.Counts count() throws SQLException {
+  KeylessCounter.Counts count(KeylessCounter.Counts byLook) throws SQLException {
     StartupChecks.checkRows(List.of(column), stored.database()); // else its names are wrong
-    KeylessCounter.Counts byLook = stored.count();
+
     KeyCounts counts = encryption().countByKey();
     long encrypted = counts.counts().values().stream().mapToLong(Long::longValue).sum();
     // a write between the two counts changes only one of these differences
@@ -110,9 +110,9 @@ record RowRewriter(KeylessCounter stored, AttributeColumn column) {
 
   private static boolean run(
       Reencryption<?> rows, String verb, KeylessCounter.Counts counts, Lines out) {
-    long total = counts.plain() + counts.encrypted() + counts.foreign();
+
     Progress<?> done =
-        rows.onProgress(progress -> out.line("  %s of %s", progress.read(), total))
+        rows.onProgress(progress -> out.line("  %s of %s", progress.read(), counts.total()))
             .run(failure -> out.line("  %s", failure));
     out.line("  %s %s, failed %s", verb, done.reencrypted(), done.failed());
     return done.failed() == 0;

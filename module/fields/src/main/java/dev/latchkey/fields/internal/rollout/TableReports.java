@@ -42,25 +42,25 @@ final class TableReports {
   private final List<AttributeDescription> unlocated;
   private final DataSource database;
   private final ToIntFunction<AttributeDescription> overhead;
-  private final RolloutPlan steps;
+  private final RolloutPlan plan;
   private final Map<AttributeDescription, AttributeReport> reports = new HashMap<>();
 
   /**
    * Reads nothing yet.
    *
    * @param overhead the bytes by which a ciphertext is longer than its plaintext
-   * @param steps receives the statements
+   * @param plan knows how far each column has come, and receives the statements
    */
   TableReports(
       List<AttributeDescription> attributes,
       DataSource database,
       ToIntFunction<AttributeDescription> overhead,
-      RolloutPlan steps) {
+      RolloutPlan plan) {
     this.located = attributes.stream().filter(each -> each.place().isCertain()).toList();
     this.unlocated = attributes.stream().filter(each -> !each.place().isCertain()).toList();
     this.database = database;
     this.overhead = overhead;
-    this.steps = steps;
+    this.plan = plan;
   }
 
   AttributeReport of(AttributeDescription attribute) throws SQLException {
@@ -99,12 +99,12 @@ final class TableReports {
             .computeIfAbsent(each.qualifiedTable(), it -> new ArrayList<>())
             .add(needs(each, connection));
         if (new KeylessCounter(each, database).count().encrypted() > 0) {
-          steps.holdBack(Step.CONSTRAIN);
+          plan.table(each.qualifiedTable()).holdBack(Step.CONSTRAIN);
         }
       }
       for (List<ColumnNeeds> columns : tables.values()) {
         Verdict verdict = TableJudge.wayBack(columns, connection);
-        steps.add(verdict);
+        plan.table(columns.get(0).table()).add(verdict);
         findings.addAll(verdict.findings());
       }
     }
@@ -141,6 +141,7 @@ final class TableReports {
         columns.add(needs(each, connection));
       }
       Verdict verdict = TableJudge.withoutNextColumn(name.substring(dot + 1), columns, connection);
+      TablePlan steps = plan.table(columns.get(0).table());
       steps.add(verdict);
       for (Finding each : verdict.only(Finding::isObstacle).findings()) {
         steps.holdBack(each.step());
@@ -183,6 +184,8 @@ final class TableReports {
       }
     }
     Verdict verdict = TableJudge.judge(columns, connection);
+    TablePlan steps = plan.table(columns.get(0).table());
+    steps.offerToDrop(TableJudge.leftovers(columns, connection));
     steps.add(verdict);
     List<Finding> findings = new ArrayList<>(verdict.findings());
     for (List<ColumnNeeds> copies : histories.values()) {
@@ -238,14 +241,14 @@ final class TableReports {
       if (!unfilled.contains(each)
           && rows.lacksIndexes(each, requireNonNull(each.index()).name())) {
         unfilled.add(each);
-        steps.holdBack(Step.CONSTRAIN);
+        plan.table(each.table()).awaitIndexes();
         findings.add(
             Finding.of(
                 each,
                 Weight.BLOCKS,
                 "Some rows have no blind index, without which searches fail once they are"
                     + " encrypted. Let the application fill it: "
-                    + IndexAndHistory.request(requireNonNull(each.index()).keyset(), false)));
+                    + plan.request(requireNonNull(each.index()).keyset(), false)));
       }
     }
     for (TableIndex key : verdict.newKeys()) {
@@ -297,21 +300,20 @@ final class TableReports {
       if (next != null
           && ColumnDefinition.find(connection, each.table(), next).isPresent()
           && new RowScan(connection).lacksIndexes(each, next)) {
+        plan.table(each.table()).awaitIndexes();
         findings.add(
             Finding.obstacle(
                 each,
                 Weight.PROBLEM,
                 Step.CONSTRAIN,
                 "some rows have no index in %s. Once all instances have nextColumn, let the application fill it: %s"
-                    .formatted(
-                        next,
-                        IndexAndHistory.request(requireNonNull(each.index()).keyset(), false))));
+                    .formatted(next, plan.request(requireNonNull(each.index()).keyset(), false))));
       }
     }
     return findings;
   }
 
-  /** The command shows every step that remains, so it judges as before the rollout. */
+  /** Until a column is in use as an encrypted one, it is judged as before the rollout. */
   private ColumnNeeds needs(AttributeDescription attribute, Connection connection)
       throws SQLException {
 
@@ -321,7 +323,10 @@ final class TableReports {
         attribute.column(),
         attribute.form(),
         overhead.applyAsInt(attribute),
-        false,
+        plan.table(attribute.qualifiedTable())
+            .position(attribute)
+            .filter(Position::isEstablished)
+            .isPresent(),
         attribute.storage().mapping(),
         List.of(attribute.place().id()),
         List.of(),

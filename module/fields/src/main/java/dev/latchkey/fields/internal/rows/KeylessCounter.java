@@ -3,6 +3,7 @@ package dev.latchkey.fields.internal.rows;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.internal.mapping.AttributeDescription;
 import dev.latchkey.fields.internal.mapping.ColumnDefinition;
+import dev.latchkey.fields.internal.value.StoredForm;
 import dev.latchkey.sql.internal.syntax.Filter;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -19,7 +20,12 @@ public record KeylessCounter(AttributeDescription attribute, DataSource database
    *
    * @param foreign those that look encrypted, but not with a key of the keyset
    */
-  public record Counts(long plain, long encrypted, long foreign) {}
+  public record Counts(long plain, long encrypted, long foreign) {
+
+    public long total() {
+      return plain + encrypted + foreign;
+    }
+  }
 
   /** Counts as encrypted what begins as a ciphertext does. */
   public Counts count() throws SQLException {
@@ -55,6 +61,15 @@ public record KeylessCounter(AttributeDescription attribute, DataSource database
             /* seconds= */ 0,
             row -> counts.add(new Counts(row.getLong(1) - row.getLong(2), row.getLong(2), 0)));
     return counts.get(0);
+  }
+
+  /** Whether the table has a column that stores this form. */
+  public boolean hasColumn(String name, StoredForm form) throws SQLException {
+    try (Connection connection = database.getConnection()) {
+      return ColumnDefinition.find(connection, attribute.qualifiedTable(), name)
+          .filter(column -> column.stores(form))
+          .isPresent();
+    }
   }
 
   public ColumnDefinition find(Connection connection) throws SQLException {

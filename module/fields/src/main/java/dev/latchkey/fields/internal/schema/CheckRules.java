@@ -86,7 +86,13 @@ final class CheckRules {
     if (knowsCiphertexts || !CatalogExpressions.reads(check.condition(), column.name())) {
       return;
     }
-    if (answer == Answer.UNKNOWN) {
+    if (column.needs().isEncrypting() && column.value().stores(column.needs().form())) {
+      table.add(
+          column,
+          Weight.NOTE,
+          "The check constraint %s sees ciphertexts, which are longer than the values, so it no longer checks the values. Validate them in the application"
+              .formatted(check.name()));
+    } else if (answer == Answer.UNKNOWN) {
       Step step = column.value().stores(column.needs().form()) ? Step.CONSTRAIN : Step.PREPARE;
       table.add(
           Finding.obstacle(
@@ -123,7 +129,10 @@ final class CheckRules {
     }
     Set<Answer> answers = new HashSet<>();
     for (long size :
-        List.of(needs.sizeOf(0), ColumnDefinition.sizeFor(0, needs.form()), needs.size())) {
+        List.of(
+            needs.sizeOf(0),
+            Math.min(ColumnDefinition.sizeFor(0, needs.form()), needs.requiredSize()),
+            needs.requiredSize())) {
       answers.add(test(column, check, size));
     }
     if (answers.size() == 1) {

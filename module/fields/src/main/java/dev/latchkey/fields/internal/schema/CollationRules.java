@@ -35,10 +35,12 @@ record CollationRules(Examination table) {
       table.add(
           column,
           differsInCase ? Weight.CAVEAT : Weight.NOTE,
-          ("Column %s ignores %s, and no blind index does. Searches and unique keys no"
-                  + " longer take such values for equal. If they must, normalize the values in the"
-                  + " application")
+          "Column %s ignores %s, and no blind index does"
               .formatted(needs, String.join(" and ", ignored)));
+      table.add(
+          column,
+          Weight.NOTE,
+          "Searches and unique keys no longer take values for equal that only the collation did. If they must, normalize the values in the application");
     }
   }
 
@@ -82,7 +84,7 @@ record CollationRules(Examination table) {
             .formatted(index.keyset())
         : """
           To ignore case, set normalization = CASE_FOLD and formerly = %1$s in each @BlindIndex of \
-          keyset %2$s. Once all instances have that, send "reencrypt" to keyset %2$s, and remove \
+          keyset %2$s. Once all instances have that, run reencrypt for keyset %2$s, and remove \
           formerly when the run is complete. If a column is unique, pause its writes from the \
           deployment until then"""
             .formatted(index.normalization(), index.keyset());

@@ -94,6 +94,7 @@ public record ColumnNeeds(
         new AttributeColumn.Mapping(
             mapping.isWritten(),
             Math.max(mapping.plaintextBytes(), plaintextBytes),
+            Math.max(mapping.certainBytes(), plaintextBytes),
             mapping.wasLargeObject());
     return new ColumnNeeds(
         attribute, table, name, form, overhead, isEncrypting, wider, id, boundTo, index, decimal);
@@ -118,6 +119,14 @@ public record ColumnNeeds(
   /** The size of a column for every value that the mapping allows. */
   public long size() {
     return ColumnDefinition.sizeFor(mapping.plaintextBytes(), form);
+  }
+
+  /**
+   * The size below which a column is at fault. A rollout makes room for the default length, but a
+   * column that is in use needs only what is certain.
+   */
+  long requiredSize() {
+    return isEncrypting ? Math.min(size(), sizeOf(mapping.certainBytes())) : size();
   }
 
   /** How many characters or bytes the mapping allows. */

@@ -50,7 +50,7 @@ record DependentRules(Examination table, TypeRules types) {
                               && CatalogExpressions.reads(it.expression(), column.name()))
               && ColumnDefinition.find(
                       table.connection(), entry.storedTable().text(), table.ddl().quoted(name))
-                  .filter(it -> it.shape().isText() && !it.fits(column.needs().size()))
+                  .filter(it -> it.shape().isText() && !it.fits(column.needs().requiredSize()))
                   .isPresent();
       sees(
           column,
@@ -106,7 +106,7 @@ record DependentRules(Examination table, TypeRules types) {
       table.add(
           column,
           Weight.NOTE,
-          ("The trigger %s fires for each row that a run updates. If it copies rows, the"
+          ("The trigger %s fires for each row that a run updates. If it keeps the time of the last change, as in last_update, the first run overwrites that time in every row, so let it skip such updates first. If it copies rows, the"
                   + " copies keep the plaintext, and later ciphertexts that Latchkey does not count")
               .formatted(name));
     }

@@ -171,7 +171,7 @@ final class Examination {
             all.add(
                 Finding.of(
                     column,
-                    Weight.PROBLEM,
+                    column.isEncrypting() ? Weight.CAVEAT : Weight.PROBLEM,
                     ("Column %s is not fully checked. Latchkey cannot read %s. Check the"
                             + " privileges of the database user")
                         .formatted(column, asked.failures())));

@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * Something in the definition of a table that does not suit the ciphertexts of a column.
  *
- * @param text sentences, without the last full stop
+ * @param text sentences, without the last full stop. The first one says what is wrong
  * @param step the step in which it must be corrected
  * @param changes those that correct it; empty if that needs a decision
  * @param isObstacle whether a person must act before the statements of its step can run
@@ -54,6 +54,16 @@ public record Finding(
         List.of(),
         true,
         false);
+  }
+
+  /** What is wrong, in one sentence without its full stop. */
+  public String summary() {
+    return text.split("\\. ", 2)[0];
+  }
+
+  /** The other sentences, with their full stops; empty if there are none. */
+  public String details() {
+    return (text + ".").substring(summary().length() + 1).strip();
   }
 
   public Finding correctedIn(Step due, List<Change> corrections) {

@@ -66,13 +66,22 @@ final class IndexNames {
 
   /** An index with a name after its table and its columns. */
   TableIndex named(TableIndex index) throws SQLException {
+    return free(index, stem(index), "");
+  }
+
+  /** Whether an index has the name that {@link #named} chooses first. */
+  static boolean isGenerated(TableIndex index) {
+    return index.name().equals(Ddl.name(stem(index), ""));
+  }
+
+  private static String stem(TableIndex index) {
     String columns =
         index.parts().stream()
             .map(TableIndex.Part::column)
             .filter(Objects::nonNull)
             .collect(joining("_"));
     String stem = (index.isUnique() ? "uk_" : "ix_") + index.table().name() + "_" + columns;
-    return free(index, stem.replaceAll("[^\\p{L}\\p{N}]", "_").toLowerCase(Locale.ROOT), "");
+    return stem.replaceAll("[^\\p{L}\\p{N}]", "_").toLowerCase(Locale.ROOT);
   }
 
   /**

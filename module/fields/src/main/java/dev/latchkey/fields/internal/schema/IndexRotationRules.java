@@ -258,9 +258,7 @@ final class IndexRotationRules {
    */
   private static String fillFirst(List<Pair> concerned) {
     return concerned.get(0).column().needs().isEncrypting()
-        ? (". Unless a run has completed since all instances got nextColumn, first send"
-                + " \"reencrypt\" to keyset %s. `latchkey encrypt-column --migration FILE` saves the"
-                + " statements")
+        ? ". Unless a run has completed since all instances got nextColumn, first run reencrypt for keyset %s"
             .formatted(concerned.stream().map(Pair::keyset).distinct().collect(joining(" and ")))
         : "";
   }

@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.joining;
 import dev.latchkey.fields.internal.mapping.ColumnDefinition;
 import dev.latchkey.fields.internal.schema.Examination.Column;
 import dev.latchkey.fields.internal.schema.Finding.Weight;
+import dev.latchkey.sql.internal.catalog.ForeignKey;
 import dev.latchkey.sql.internal.catalog.SqlName;
 import dev.latchkey.sql.internal.catalog.TableIndex;
 import dev.latchkey.sql.internal.catalog.TableIndex.Kind;
@@ -201,10 +202,12 @@ final class KeyRules {
                             .anyMatch(each -> each.name().equalsIgnoreCase(part.column())));
     KeyTranslation translation = KeyTranslation.of(table);
     isTooShort |= values.stream().anyMatch(each -> translation.cuts(key, each));
-    if (!isTooShort && !ddl.blocksChildRows(key)) {
+    Column column = leading(values);
+    boolean deadlocks =
+        ddl.blocksChildRows(key) && (!column.needs().isEncrypting() || hasChildTables());
+    if (!isTooShort && !deadlocks) {
       return;
     }
-    Column column = leading(values);
     String text =
         "Column %s still has the unique key %s. %s"
             .formatted(
@@ -243,6 +246,19 @@ final class KeyRules {
           ddl.requireIndexes(key.table(), each.value().entry().storedName(), each.indexName()));
     }
     return changes;
+  }
+
+  private boolean hasChildTables() throws SQLException {
+    for (TableIndex key : existing.stream().filter(TableIndex::isReferable).toList()) {
+      Optional<ColumnDefinition> first =
+          ColumnDefinition.find(
+              table.connection(), key.table().text(), key.parts().get(0).expression());
+      if (first.isPresent()
+          && first.get().entry().foreignKeys().stream().anyMatch(ForeignKey::isIncoming)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static boolean mustStay(TableIndex key, List<Column> values) throws SQLException {
@@ -346,7 +362,7 @@ final class KeyRules {
    */
   private static String fillFirst(List<Column> values) {
     return leading(values).needs().isEncrypting()
-        ? ". Unless every row has its index, first send \"reencrypt\" to keyset "
+        ? ". Unless every row has its index, first run reencrypt for keyset "
             + values.stream()
                 .map(each -> requireNonNull(each.needs().index()).keyset())
                 .distinct()

@@ -52,6 +52,14 @@ public final class TableJudge {
         table.findings().stream().flatMap(each -> each.changes().stream()).toList());
   }
 
+  /** The indexes that a table can do without, once these columns refuse plaintext. */
+  public static Verdict leftovers(List<ColumnNeeds> columns, Connection connection)
+      throws SQLException {
+    Examination table = Examination.of(columns, connection);
+    table.ask("its database indexes", new LeftoverRules(table)::judge);
+    return Verdict.of(table.findings(), table.ddl()).only(Finding::belongsToScript);
+  }
+
   /** What these columns of one table need before a version without Latchkey writes them again. */
   public static Verdict wayBack(List<ColumnNeeds> columns, Connection connection)
       throws SQLException {

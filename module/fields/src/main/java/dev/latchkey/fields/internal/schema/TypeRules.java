@@ -170,16 +170,16 @@ final class TypeRules {
           column,
           column.failing(),
           "has room for %s %s, too few for".formatted(shape.room(), needs.form().unit()));
-    } else if (shape.room() < needs.size() || shape.kind() == Kind.PADDED_BYTES) {
-      reasons.add(
-          Finding.of(
-              needs,
-              Weight.PROBLEM,
-              ("Column %s is a %s, with room for %s bytes of the plaintext of %s. Other"
-                      + " values are refused. If its values are always shorter, you can declare their length instead")
-                  .formatted(
-                      needs, shape.type(), needs.plaintextIn(shape.room()), needs.attribute())));
+    } else if (shape.room() < needs.requiredSize() || shape.kind() == Kind.PADDED_BYTES) {
+      reasons.add(Finding.of(needs, Weight.PROBLEM, roomOf(column) + ". Other values are refused"));
     }
+  }
+
+  private static String roomOf(Column column) {
+    ColumnNeeds needs = column.needs();
+    ColumnShape shape = column.value().shape();
+    return "Column %s is a %s, with room for %s bytes of the plaintext of %s"
+        .formatted(needs, shape.type(), needs.plaintextIn(shape.room()), needs.attribute());
   }
 
   private void refuse(Column column, Weight weight, String reason) {
@@ -221,7 +221,14 @@ final class TypeRules {
     NewType type = newType(column);
     long room = column.value().shape().room();
     if (type == null) {
-      if (room < ColumnShape.UNLIMITED && needs.mapping().plaintextBytes() > 0) {
+      if (room < ColumnDefinition.sizeFor(0, needs.form()) && needs.mapping().certainBytes() == 0) {
+        table.add(
+            column,
+            Weight.CAVEAT,
+            roomOf(column)
+                + ". Other values are refused. For longer values, declare @Size(max = ...)");
+      } else if (room < ColumnShape.UNLIMITED
+          && needs.mapping().plaintextBytes() > needs.mapping().certainBytes()) {
         table.add(
             column,
             Weight.NOTE,
@@ -237,14 +244,17 @@ final class TypeRules {
           Weight.NOTE,
           "The running version may fail on a column whose type has changed. Pause it, or"
               + " use a second column");
-    } else if (type.size() > room) {
+    } else if (type.size() > room && !needs.isEncrypting()) {
       table.add(
           column,
           Weight.NOTE,
           ("After step 1, the column no longer rejects values longer than %s, and has room"
-                  + " for at least %s bytes of plaintext. That follows from the length in the mapping, which"
-                  + " only @Size enforces")
+                  + " for at least %s bytes of plaintext")
               .formatted(room, needs.plaintextIn(type.size())));
+      table.add(
+          column,
+          Weight.NOTE,
+          "The new size follows from the length in the mapping, which only @Size enforces. If the values are always shorter, declare their length");
     }
     judgeScale(column);
     judgeSeconds(column);

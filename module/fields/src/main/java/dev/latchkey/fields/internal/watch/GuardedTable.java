@@ -33,11 +33,15 @@ record GuardedTable(String name, List<ColumnGuard> columns) implements WatchedTa
   public Verdict judge(Connection connection) throws SQLException {
     return TableJudge.judge(
         columns.stream()
-            .map(ColumnGuard::column)
-            .filter(each -> each.mapping().isWritten() || nextOf(each) != null)
-            .map(ColumnNeeds::of)
+            .filter(each -> each.column().mapping().isWritten() || nextOf(each.column()) != null)
+            .map(each -> ColumnNeeds.of(each.column()).withRoomFor(each.longestRefused()))
             .toList(),
         connection);
+  }
+
+  @Override
+  public boolean isKnownToCommand() {
+    return columns.stream().allMatch(each -> each.longestRefused() == 0);
   }
 
   /** Whether a registered column is the next column of one of its indexes. */

@@ -1,18 +1,12 @@
 package dev.latchkey.fields.internal.watch;
 
-import static java.util.stream.Collectors.joining;
-
-import dev.latchkey.fields.internal.schema.Finding.Weight;
 import dev.latchkey.fields.internal.schema.Verdict;
 import dev.latchkey.internal.Inspectable;
 import dev.latchkey.internal.Printable;
 import dev.latchkey.internal.problem.Problem;
-import dev.latchkey.internal.problem.ProblemKind;
 import dev.latchkey.internal.problem.ProblemSource;
-import dev.latchkey.internal.problem.Text;
 import dev.latchkey.reencryption.internal.Route;
 import dev.latchkey.reencryption.internal.jdbc.RegisteredColumn;
-import dev.latchkey.sql.internal.ddl.Script;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,7 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -41,8 +35,6 @@ public final class TableProblems implements ProblemSource, Inspectable, AutoClos
 
   private static final Logger logger = LoggerFactory.getLogger(TableProblems.class);
 
-  private static final ProblemKind DEFINITION = ProblemKind.warning("table-definition");
-
   private static final Duration INTERVAL = Duration.ofMinutes(1);
 
   private static final Duration ROUTINE_INTERVAL = Duration.ofHours(1);
@@ -50,44 +42,54 @@ public final class TableProblems implements ProblemSource, Inspectable, AutoClos
   /** A table of one tenant, or as its data source shows it without a tenant. */
   private record Place(WatchedTable table, @Nullable String tenant) {}
 
-  private record Judged(Route route, List<Problem> problems) {}
+  private record Judged(Route route, List<String> findings, List<Problem> problems) {}
 
   private final Map<GuardedTable, DataSource> mapped = new ConcurrentHashMap<>();
   private final Map<GuardedTable, DataSource> skipped = new ConcurrentHashMap<>();
   private final Map<Place, Judged> tables = new ConcurrentHashMap<>();
   private final List<RegisteredColumn> watched = new CopyOnWriteArrayList<>();
   private final Map<RegisteredColumn, UnmappedTable> unmapped = new ConcurrentHashMap<>();
+  private final Set<Place> queued = ConcurrentHashMap.newKeySet();
+  private final Consumer<List<Problem>> atStartup;
   private final Object judging = new Object();
-  private final Set<String> logged = ConcurrentHashMap.newKeySet();
+  private final TableAdvice advice = new TableAdvice();
   private @Nullable ScheduledThreadPoolExecutor timer;
   private boolean isClosed;
+
+  /** Takes what receives the problems that startup finds. */
+  TableProblems(Consumer<List<Problem>> atStartup) {
+    this.atStartup = atStartup;
+  }
 
   /** Notes a table, which startup may be unable to reach. */
   void add(GuardedTable table, DataSource database) {
     mapped.put(table, database);
     skipped.put(table, database);
+    table
+        .columns()
+        .forEach(
+            each -> each.onOverflow(tenant -> judgeSoon(table, Route.toTenant(database, tenant))));
+  }
+
+  /** Judges a table outside of the request that has failed. */
+  private synchronized void judgeSoon(WatchedTable table, Route route) {
+    startTimer();
+    Place place = new Place(table, route.tenant());
+    if (timer != null && !isClosed && queued.add(place)) {
+      timer.execute(
+          () -> {
+            queued.remove(place);
+            judgeIfReachable(table, route);
+          });
+    }
   }
 
   /** Takes the verdict of startup. */
   void present(GuardedTable table, Verdict verdict, DataSource database) {
     skipped.remove(table);
-    Verdict noted = verdict.only(each -> each.weight().isAtLeast(Weight.CAVEAT));
-    noted.only(each -> !each.belongsToScript()).texts().stream()
-        .filter(logged::add)
-        .forEach(logger::warn);
-    Verdict due = noted.only(each -> each.belongsToScript() && each.isDue());
-    Verdict later = noted.only(each -> each.belongsToScript() && !each.isDue());
-    if (!due.findings().isEmpty() && logged.add(message(due))) {
-      logger.warn(message(due));
-    }
-    if (!later.findings().isEmpty() && logged.add(message(later))) {
-      logger.info(
-          "Step 3 for table {}, once all instances are in Plaintext.WRITE and \"reencrypt\""
-              + " is complete: {}",
-          table.name(),
-          message(later));
-    }
+    advice.log(table.name(), verdict);
     keep(table, verdict, Route.to(database));
+    atStartup.accept(problems());
   }
 
   /**
@@ -156,8 +158,8 @@ public final class TableProblems implements ProblemSource, Inspectable, AutoClos
   /** Whether a problem of a table has this reason, so that a keyset need not repeat it. */
   private boolean isListed(String reason) {
     return tables.values().stream()
-        .flatMap(each -> each.problems.stream())
-        .anyMatch(each -> each.text().contains(reason));
+        .flatMap(each -> each.findings.stream())
+        .anyMatch(each -> each.contains(reason));
   }
 
   private static List<String> unknown(RegisteredColumn next, Exception cause) {
@@ -182,39 +184,16 @@ public final class TableProblems implements ProblemSource, Inspectable, AutoClos
     }
   }
 
-  private static String message(Verdict verdict) {
-    Script script = verdict.script();
-    return Stream.of(
-            verdict.texts(), script.effects(), List.of(Script.indented(script.statements())))
-        .flatMap(List::stream)
-        .collect(joining(System.lineSeparator()))
-        .stripTrailing();
-  }
-
-  /** The statements of a table depend on each other, so they form one problem. */
   private void keep(WatchedTable table, Verdict verdict, Route route) {
-    Verdict wrong = verdict.only(each -> each.weight().isAtLeast(Weight.PROBLEM));
-    List<Problem> problems = new ArrayList<>();
-    wrong
-        .only(each -> !each.belongsToScript())
-        .texts()
-        .forEach(text -> problems.add(DEFINITION.problem(text + ".")));
-    Verdict due = wrong.only(each -> each.belongsToScript() && each.isDue());
-    if (!due.findings().isEmpty()) {
-      Script script = due.script();
-      String effects = script.effects().stream().map(each -> " " + each).collect(joining());
-      problems.add(
-          DEFINITION
-              .problem(
-                  String.join(". ", due.texts()) + "." + effects + (script.isEmpty() ? "" : " Run"))
-              .withCommands(script.statements().stream().map(each -> each + ";").toList()));
-    }
-    problems.replaceAll(each -> each.withFinding(Text.of("%s%s", tenantOf(route), each.finding())));
+    Verdict urgent = TableAdvice.urgent(verdict);
+    List<Problem> problems =
+        TableAdvice.problems(
+            urgent, tenantOf(route), route.tenant() == null && table.isKnownToCommand());
     Place place = new Place(table, route.tenant());
     if (problems.isEmpty()) {
       tables.remove(place);
     } else {
-      tables.put(place, new Judged(route, problems));
+      tables.put(place, new Judged(route, urgent.texts(), problems));
       startTimer();
     }
   }
@@ -278,24 +257,22 @@ public final class TableProblems implements ProblemSource, Inspectable, AutoClos
   }
 
   private void listUnchecked(GuardedTable table, Route route, Exception cause) {
-    String text =
-        "%sTable %s is not checked (%s). Check the connection and the privileges of the database user."
-            .formatted(tenantOf(route), table.name(), CheckLoop.cause(cause));
-    logger.debug(text, cause);
-    tables.put(
-        new Place(table, route.tenant()), new Judged(route, List.of(DEFINITION.problem(text))));
+    logger.debug("Table {} is not checked", table.name(), cause);
+    Problem problem = TableAdvice.unchecked(table.name(), tenantOf(route), CheckLoop.cause(cause));
+    tables.put(new Place(table, route.tenant()), new Judged(route, List.of(), List.of(problem)));
   }
 
   /** Judges the tables with problems again. A table that cannot be reached keeps its problems. */
   public void judgeAgain() {
-    tables.forEach(
-        (place, last) -> {
-          try {
-            judge(place.table, last.route);
-          } catch (SQLException | RuntimeException ex) {
-            logger.debug("Encrypted columns {} are not checked", place.table, ex);
-          }
-        });
+    tables.forEach((place, last) -> judgeIfReachable(place.table, last.route));
+  }
+
+  private void judgeIfReachable(WatchedTable table, Route route) {
+    try {
+      judge(table, route);
+    } catch (SQLException | RuntimeException ex) {
+      logger.debug("Encrypted columns {} are not checked", table, ex);
+    }
   }
 
   @Override

@@ -64,4 +64,9 @@ record UnmappedTable(RegisteredColumn next, Supplier<List<RegisteredColumn>> kno
   public String toString() {
     return next.what();
   }
+
+  @Override
+  public boolean isKnownToCommand() {
+    return false;
+  }
 }

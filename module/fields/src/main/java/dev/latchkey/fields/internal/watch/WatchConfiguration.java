@@ -5,9 +5,11 @@ import dev.latchkey.fields.internal.value.ColumnCiphers;
 import dev.latchkey.fields.internal.value.FieldProperties;
 import dev.latchkey.fields.internal.write.WriteChecks;
 import dev.latchkey.follow.internal.Followers;
+import dev.latchkey.internal.problem.ProblemList;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.key.rotation.internal.Rotator;
 import java.time.Clock;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -17,8 +19,9 @@ import org.springframework.context.annotation.Configuration;
 class WatchConfiguration {
 
   @Bean
-  TableProblems latchkeyTableProblems() {
-    return new TableProblems();
+  TableProblems latchkeyTableProblems(ListableBeanFactory beans) {
+    boolean hasList = beans.getBeanNamesForType(ProblemList.class, false, false).length > 0;
+    return new TableProblems(hasList ? problems -> {} : TableAdvice.ownLog()::update);
   }
 
   @Bean

@@ -8,4 +8,7 @@ import java.sql.SQLException;
 interface WatchedTable {
 
   Verdict judge(Connection connection) throws SQLException;
+
+  /** Whether the compiled classes show the command everything that the verdict depends on. */
+  boolean isKnownToCommand();
 }

@@ -7,6 +7,8 @@ import dev.latchkey.sql.internal.dialect.Questions;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +22,8 @@ public final class ColumnGuard {
   private final AttributeColumn column;
   private final boolean readsBack;
   private final WriteFactsCache memory;
+  private final AtomicLong longestRefused = new AtomicLong();
+  private volatile Consumer<@Nullable String> onOverflow = tenant -> {};
 
   public ColumnGuard(AttributeColumn column, DataSource database, WriteChecks checks) {
     this.column = column;
@@ -29,6 +33,18 @@ public final class ColumnGuard {
 
   public AttributeColumn column() {
     return column;
+  }
+
+  /** The bytes of the longest plaintext that did not fit; 0 if all did. */
+  public long longestRefused() {
+    return longestRefused.get();
+  }
+
+  /**
+   * Sets what receives the tenant when a value does not fit. It runs in the writer's transaction.
+   */
+  public void onOverflow(Consumer<@Nullable String> listener) {
+    onOverflow = listener;
   }
 
   /** Learns the facts at startup, on a connection that is not in use by the application. */
@@ -71,6 +87,10 @@ public final class ColumnGuard {
     memory.remember(facts, writer);
     Objection objection = judge.apply(facts);
     if (objection != null) {
+      if (objection.unfitBytes() > 0) {
+        longestRefused.accumulateAndGet(objection.unfitBytes(), Math::max);
+        onOverflow.accept(writer.tenant());
+      }
       Questions.Question<List<String>> fix = () -> objection.fix().statements(writer.connection());
       throw refused(
           ": " + objection.reason(),

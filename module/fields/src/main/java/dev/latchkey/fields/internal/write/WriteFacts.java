@@ -58,7 +58,8 @@ record WriteFacts(
             ? "its ciphertext has %s %s, and %s".formatted(size, column.form().unit(), defined)
             : defined,
         "A ciphertext is longer than its plaintext. Alter the column:",
-        connection -> TableJudge.toStore(withRoomFor(size), connection));
+        connection -> TableJudge.toStore(withRoomFor(size), connection),
+        column.plaintextIn(size));
   }
 
   /**
@@ -67,7 +68,7 @@ record WriteFacts(
    */
   private ColumnNeeds withRoomFor(long size) {
     long bytes = column.plaintextIn(size);
-    return bytes <= column.mapping().plaintextBytes() ? column : column.withRoomFor(2 * bytes);
+    return column.withRoomFor(bytes <= column.mapping().plaintextBytes() ? bytes : 2 * bytes);
   }
 
   /**

@@ -49,7 +49,7 @@ abstract class JudgedTable {
         StoredForm.TEXT,
         StoredForm.LEAST_OVERHEAD,
         false,
-        new AttributeColumn.Mapping(true, 1020, false),
+        new AttributeColumn.Mapping(true, 1020, 0, false),
         List.of("id"),
         List.of(),
         index,

@@ -159,6 +159,42 @@ class TableJudgeIntegrationTests extends JudgedTable {
     follow(judge());
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          true  | unique index k on t (email)                | ix_t_email_index k_plain
+          true  | unique index k on t (lower(email))         | ix_t_email_index k_plain
+          true  | unique index k on t (shop, email)          | k_plain
+          true  | unique index k on t (email) where not gone | k_plain
+          true  | index own_plain on t (email)               | ''
+          false | unique index k on t (email)                | ix_t_email_index k_plain
+          false | unique index k on t (shop, email)          | k_plain
+          """)
+  void offersToDropOnlyTheIndexesThatNothingNeeds(boolean isPostgres, String index, String offered)
+      throws SQLException {
+    if (isPostgres) {
+      postgres(TABLE, "create " + index);
+    } else {
+      connect(MariaDbServer.shared().url(), TABLE, "create " + index);
+    }
+    run(judge().only(it -> it.step() == Step.PREPARE));
+    assertThat(TableJudge.leftovers(columns, connection).texts()).as("before step 3").isEmpty();
+    follow(judge());
+
+    Verdict leftovers = TableJudge.leftovers(columns, connection);
+
+    assertThat(
+            leftovers.texts().stream()
+                .map(it -> it.split(" ", -1)[2])
+                .sorted()
+                .collect(joining(" ")))
+        .isEqualTo(offered);
+    follow(leftovers);
+    assertThat(TableJudge.leftovers(columns, connection).texts()).isEmpty();
+  }
+
   @Test
   void copiesACompositeIndexOnce() throws SQLException {
     postgres(TABLE, "create index on t (shop, email, phone)");

@@ -11,6 +11,7 @@ import org.hibernate.models.spi.MemberDetails;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.core.annotation.AnnotationUtils;
 
 /**
  * Does what the type of a plain column does with the length, precision and scale that a mapping
@@ -60,6 +61,17 @@ public final class DeclaredLimits {
       Integer scale = column.getScale();
       integerDigits = precision - (scale == null ? 0L : scale);
     }
+  }
+
+  /** Whether a length is declared. In {@code @Column}, 255 is only the default. */
+  public boolean hasLength() {
+    return length != Long.MAX_VALUE
+        || member.getDirectAnnotationUsages().stream()
+            .filter(each -> each.annotationType().getSimpleName().matches("Size|Length"))
+            .anyMatch(
+                each ->
+                    AnnotationUtils.getValue(each, "max") instanceof Integer max
+                        && max == Length.DEFAULT);
   }
 
   /** Notes a value that was read from the column, and returns it. */

@@ -1,0 +1,132 @@
+package dev.latchkey.fields.internal.rollout;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.joining;
+
+import dev.latchkey.fields.annotation.Plaintext;
+import dev.latchkey.fields.internal.mapping.AttributeDescription;
+import dev.latchkey.fields.internal.rollout.IndexAndHistory.Indexes;
+import dev.latchkey.fields.internal.rows.KeylessCounter;
+import java.sql.SQLException;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import javax.sql.DataSource;
+
+/** The way to ciphertext: reports each column, and encrypts its rows on request. */
+final class Encryption {
+
+  private final DataSource database;
+  private final Map<AttributeDescription, RowRewriter> runs;
+  private final TableReports reports;
+  private final IndexAndHistory related;
+  private final boolean apply;
+  private final Lines out;
+
+  /** For each line of the reports, the attributes that have it. */
+  private final Map<String, Set<AttributeDescription>> subjects = new LinkedHashMap<>();
+
+  Encryption(
+      DataSource database,
+      Map<AttributeDescription, RowRewriter> runs,
+      TableReports reports,
+      IndexAndHistory related,
+      boolean apply,
+      Lines out) {
+    this.database = database;
+    this.runs = runs;
+    this.reports = reports;
+    this.related = related;
+    this.apply = apply;
+    this.out = out;
+  }
+
+  /** Returns false if anything remains to be done by other means than rewriting the rows. */
+  boolean process(List<AttributeDescription> attributes, RolloutPlan plan) throws SQLException {
+    for (AttributeDescription each : attributes) {
+      reports
+          .of(each)
+          .lines()
+          .forEach(line -> subjects.computeIfAbsent(line, it -> new LinkedHashSet<>()).add(each));
+    }
+    boolean isDone = true;
+    for (AttributeDescription each : attributes) {
+      TablePlan table = plan.table(each.qualifiedTable());
+      Position position = table.position(each).orElse(null);
+      if (position == null || (each.doubt() != null && (apply || !position.isFinished()))) {
+        isDone = false;
+        out.line("%s: only the application knows %s.", each, String.valueOf(each.doubt()));
+        print(reports.of(each));
+        out.line("  Let it encrypt the rows: %s", plan.request(each.keyset(), false));
+      } else {
+        KeylessCounter stored = new KeylessCounter(each, database);
+        isDone &= encrypt(stored, position, table);
+        isDone &= related.reportHistory(stored, /* decrypts= */ false) || !apply;
+      }
+    }
+    printShared();
+    return isDone;
+  }
+
+  private boolean encrypt(KeylessCounter stored, Position position, TablePlan table)
+      throws SQLException {
+    AttributeDescription attribute = stored.attribute();
+    AttributeReport report = reports.of(attribute);
+    if (!report.isCountable()) {
+      out.line("%s: contains large objects.", attribute);
+      print(report);
+      return false;
+    }
+    RowRewriter run = runs.get(attribute);
+    KeylessCounter.Counts counts = position.counts();
+    if (run != null && counts.plain() == counts.total()) {
+      counts =
+          run.count(counts); // only the keys recognize ciphertexts of the application's own code
+    }
+    out.counts(attribute, counts);
+    print(report);
+    if (counts.total() == 0 && position.isEstablished()) {
+      out.line(
+          "  %s has no values, and is taken for encrypted. If you are only now annotating it, give it the mode of step 2, and run the command again.",
+          attribute.name());
+    }
+    Indexes indexes = related.reportIndexes(stored, run);
+    if (indexes == Indexes.STALE) {
+      return false;
+    }
+    if (!apply) {
+      return !report.hasProblems() && counts.foreign() == 0;
+    }
+    if (run == null || report.blocks() || counts.plain() == 0) {
+      return run != null && !report.blocks() && indexes == Indexes.CURRENT && counts.foreign() == 0;
+    }
+    if (position.mode() == Plaintext.WRITE) {
+      out.line("  Nothing is encrypted in Plaintext.WRITE. Deploy with Plaintext.ACCEPT first.");
+      return false;
+    }
+    if (!run.encrypt(counts, out)) {
+      return false;
+    }
+    table.put(position.encrypting(new KeylessCounter.Counts(0, counts.total(), 0)));
+    return indexes == Indexes.CURRENT;
+  }
+
+  private void print(AttributeReport report) {
+    report.lines().stream()
+        .filter(line -> requireNonNull(subjects.get(line)).size() == 1)
+        .forEach(line -> out.line("  %s", line));
+  }
+
+  /** Prints once what applies to several attributes. */
+  private void printShared() {
+    for (Set<AttributeDescription> group :
+        subjects.values().stream().filter(each -> each.size() > 1).distinct().toList()) {
+      out.line("%s:", group.stream().map(Object::toString).collect(joining(", ")));
+      subjects.keySet().stream()
+          .filter(line -> group.equals(subjects.get(line)))
+          .forEach(line -> out.line("  %s", line));
+    }
+  }
+}

@@ -1,0 +1,164 @@
+package dev.latchkey.fields.internal.rollout;
+
+import dev.latchkey.fields.annotation.Plaintext;
+import dev.latchkey.fields.internal.mapping.AttributeDescription;
+import dev.latchkey.fields.internal.schema.Finding;
+import dev.latchkey.fields.internal.schema.Step;
+import dev.latchkey.fields.internal.schema.Verdict;
+import dev.latchkey.sql.internal.catalog.SqlName;
+import dev.latchkey.sql.internal.ddl.Change;
+import dev.latchkey.sql.internal.ddl.Ddl;
+import dev.latchkey.sql.internal.ddl.Script;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** What is left to do in one table and its history, as the catalog and the rows show it. */
+final class TablePlan {
+
+  private final Map<AttributeDescription, Position> columns = new LinkedHashMap<>();
+  private final List<Verdict> verdicts = new ArrayList<>();
+  private final Set<Step> heldBack = EnumSet.noneOf(Step.class);
+  private final List<Change> rewrites = new ArrayList<>();
+  private Script leftovers = Script.EMPTY;
+  private boolean awaitsIndexes;
+  private boolean hasPlainHistory;
+
+  void put(Position column) {
+    columns.put(column.attribute(), column);
+  }
+
+  Collection<Position> columns() {
+    return columns.values();
+  }
+
+  Optional<Position> position(AttributeDescription attribute) {
+    return Optional.ofNullable(columns.get(attribute));
+  }
+
+  void add(Verdict verdict) {
+    verdicts.add(verdict);
+  }
+
+  /** Notes that the statements of a step would fail or do harm now. */
+  void holdBack(Step step) {
+    heldBack.add(step);
+  }
+
+  boolean isHeldBack(Step step) {
+    return heldBack.contains(step);
+  }
+
+  /** Notes that blind indexes are missing or stale. */
+  void awaitIndexes() {
+    awaitsIndexes = true;
+    holdBack(Step.CONSTRAIN);
+  }
+
+  void notePlainHistory() {
+    hasPlainHistory = true;
+  }
+
+  /** Adds the table or its history to the last step. */
+  void rewrite(String table, Ddl ddl) {
+    rewrites.addAll(ddl.rewrite(SqlName.of(table)));
+  }
+
+  List<Change> rewrites() {
+    return rewrites;
+  }
+
+  void offerToDrop(Verdict unneeded) {
+    leftovers =
+        new Script(unneeded.texts().stream().map(each -> each + ".").toList(), List.of(), false)
+            .then(unneeded.script());
+  }
+
+  /**
+   * Drops the indexes that nothing needs. Empty until every row has its ciphertext and its index.
+   */
+  Script leftovers() {
+    return awaitsIndexes || before(Stage.ENCRYPT).findAny().isPresent() ? Script.EMPTY : leftovers;
+  }
+
+  Script script(Step step, boolean isConcurrent) {
+    return verdicts.stream()
+        .map(
+            each ->
+                isConcurrent
+                    ? each.ddl().concurrentScript(each.changes(step))
+                    : each.ddl().script(each.changes(step)))
+        .reduce(Script.EMPTY, Script::then);
+  }
+
+  /** Whether a deployment separates its statements. Otherwise, they can all run now. */
+  boolean isInSteps() {
+    return before(Stage.CONSTRAIN).findAny().isPresent() || gettingNext().findAny().isPresent();
+  }
+
+  /** The columns that have yet to complete a step. */
+  Stream<Position> before(Stage stage) {
+    return columns().stream().filter(each -> !due(each).isAfter(stage));
+  }
+
+  /** The columns that need a deployment only for their next column. */
+  Stream<Position> deployingNext() {
+    return gettingNext()
+        .filter(each -> due(each).isAfter(Stage.WRITE))
+        .filter(each -> needs(Step.PREPARE) || awaitsIndexes || each.counts().total() == 0);
+  }
+
+  private Stream<Position> gettingNext() {
+    return columns().stream()
+        .filter(
+            column ->
+                scripted()
+                    .anyMatch(
+                        each ->
+                            each.isOfNextColumn()
+                                && each.column().name().equals(column.attribute().column())));
+  }
+
+  /**
+   * A column with ciphertexts never returns to WRITE: other instances may refuse what it would
+   * store.
+   */
+  private Stage due(Position column) {
+    if (column.isEncrypting()) {
+      if (column.counts().plain() > 0 || hasPlainHistory || column.mode() == Plaintext.WRITE) {
+        return Stage.ENCRYPT;
+      }
+      return column.mode() == Plaintext.ACCEPT ? Stage.REFUSE : Stage.CLEAN_UP;
+    }
+    if (needs(Step.PREPARE)) {
+      return Stage.PREPARE;
+    }
+    boolean hasIndexes =
+        columns().stream()
+            .anyMatch(
+                each ->
+                    !each.isEncrypting()
+                        && each.attribute().index() != null
+                        && each.counts().plain() > 0);
+    if (awaitsIndexes || (column.mode() == Plaintext.REFUSE && !hasIndexes)) {
+      return Stage.WRITE;
+    }
+    return needs(Step.CONSTRAIN) ? Stage.CONSTRAIN : Stage.ENCRYPT;
+  }
+
+  boolean needs(Step step) {
+    return scripted().anyMatch(each -> each.step() == step);
+  }
+
+  private Stream<Finding> scripted() {
+    return verdicts.stream()
+        .flatMap(each -> each.findings().stream())
+        .filter(Finding::belongsToScript);
+  }
+}
