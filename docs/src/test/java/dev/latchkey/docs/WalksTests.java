@@ -13,7 +13,14 @@ class WalksTests {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"A reference becomes a property", "A key rotates", "A value reaches its column"})
+      strings = {
+        "A reference becomes a property",
+        "A key rotates",
+        "A value reaches its column",
+        "Add a database",
+        "Add a finding about a table",
+        "Add an action"
+      })
   void linksEachTypeToItsDeclaration(String heading) {
     String[] parts = Page.of("CONTRIBUTING.md").text().split("\n### " + heading + "\n", -1);
     assertThat(parts).hasSize(2);

@@ -1,7 +1,9 @@
 package dev.latchkey.architecture;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameStartingWith;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -15,6 +17,7 @@ import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import dev.latchkey.key.internal.AccessesKeyMaterial;
+import java.sql.Statement;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -188,9 +191,7 @@ record ArchitectureRules(String root) {
             "autoconfigure",
             "file",
             "vault",
-            "fields",
-            "reencryption",
-            "sql");
+            "fields");
     house = room(house, "maven", "command");
     house = room(house, "test", "internal", "follow", "key", "secret", "memory", "store");
     return house.ensureAllClassesAreContainedInArchitecture();
@@ -288,6 +289,30 @@ record ArchitectureRules(String root) {
         .beMetaAnnotatedWith(ConfigurationProperties.class)
         .orShould()
         .beAssignableTo(FailureAnalyzer.class);
+  }
+
+  /** The command opens a data source, and hands it to the rollout. */
+  ArchRule commandSendsNoSql() {
+    return noClasses()
+        .that()
+        .resideInAPackage(root + ".command..")
+        .should()
+        .dependOnClassesThat(
+            assignableTo(Statement.class)
+                .or(resideInAnyPackage(root + ".sql..", "org.springframework.jdbc.core..")));
+  }
+
+  /** The adapters also use the vocabulary of fields: its codec, values, mappings and guards. */
+  ArchRule adaptersReachChecksThroughOneClass() {
+    String fields = root + ".fields.internal.";
+    return noClasses()
+        .that()
+        .resideInAnyPackage(root + ".jpa..", root + ".datajdbc..")
+        .should()
+        .dependOnClassesThat(
+            resideInAnyPackage(
+                    fields + "schema", fields + "rows", fields + "watch", fields + "rollout")
+                .and(DescribedPredicate.not(nameStartingWith(fields + "watch.EncryptedColumns"))));
   }
 
   ArchRule springVaultStaysInItsModule() {

@@ -84,6 +84,8 @@ class ArchitectureTests {
           rules.coreHasNoFramework(),
           rules.coreNamesNoProperty(),
           rules.coreReferencesAndEndpointWireNothing(),
+          rules.commandSendsNoSql(),
+          rules.adaptersReachChecksThroughOneClass(),
           rules.springVaultStaysInItsModule(),
           rules.unsupportedHibernateStaysInOnePackage(),
           rules.onlyMarkedClassesReachKeyMaterial(),
@@ -111,6 +113,8 @@ class ArchitectureTests {
           Arguments.of(rules.coreHasNoFramework(), "secret.SecretWithSpring"),
           Arguments.of(rules.coreNamesNoProperty(), "secret.SecretWithProperty"),
           Arguments.of(rules.coreReferencesAndEndpointWireNothing(), "actuate.StrayProperties"),
+          Arguments.of(rules.commandSendsNoSql(), "command.CommandWithSql"),
+          Arguments.of(rules.adaptersReachChecksThroughOneClass(), "jpa.AdapterWithCheck"),
           Arguments.of(rules.springVaultStaysInItsModule(), "file.FileWithSpringVault"),
           Arguments.of(
               rules.unsupportedHibernateStaysInOnePackage(), "jpa.Unsupported$InternalPackage"),

@@ -1,0 +1,3 @@
+package dev.latchkey.architecture.violations.fields.internal.watch;
+
+public final class Check {}
