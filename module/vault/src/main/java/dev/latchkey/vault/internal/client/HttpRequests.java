@@ -27,11 +27,12 @@ import org.springframework.http.client.ClientHttpResponse;
  */
 public final class HttpRequests implements ClientHttpRequestFactory {
 
-  private static final int FIRST_HANDSHAKE_ATTEMPTS = 3;
+  private static final int ATTEMPTS = 3;
 
   private final HttpClient client;
   private final Duration timeout;
   private volatile boolean isFirstRequest = true;
+  private volatile boolean isStarting = true;
 
   /** The timeout limits a whole response. */
   public HttpRequests(HttpClient client, Duration timeout) {
@@ -62,21 +63,27 @@ public final class HttpRequests implements ClientHttpRequestFactory {
     };
   }
 
+  void startupIsOver() {
+    isStarting = false;
+  }
+
   /**
-   * Both timeouts include the TLS handshake, and a JVM with little processor time spends seconds on
-   * its first one. So that request gets more time, and is repeated if it has not connected.
+   * A JVM that starts with little processor time can spend seconds on a connection. So the first
+   * request and those of startup are repeated if they have not connected, until one has used all
+   * its attempts. The first TLS handshake also gets more time for its response.
    */
   Response send(HttpMethod method, URI uri, HttpHeaders headers, byte[] body, ResponseLimit limit)
       throws IOException {
     boolean isFirstHandshake = isFirstRequest && "https".equalsIgnoreCase(uri.getScheme());
-    Duration allowed =
-        limit.timeout(timeout).multipliedBy(isFirstHandshake ? FIRST_HANDSHAKE_ATTEMPTS : 1);
+    Duration allowed = limit.timeout(timeout).multipliedBy(isFirstHandshake ? ATTEMPTS : 1);
+    int attempts = isFirstRequest || isStarting ? ATTEMPTS : 1;
     try {
       for (int attempt = 1; ; attempt++) {
         try {
           return sendOnce(method, uri, headers, body, limit, allowed);
         } catch (HttpConnectTimeoutException ex) {
-          if (!isFirstHandshake || attempt == FIRST_HANDSHAKE_ATTEMPTS) {
+          if (attempt == attempts) {
+            isStarting = false;
             throw ex;
           }
         }

@@ -374,6 +374,7 @@ public final class VaultConnection implements AutoCloseable {
 
   public void startupIsOver() {
     startupRetry.startupIsOver();
+    http.startupIsOver();
     permissions.startupIsOver();
   }
 

@@ -72,6 +72,10 @@ final class VaultHttp {
     this.requests = new HttpRequests(client(settings, address), settings.readTimeout());
   }
 
+  void startupIsOver() {
+    requests.startupIsOver();
+  }
+
   private Map<String, String> defaultHeaders() {
     String namespace = address.namespace();
     return namespace == null

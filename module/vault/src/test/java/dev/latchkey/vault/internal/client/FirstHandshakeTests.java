@@ -15,11 +15,14 @@ import java.net.SocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.springframework.http.HttpMethod;
@@ -66,6 +69,34 @@ class FirstHandshakeTests {
     }
 
     assertThat(timeouts).containsExactly(Duration.ofSeconds(15), Duration.ofSeconds(5));
+  }
+
+  @Test
+  void repeatsEveryConnectionThatTimesOutUntilStartupIsOver() throws Exception {
+    HttpResponse<Object> response = mock();
+    when(response.statusCode()).thenReturn(204);
+    when(response.headers()).thenReturn(HttpHeaders.of(Map.of(), (name, value) -> true));
+    HttpClient client = mock(HttpClient.class);
+    when(client.send(any(), any()))
+        .thenAnswer(
+            call -> {
+              if (attempts.incrementAndGet() % 3 != 0) {
+                throw new HttpConnectTimeoutException("busy");
+              }
+              return response;
+            });
+    HttpRequests requests = new HttpRequests(client, Duration.ofSeconds(5));
+    URI uri = URI.create("http://vault.invalid");
+
+    for (int i = 0; i < 2; i++) {
+      assertThat(requests.createRequest(uri, HttpMethod.POST).execute().getStatusCode().value())
+          .isEqualTo(204);
+    }
+    requests.startupIsOver();
+
+    assertThatThrownBy(() -> requests.createRequest(uri, HttpMethod.POST).execute())
+        .isInstanceOf(HttpConnectTimeoutException.class);
+    assertThat(attempts).hasValue(7);
   }
 
   /** The client asks for a proxy once for each attempt. */
