@@ -103,8 +103,12 @@ final class AmongOtherBeansTests {
           .containsExactly("start key-1", "stop", "start key-2");
       assertThat(context.getBean("closeable", Gateway.class).calls)
           .containsExactly("start key-1", "start key-2");
-      assertThat(context.getBean("inferred", Gateway.class).calls)
-          .containsExactly("start key-1", "shutdown", "start key-2");
+      assertThat(context.getBean("inferred", Gateway.class).calls).containsExactly("start key-1");
+      assertThat(context.getBean("inferred", Gateway.class).key).isEqualTo("key-2");
+      assertThat(context.getBean("validated", Gateway.class).calls)
+          .containsExactly("validate", "validate");
+      assertThat(context.getBean("neverStopped", Gateway.class).calls)
+          .containsExactly("start key-1", "start key-2");
       assertThat(context.getBean("neverStarted", Gateway.class).calls).isEmpty();
       assertThat(context.getBean("annotatedToo", Bank.class).initializations).isEqualTo(2);
     }
@@ -364,6 +368,18 @@ final class AmongOtherBeansTests {
       return new Gateway();
     }
 
+    @Bean(destroyMethod = "shutdown")
+    @ConfigurationProperties("bank")
+    Gateway validated() {
+      return new ValidatedGateway();
+    }
+
+    @Bean(initMethod = "start", destroyMethod = "")
+    @ConfigurationProperties("bank")
+    Gateway neverStopped() {
+      return new Gateway();
+    }
+
     @Bean(destroyMethod = "stop")
     @ConfigurationProperties("bank")
     Gateway neverStarted() {
@@ -396,6 +412,14 @@ final class AmongOtherBeansTests {
 
     public void shutdown() {
       calls.add("shutdown");
+    }
+  }
+
+  static class ValidatedGateway extends Gateway {
+
+    @PostConstruct
+    void validate() {
+      calls.add("validate");
     }
   }
 

@@ -29,20 +29,28 @@ public record NamedCallbacks(Object bean, RootBeanDefinition definition) {
             : new RootBeanDefinition());
   }
 
+  /**
+   * A bean that Spring would stop with an inferred method is still running, so it is not started.
+   */
   public void initialize() {
+    if (infersDestroyMethod()
+        && !(bean instanceof DisposableBean)
+        && definition.getExternallyManagedDestroyMethods().isEmpty()
+        && Stream.of("close", "shutdown")
+            .anyMatch(name -> ClassUtils.hasMethod(bean.getClass(), name))) {
+      return;
+    }
     methods(definition.getInitMethodNames(), definition.getExternallyManagedInitMethods().stream())
         .filter(each -> !is(each, InitializingBean.class, "afterPropertiesSet"))
         .forEach(this::call);
   }
 
-  /**
-   * The bean stays in use, so it is never closed, and only stopped if something starts it again.
-   */
+  /** The bean stays in use, so it is never closed, and only stopped if both methods are named. */
   public void destroy() {
-    if (definition.getInitMethodNames() != null
-        || !definition.getExternallyManagedInitMethods().isEmpty()
-        || bean instanceof InitializingBean) {
-      methods(destroyMethods(), definition.getExternallyManagedDestroyMethods().stream())
+    if (definition.getInitMethodNames() != null && !infersDestroyMethod()) {
+      methods(
+              definition.getDestroyMethodNames(),
+              definition.getExternallyManagedDestroyMethods().stream())
           .filter(
               each ->
                   !is(each, DisposableBean.class, "destroy")
@@ -51,17 +59,8 @@ public record NamedCallbacks(Object bean, RootBeanDefinition definition) {
     }
   }
 
-  /** The method that Spring infers counts only as the counterpart of an {@code initMethod}. */
-  private String @Nullable [] destroyMethods() {
-    if (!AbstractBeanDefinition.INFER_METHOD.equals(definition.getDestroyMethodName())) {
-      return definition.getDestroyMethodNames();
-    }
-    return definition.getInitMethodNames() == null || bean instanceof DisposableBean
-        ? null
-        : Stream.of("close", "shutdown")
-            .filter(name -> ClassUtils.hasMethod(bean.getClass(), name))
-            .limit(1)
-            .toArray(String[]::new);
+  private boolean infersDestroyMethod() {
+    return AbstractBeanDefinition.INFER_METHOD.equals(definition.getDestroyMethodName());
   }
 
   private Stream<Method> methods(String @Nullable [] names, Stream<String> annotated) {
