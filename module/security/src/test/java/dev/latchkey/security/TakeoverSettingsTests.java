@@ -4,6 +4,7 @@ import static dev.latchkey.security.Takeovers.PROPERTY;
 import static dev.latchkey.security.Takeovers.TOKENS;
 import static dev.latchkey.security.Takeovers.application;
 import static dev.latchkey.security.Takeovers.issue;
+import static dev.latchkey.security.Takeovers.published;
 import static dev.latchkey.security.Takeovers.secret;
 import static dev.latchkey.security.Takeovers.sign;
 import static dev.latchkey.security.Takeovers.subject;
@@ -12,6 +13,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.junit.jupiter.api.Named.named;
 
+import com.google.crypto.tink.jwt.JwtPublicKeySign;
+import com.google.crypto.tink.jwt.RawJwt;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.jwk.Curve;
@@ -21,6 +24,9 @@ import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.KeyOperation;
 import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import com.nimbusds.jose.jwk.gen.OctetSequenceKeyGenerator;
+import com.nimbusds.jose.proc.BadJOSEException;
+import com.nimbusds.jwt.SignedJWT;
+import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
@@ -29,6 +35,7 @@ import dev.latchkey.store.internal.ImportProblems;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Set;
@@ -157,6 +164,39 @@ class TakeoverSettingsTests {
     assertThat(problems("ES256", key.toString(), "import-kid=" + thumbprint)).isEmpty();
     restarted("ES256", der)
         .run(context -> assertThat(subject(issue(context), List.of(prepared))).isEqualTo("new"));
+  }
+
+  @Test
+  void signsWithoutAKidOnceTheTemplateOfAnImportedKeyIsRaw() throws Exception {
+    ECKey key = new ECKeyGenerator(Curve.P_256).generate();
+    String der = Base64.getEncoder().encodeToString(key.toPrivateKey().getEncoded());
+    List<String> named = new ArrayList<>();
+    restarted("ES256", der).run(context -> named.add(issue(context)));
+    assertThatExceptionOfType(BadJOSEException.class)
+        .isThrownBy(() -> subject(named.get(0), List.of(key)));
+
+    restarted("ES256_RAW", der)
+        .run(
+            context -> {
+              RawJwt claims = RawJwt.newBuilder().setSubject("new").withoutExpiration().build();
+              String ofTink =
+                  context
+                      .getBean(KeysetRegistry.class)
+                      .primitive("tokens", JwtPublicKeySign.class)
+                      .signAndEncode(claims);
+              assertThat(subject(ofTink, List.of(key))).isEqualTo("new");
+              assertThat(subject(issue(context), List.of(key))).isEqualTo("new");
+              for (String token : List.of(named.get(0), issue(context))) {
+                assertThat(context.getBean(JwtDecoder.class).decode(token).getSubject())
+                    .isEqualTo("new");
+                assertThat(subject(token, published(context))).isEqualTo("new");
+              }
+            });
+    restarted("ES256", der)
+        .run(
+            context ->
+                assertThat(SignedJWT.parse(issue(context)).getHeader().getKeyID())
+                    .isEqualTo(key.computeThumbprint().toString()));
   }
 
   @Test

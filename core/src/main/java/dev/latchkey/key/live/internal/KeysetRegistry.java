@@ -171,6 +171,13 @@ public final class KeysetRegistry {
   }
 
   /**
+   * Notes that the template is a {@code RAW} variant: a key without a {@code kid} signs without.
+   */
+  public void useRawTemplate(String name) {
+    entry(name).live.useRawTemplate();
+  }
+
+  /**
    * What recently failed to decrypt because its key is disabled or scheduled for destruction, with
    * the remedy, by key. To reject old signatures and tokens is what those states are for.
    */

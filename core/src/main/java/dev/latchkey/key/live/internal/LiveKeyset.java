@@ -41,6 +41,8 @@ final class LiveKeyset {
   private final RemoteSigner signer;
   private final UsageCounters usage = new UsageCounters();
 
+  private volatile boolean isRaw;
+
   /**
    * @param interfaces what the keys are for: fewer than all of the family if only public keys are
    *     held
@@ -100,7 +102,8 @@ final class LiveKeyset {
    */
   void swap(KeysetHandle keyset, long spareId) {
     try {
-      TokenGeneration tokens = isForTokens() ? new TokenGeneration(keyset, signer, usage) : null;
+      TokenGeneration tokens =
+          isForTokens() ? new TokenGeneration(keyset, signer, usage, isRaw) : null;
       List<Object> next = new ArrayList<>();
       for (Class<?> type : interfaces) {
         next.add(create(type, keyset, tokens));
@@ -136,6 +139,10 @@ final class LiveKeyset {
       return (PublicKeySign) data -> signer.sign(remote, data);
     }
     return TinkKeys.primitive(keyset, type);
+  }
+
+  void useRawTemplate() {
+    isRaw = true;
   }
 
   private boolean isForTokens() {

@@ -20,7 +20,7 @@ final class TokenGeneration {
   private final UsageCounters usage;
   private final @Nullable TokenSigner signer;
 
-  TokenGeneration(KeysetHandle keyset, RemoteSigner kms, UsageCounters usage) {
+  TokenGeneration(KeysetHandle keyset, RemoteSigner kms, UsageCounters usage, boolean isRaw) {
     // A key without a kid fits every token, so it is tried last.
     this.keys =
         TokenKey.enabledIn(keyset).stream()
@@ -28,13 +28,14 @@ final class TokenGeneration {
             .toList();
     this.usage = usage;
     this.signer =
-        TokenKey.of(keyset.getPrimary()).map(key -> signerOf(key, keyset, kms)).orElse(null);
+        TokenKey.of(keyset.getPrimary()).map(key -> signerOf(key, keyset, kms, isRaw)).orElse(null);
   }
 
-  private static TokenSigner signerOf(TokenKey active, KeysetHandle keyset, RemoteSigner kms) {
+  private static TokenSigner signerOf(
+      TokenKey active, KeysetHandle keyset, RemoteSigner kms, boolean isRaw) {
     return new TokenSigner(
         active.algorithm(),
-        JwkSets.kidOfTokens(active, keyset).orElse(null),
+        isRaw ? active.kid() : JwkSets.kidOfTokens(active, keyset).orElse(null),
         keyset.getPrimary().getKey() instanceof RemoteKey remote
             ? input -> kms.sign(remote, input)
             : active::sign);

@@ -77,6 +77,9 @@ final class FollowedKeyset {
     this.clock = clock;
     this.events = events;
     this.storeTimes = storeTimes;
+    if (definition.template().isRawVariant()) {
+      registry.useRawTemplate(definition.id().name());
+    }
   }
 
   /** Calls a listener with the keys that were in use, and with what has replaced them. */
