@@ -2,6 +2,7 @@ package dev.latchkey.store;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.property.internal.EffectiveProperty;
+import dev.latchkey.property.internal.InMemory;
 import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
@@ -31,7 +32,7 @@ import org.springframework.core.env.StandardEnvironment;
 public final class StoreContext {
 
   /** Name of the property source that holds the secrets of a test with {@code @LatchkeyTest}. */
-  public static final String TEST = "latchkeyTest";
+  public static final String TEST = InMemory.TEST_SOURCE;
 
   private static final Pattern PLACEHOLDER = Pattern.compile("(?<!\\\\)\\$\\{([^{}:@]+)}");
 

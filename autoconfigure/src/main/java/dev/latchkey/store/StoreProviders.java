@@ -4,6 +4,7 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.property.internal.EffectiveProperty;
+import dev.latchkey.property.internal.InMemory;
 import dev.latchkey.property.internal.Modules;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretSource;
@@ -122,7 +123,8 @@ record StoreProviders(List<StoreProvider> stores, List<KmsProvider> kms) {
 
   private KmsProvider kms(StoreProvider store, StoreContext context) {
     String type = context.bind(KMS, LatchkeyKmsProperties.class).type();
-    if (!StringUtils.hasText(type)) {
+    if (!StringUtils.hasText(type)
+        || (store instanceof MemoryStoreProvider && InMemory.replacesKms(context.environment()))) {
       type = store.defaultKms();
     }
     if (type == null) {

@@ -4,6 +4,7 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.env.internal.FollowedLookups;
 import dev.latchkey.env.internal.LookupsPostProcessor;
 import dev.latchkey.env.internal.PropertyLookups;
+import dev.latchkey.env.internal.raw.RawProperties;
 import dev.latchkey.follow.internal.Followers;
 import dev.latchkey.internal.ApplicationTime;
 import dev.latchkey.property.internal.ProcessPurpose;
@@ -16,6 +17,7 @@ import dev.latchkey.store.StoreContext;
 import io.micrometer.observation.ObservationRegistry;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
 import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
@@ -53,6 +55,7 @@ public final class BackendHolder implements AutoCloseable {
 
   private @Nullable Backend backend;
 
+  private @Nullable List<String> openedAt;
   private boolean started;
 
   private boolean closed;
@@ -84,12 +87,34 @@ public final class BackendHolder implements AutoCloseable {
       Backend registered =
           bootstrapContext != null ? bootstrapContext.getOrElse(Backend.class, null) : null;
       backend = registered != null ? registered : Backend.create(newContext());
+      openedAt = registered != null ? null : location();
       backend.observe(observations);
       if (started) {
         backend.startupIsOver();
       }
     }
     return backend;
+  }
+
+  private List<String> location() {
+    return Stream.of("latchkey.store.type", "latchkey.vault.uri")
+        .map(name -> new RawProperties(environment).resolve("${" + name + ":}"))
+        .toList();
+  }
+
+  /**
+   * Closes a store that an early lookup has opened, if dynamic properties or a service connection
+   * have selected another store since.
+   */
+  private synchronized boolean closeIfReplaced() {
+    if (backend == null || openedAt == null || openedAt.equals(location())) {
+      return false;
+    }
+    pinned.forEach(PinnedSecretSource::close);
+    pinned.clear();
+    sources.clear();
+    disconnect();
+    return true;
   }
 
   /** Reports calls to the store, the KMS and the sources from now on. */
@@ -143,7 +168,8 @@ public final class BackendHolder implements AutoCloseable {
       registry.registerDisposableBean(BEAN_NAME, this::close);
     }
     context.addApplicationListener(new ReadyListener());
-    return LookupsPostProcessor.join(context, lookups, this::mayReadAhead, this::polling);
+    return LookupsPostProcessor.join(
+        context, lookups, this::closeIfReplaced, this::mayReadAhead, this::polling);
   }
 
   private Polling polling() {
@@ -195,10 +221,15 @@ public final class BackendHolder implements AutoCloseable {
     closed = true;
     pinned.forEach(PinnedSecretSource::close);
     followers.close();
+    disconnect();
+  }
+
+  private void disconnect() {
     if (backend != null) {
       backend.close();
       backend = null;
     }
     connections.forEach(Connections::close);
+    connections.clear();
   }
 }

@@ -1,6 +1,8 @@
 package dev.latchkey.autoconfigure.internal;
 
 import dev.latchkey.env.internal.raw.SuppliedSecrets;
+import dev.latchkey.memory.internal.MemorySecretSource;
+import dev.latchkey.property.internal.InMemory;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.store.Backend;
@@ -14,6 +16,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
  * Decides which source answers each prefix in one application, and opens it on first need. The
@@ -64,28 +67,59 @@ public final class SourceRegistry {
       String prefix,
       Stream<SecretSource> own,
       Supplier<Backend> backend,
-      ListableBeanFactory beans) {
+      ListableBeanFactory beans,
+      ConfigurableEnvironment environment) {
     if (storeHas(prefix) && !beans.containsBean("latchkeyBackend")) {
       use(backend); // the application's own store is reported even if a bean replaces it
     }
     return own.filter(each -> each.prefix().equals(prefix))
         .findFirst()
-        .or(() -> entry(prefix).sourceWith(beans))
-        .orElseGet(() -> use(backend));
+        .orElseGet(() -> forRotating(prefix, backend, beans, environment));
+  }
+
+  private SecretSource forRotating(
+      String prefix,
+      Supplier<Backend> backend,
+      ListableBeanFactory beans,
+      ConfigurableEnvironment environment) {
+    RotatingOverrides overrides = new RotatingOverrides(prefix, environment);
+    boolean isInMemory = InMemory.isSelected(environment);
+    if (isInMemory
+        && !storeHas(prefix)
+        && !SuppliedSecrets.in(environment).replacesSources()
+        && overrides.areComplete()) {
+      return overrides.writeTo(new MemorySecretSource());
+    }
+    Optional<SecretSource> other = entry(prefix).sourceWith(beans);
+    SecretSource source = other.orElseGet(() -> use(backend));
+    return isInMemory
+            && (other.isEmpty() ? backend.get().isInMemory() : source instanceof MemorySecretSource)
+        ? overrides.writeTo(source)
+        : source;
+  }
+
+  /** Forgets the sources, so that they are opened again. */
+  synchronized void clear() {
+    entries.clear();
+    ofStore = null;
   }
 
   private synchronized Entry entry(String prefix) {
     Entry entry = entries.get(prefix); // not computeIfAbsent: opening one may open another
     if (entry == null) {
       StoreContext context = contexts.get();
-      SuppliedSecrets supplied = SuppliedSecrets.in(context.environment());
-      entry = new Entry(supplied.source(prefix, () -> registered(prefix, context)), context);
+      entry = new Entry(open(prefix, context), context);
       entries.put(prefix, entry);
     }
     return entry;
   }
 
-  private static Optional<SecretSource> registered(String prefix, StoreContext context) {
+  private static Optional<SecretSource> open(String prefix, StoreContext context) {
+    if (SuppliedSecrets.in(context.environment()).replacesSources()) {
+      return storeHas(prefix)
+          ? Optional.empty()
+          : Optional.of(SecretSources.inMemory(prefix, context.environment()));
+    }
     return Optional.of(SecretSources.find(prefix, context))
         .filter(found -> !(found instanceof UnansweredReferences && storeHas(prefix)));
   }

@@ -24,6 +24,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.convert.converter.Converter;
+import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 
 /**
@@ -45,6 +46,7 @@ public final class RotatingSecretAutoConfiguration {
     @Bean
     RotatingSecrets latchkeyRotatingSecrets(
         ConfigurableListableBeanFactory beans,
+        ConfigurableEnvironment environment,
         RotatingSecretProperties properties,
         RefreshProperties refresh,
         ObjectProvider<Backend> backend,
@@ -60,7 +62,10 @@ public final class RotatingSecretAutoConfiguration {
       return new RotatingSecrets(
           properties.definitions(),
           prefix ->
-              holder.getObject().sources().get(prefix, own.stream(), backend::getObject, beans),
+              holder
+                  .getObject()
+                  .sources()
+                  .get(prefix, own.stream(), backend::getObject, beans, environment),
           refresh.interval(),
           refresh.longestInterval(),
           followers,

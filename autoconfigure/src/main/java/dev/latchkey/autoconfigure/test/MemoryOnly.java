@@ -42,14 +42,14 @@ record MemoryOnly(List<String> secrets) {
 
   private static final String TESTER = "dev.latchkey.test.LatchkeyTester";
 
-  void customize(ConfigurableApplicationContext context) {
+  void addTo(ConfigurableEnvironment environment) {
     Map<String, Object> properties =
         new LinkedHashMap<>(Map.of(ENABLED, true, STORE, MEMORY, KMS, MEMORY));
     secrets.forEach(secret -> add(secret, properties));
-    context
-        .getEnvironment()
-        .getPropertySources()
-        .addFirst(new MapPropertySource(StoreContext.TEST, properties));
+    environment.getPropertySources().addFirst(new MapPropertySource(StoreContext.TEST, properties));
+  }
+
+  void customize(ConfigurableApplicationContext context) {
     BeanDefinitionRegistryPostProcessor check = registry -> refuseServer(context.getEnvironment());
     context.addBeanFactoryPostProcessor(check); // all properties of the test are known then
     RootBeanDefinition tester = new RootBeanDefinition();

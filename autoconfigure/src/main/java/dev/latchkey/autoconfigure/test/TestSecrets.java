@@ -2,19 +2,16 @@ package dev.latchkey.autoconfigure.test;
 
 import dev.latchkey.autoconfigure.internal.SourceRegistry;
 import dev.latchkey.env.internal.raw.SuppliedSecrets;
+import dev.latchkey.property.internal.InMemory;
 import dev.latchkey.secret.SecretReference;
-import dev.latchkey.secret.SecretSource;
-import dev.latchkey.store.SecretSources;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 
 /**
- * The secrets of a test whose store is in memory: no reference reaches a server or a file. In a
- * test slice, a secret that is missing and has no fallback is a random text, and a missing import
- * is empty.
+ * The secrets of a test. If its store is in memory, a secret that is missing and has no fallback is
+ * a random text, and a missing import is empty.
  */
 final class TestSecrets extends MapPropertySource implements SuppliedSecrets {
 
@@ -22,33 +19,33 @@ final class TestSecrets extends MapPropertySource implements SuppliedSecrets {
 
   private final ConfigurableEnvironment environment;
 
-  private final boolean isSlice;
+  private final boolean replacesSources;
 
-  TestSecrets(ConfigurableEnvironment environment, boolean isSlice) {
-    super("latchkeyTestSecrets", Map.of());
+  /**
+   * @param replacesSources whether memory also replaces the sources other than the store
+   */
+  TestSecrets(ConfigurableEnvironment environment, boolean replacesSources) {
+    super(InMemory.TEST_SOURCE + "Secrets", Map.of());
     this.environment = environment;
-    this.isSlice = isSlice;
+    this.replacesSources = replacesSources;
   }
 
   @Override
-  public Optional<SecretSource> source(String prefix, Supplier<Optional<SecretSource>> configured) {
-    if (!isInMemory()) {
-      return configured.get();
-    }
-    return SourceRegistry.storeHas(prefix)
-        ? Optional.empty()
-        : Optional.of(SecretSources.inMemory(prefix, environment));
+  public boolean replacesSources() {
+    return replacesSources && InMemory.isSelected(environment);
   }
 
   @Override
   public Optional<SecretReference> insteadOf(SecretReference absent) {
-    return isSlice && isInMemory()
-        ? Optional.of(absent.withoutOptions().generating(GENERATED_LENGTH))
-        : Optional.empty();
-  }
-
-  /** A slice may select a server, also with properties that are added after this source. */
-  private boolean isInMemory() {
-    return MemoryOnly.MEMORY.equalsIgnoreCase(environment.getProperty(MemoryOnly.STORE));
+    if (!InMemory.isSelected(environment)) {
+      return Optional.empty();
+    }
+    // A value is generated in memory, never in a source that the test really reads.
+    SecretReference inMemory =
+        replacesSources || SourceRegistry.storeHas(absent.prefix())
+            ? absent.withoutOptions()
+            : SecretReference.ofPath("missing/" + absent.prefix())
+                .at(absent.withoutOptions().toString());
+    return Optional.of(inMemory.generating(GENERATED_LENGTH));
   }
 }

@@ -71,6 +71,10 @@ final class LazyLookups {
                 () -> read(references), task -> threads.newThread(inSource(task)).start()));
   }
 
+  void clear() {
+    lookups.clear();
+  }
+
   boolean hasRead(SecretReference reference) {
     SecretLookups open = lookups.get(reference.prefix());
     return open != null && open.hasRead(reference);

@@ -1,10 +1,12 @@
 package dev.latchkey.env.internal;
 
+import dev.latchkey.env.internal.raw.HiddenReferences;
 import dev.latchkey.env.internal.text.SecretSafeConversionService;
 import dev.latchkey.env.internal.text.SecretSafeExpressionResolver;
 import dev.latchkey.env.internal.text.SecretSafeTypeConverter;
 import dev.latchkey.env.internal.text.SecretTexts;
 import dev.latchkey.secret.rotating.internal.Polling;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.springframework.beans.factory.config.BeanExpressionResolver;
@@ -27,14 +29,17 @@ public final class LookupsPostProcessor implements BeanDefinitionRegistryPostPro
 
   private final ConfigurableEnvironment environment;
 
+  private final BooleanSupplier closeIfReplaced;
   private final Predicate<String> mayReadAhead;
   private final Runnable followIfWanted;
 
   private LookupsPostProcessor(
       PropertyLookups lookups,
       ConfigurableEnvironment environment,
+      BooleanSupplier closeIfReplaced,
       Predicate<String> mayReadAhead,
       Runnable followIfWanted) {
+    this.closeIfReplaced = closeIfReplaced;
     this.followIfWanted = followIfWanted;
     this.lookups = lookups;
     this.environment = environment;
@@ -44,12 +49,14 @@ public final class LookupsPostProcessor implements BeanDefinitionRegistryPostPro
   /**
    * Makes lookups a bean of a context, and lets them follow its events.
    *
+   * @param closeIfReplaced closes an open store that is no longer the configured one, and says so
    * @param mayReadAhead whether the source of a prefix may be opened before a secret is requested
    * @return what has to run before beans are created
    */
   public static LookupsPostProcessor join(
       ConfigurableApplicationContext context,
       PropertyLookups lookups,
+      BooleanSupplier closeIfReplaced,
       Predicate<String> mayReadAhead,
       Supplier<Polling> polling) {
     ConfigurableEnvironment environment = context.getEnvironment();
@@ -63,11 +70,18 @@ public final class LookupsPostProcessor implements BeanDefinitionRegistryPostPro
           }
         });
     return new LookupsPostProcessor(
-        lookups, environment, mayReadAhead, () -> lookups.followIfWanted(context, polling));
+        lookups,
+        environment,
+        closeIfReplaced,
+        mayReadAhead,
+        () -> lookups.followIfWanted(context, polling));
   }
 
   @Override
   public void postProcessBeanDefinitionRegistry(BeanDefinitionRegistry registry) {
+    if (closeIfReplaced.getAsBoolean()) {
+      lookups.reader().forget();
+    }
     followIfWanted.run();
     lookups.reader().readAhead(mayReadAhead);
     SecretTexts secrets = lookups.secrets();
@@ -101,6 +115,7 @@ public final class LookupsPostProcessor implements BeanDefinitionRegistryPostPro
     }
     lookups.answerIn(environment);
     lookups.reader().complete();
+    HiddenReferences.warnIn(environment);
     followIfWanted.run(); // a file of @PropertySource may ask for it
   }
 }

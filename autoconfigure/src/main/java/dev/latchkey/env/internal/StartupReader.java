@@ -59,6 +59,11 @@ final class StartupReader {
     this.environment = environment;
   }
 
+  /** Forgets what was read on demand, and the sources that it came from. */
+  void forget() {
+    lookups.clear();
+  }
+
   /** Starts reading the references with some prefixes in the background. */
   void readAhead(Predicate<String> prefixes) {
     if (!isAheadOfTime() && properties().isEnabled()) {

@@ -11,6 +11,7 @@ import dev.latchkey.key.internal.KeysetSnapshot;
 import dev.latchkey.key.rotation.internal.KeysetDefinition;
 import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.key.rotation.internal.RotationService;
+import dev.latchkey.property.internal.InMemory;
 import dev.latchkey.store.StoreContext;
 import dev.latchkey.store.internal.ImportProblems;
 import java.time.Duration;
@@ -54,10 +55,13 @@ public final class KeysetImports implements AutoCloseable {
     this.context = context;
   }
 
-  /** Lets a keyset start with the keys of its source, if it has one and does not exist. */
+  /**
+   * Lets a keyset start with the keys of its source, if it has one and does not exist. A test in
+   * memory reads no other store.
+   */
   public KeysetDefinition add(KeysetDefinition definition) {
     ImportFrom from = sources.get(definition.id().name());
-    if (from == null) {
+    if (from == null || (from.isStore() && InMemory.isTest(context.environment()))) {
       return definition;
     }
     Origin origin =
@@ -142,25 +146,21 @@ public final class KeysetImports implements AutoCloseable {
 
     @Override
     public KeysetEditor start(KeysetId id, KeysetTemplate template, Duration propagation) {
+
       KeysetImport starting = open();
       try {
         KeysetEditor imported = starting.start(id, template, propagation);
         started = starting;
         return imported;
       } catch (LatchkeyException ex) {
-        if (from.kind() != ImportFrom.Kind.PROPERTY || !isTest()) {
+        if (from.kind() != ImportFrom.Kind.PROPERTY || !InMemory.isTest(context.environment())) {
           throw ex;
         }
+        // the secret may be missing or made up
         logger.info("Keyset {} starts with new keys in this test: {}", id.name(), ex.getMessage());
         skipped = true;
         return KeysetEditor.create(id, template, propagation);
       }
-    }
-
-    /** In a slice and with {@code @LatchkeyTest}, a secret may be missing or made up. */
-    private boolean isTest() {
-      return context.environment().getPropertySources().stream()
-          .anyMatch(source -> source.getName().startsWith(StoreContext.TEST));
     }
 
     private KeysetImport open() {

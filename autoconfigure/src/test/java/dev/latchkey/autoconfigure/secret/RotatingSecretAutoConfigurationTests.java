@@ -21,6 +21,8 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -182,6 +184,22 @@ class RotatingSecretAutoConfigurationTests {
         "latchkey.secrets.payments.max-age=0s",
         "Invalid latchkey.secrets.payments.max-age '0s': expected a positive duration",
         "Set it to a positive duration, such as 5s, or remove it.");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"vault@secret/training", "vault@database/creds/orders", "aws@prod/payments"})
+  void readsOverridesIfTheStoreIsInMemory(String path) {
+    runner
+        .withPropertyValues(
+            "latchkey.store.type=memory",
+            "latchkey.secrets.payments.reference=" + path,
+            path + "#api-key=training")
+        .withUserConfiguration(PaymentService.class)
+        .run(
+            context ->
+                assertThat(context.getBean(RotatingSecrets.class).get("payments").get("api-key"))
+                    .isEqualTo("training"));
   }
 
   @Test

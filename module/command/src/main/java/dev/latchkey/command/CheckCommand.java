@@ -12,6 +12,7 @@ import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.Environments;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.env.internal.ConfiguredReferences;
+import dev.latchkey.env.internal.raw.HiddenReferences;
 import dev.latchkey.internal.Shell;
 import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.secret.SecretReference;
@@ -27,8 +28,10 @@ import dev.latchkey.store.StorePolicies.Secret;
 import dev.latchkey.vault.internal.login.MissingCredentialException;
 import java.io.IOException;
 import java.time.Clock;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -63,6 +66,7 @@ final class CheckCommand implements Callable<Integer> {
 
   private final Set<String> lacking = new HashSet<>();
 
+  private final Map<SecretReference, Set<String>> fieldsOfPaths = new HashMap<>();
   private String namespace = "";
 
   @Override
@@ -90,7 +94,15 @@ final class CheckCommand implements Callable<Integer> {
     } else {
       check(references, List.of(), project.otherSources(environment));
     }
-    console.line(problems.isEmpty() ? "No problems" : "Problems: %s", problems.size());
+    List<String> hidden =
+        new HiddenReferences(environment)
+            .describe(path -> fieldsOfPaths.getOrDefault(path, Set.of()));
+    hidden.forEach(each -> console.line("WARNING  %s", each));
+    if (problems.isEmpty() && !hidden.isEmpty()) {
+      console.line("Warnings: %s", hidden.size());
+    } else {
+      console.line(problems.isEmpty() ? "No problems" : "Problems: %s", problems.size());
+    }
     return problems.isEmpty() ? 0 : 1;
   }
 
@@ -263,6 +275,9 @@ final class CheckCommand implements Callable<Integer> {
   private String read(SecretReference reference, boolean isOptional, SecretSource source) {
     Optional<SecretValue> found = ask(reference, source);
     found.flatMap(SecretValue::lease).ifPresent(source::revoke);
+    if (reference.field() == null) {
+      found.ifPresent(value -> fieldsOfPaths.put(reference, value.texts().keySet()));
+    }
     String field = reference.field();
     if (found.isPresent() && (field == null || found.get().has(field))) {
       if (field != null) {

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.util.FileSystemUtils;
 
 class CheckCommandTests {
@@ -51,6 +52,34 @@ class CheckCommandTests {
             "/orders-db/empty is empty",
             "PROBLEM  dir@mail#password: mail does not exist",
             "Problems: 2");
+  }
+
+  @Test
+  void warnsOfValuesThatHideAReferenceOrAnImportedField() throws IOException {
+    Path root = Files.createDirectories(project.resolve("secrets/shop"));
+    Files.writeString(root.resolve("key"), "stored");
+    Files.writeString(root.resolve("used"), "stored");
+    configure(
+        """
+        latchkey.directory.root: %s
+        spring.config.import: latchkey:dir@shop?prefix=imported.
+        hidden.key: ${dir@shop#key}
+        imported.used: ${hidden.key}
+        """
+            .formatted(root.getParent()));
+    assertThat(Run.in(project, "check").out()).contains("No problems");
+
+    Run check =
+        TestPropertyValues.of("hidden.key=c4nary", "imported.key=c4nary")
+            .applyToSystemProperties(() -> Run.in(project, "check"));
+
+    assertThat(check.code()).isZero();
+    assertThat(check.out())
+        .contains(
+            "hidden.key does not use dir@shop#key",
+            "imported.key does not use dir@shop#key",
+            "Warnings: 2")
+        .doesNotContain("c4nary", "No problems");
   }
 
   @ParameterizedTest

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
@@ -114,32 +115,43 @@ public final class RawProperties implements Iterable<PropertySource<?>> {
   /** Returns the texts that other property sources have for references to a path, by field. */
   public Map<String, String> overrides(SecretReference path) {
     Map<String, String> overrides = new LinkedHashMap<>();
-    for (PropertySource<?> source : this) {
-      if (source instanceof EnumerablePropertySource<?> enumerable
-          && !(source instanceof ImportedPropertySource)) {
-        for (String name : enumerable.getPropertyNames()) {
-          String field = overriddenField(name, path);
-          if (field != null) {
-            overrides.putIfAbsent(field, String.valueOf(source.getProperty(name)));
-          }
-        }
+    for (EnumerablePropertySource<?> source : overriding().toList()) {
+      for (String name : source.getPropertyNames()) {
+        asReference(name)
+            .filter(each -> each.at(null).equals(path.at(null)))
+            .filter(each -> each.version() == null || each.version().equals(path.version()))
+            .map(SecretReference::field)
+            .ifPresent(
+                field -> overrides.putIfAbsent(field, String.valueOf(source.getProperty(name))));
       }
     }
     return overrides;
   }
 
-  private static @Nullable String overriddenField(String name, SecretReference path) {
-    if (!SecretReference.isReference(name)) {
-      return null;
-    }
+  /** Returns the paths with a prefix of which another property source overrides a field. */
+  public Set<SecretReference> overriddenPaths(String prefix) {
+    return overriding()
+        .flatMap(source -> Stream.of(source.getPropertyNames()))
+        .flatMap(name -> asReference(name).stream())
+        .filter(reference -> reference.prefix().equals(prefix) && reference.version() == null)
+        .map(reference -> reference.at(null))
+        .collect(Collectors.toSet());
+  }
+
+  private Stream<EnumerablePropertySource<?>> overriding() {
+    return environment.getPropertySources().stream()
+        .filter(
+            source ->
+                source instanceof EnumerablePropertySource
+                    && !(source instanceof ImportedPropertySource))
+        .map(source -> (EnumerablePropertySource<?>) source);
+  }
+
+  private static Optional<SecretReference> asReference(String name) {
     try {
-      SecretReference reference = SecretReference.parse(name);
-      return reference.at(null).equals(path.at(null))
-              && (reference.version() == null || reference.version().equals(path.version()))
-          ? reference.field()
-          : null;
+      return Optional.of(name).filter(SecretReference::isReference).map(SecretReference::parse);
     } catch (LatchkeyException ex) {
-      return null; // not a reference, so it does not override one
+      return Optional.empty(); // not a reference, so it does not override one
     }
   }
 

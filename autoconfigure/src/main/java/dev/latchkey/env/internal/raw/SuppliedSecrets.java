@@ -1,9 +1,7 @@
 package dev.latchkey.env.internal.raw;
 
 import dev.latchkey.secret.SecretReference;
-import dev.latchkey.secret.SecretSource;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
@@ -21,14 +19,9 @@ public interface SuppliedSecrets {
         .orElseGet(() -> new SuppliedSecrets() {});
   }
 
-  /**
-   * Returns the source of a prefix, or empty to leave it to the store.
-   *
-   * @param configured opens the source that the application has for it
-   */
-  default Optional<SecretSource> source(
-      String prefix, Supplier<Optional<SecretSource>> configured) {
-    return configured.get();
+  /** Whether memory replaces the source of every prefix. */
+  default boolean replacesSources() {
+    return false;
   }
 
   /**

@@ -36,6 +36,7 @@ final class Application {
     LookupsPostProcessor.join(
             context,
             lookups,
+            () -> false,
             prefix -> false,
             () -> {
               throw new AssertionError("Nothing is polled");

@@ -1,0 +1,43 @@
+package dev.latchkey.property.internal;
+
+import java.util.stream.StreamSupport;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.Environment;
+
+/** Whether an environment selects the memory store, and whether it belongs to a Spring test. */
+public final class InMemory {
+
+  /** The start of the name of each property source that Latchkey adds to a test. */
+  public static final String TEST_SOURCE = "latchkeyTest";
+
+  private InMemory() {}
+
+  public static boolean isSelected(Environment environment) {
+    return "memory".equalsIgnoreCase(environment.getProperty("latchkey.store.type"));
+  }
+
+  /** Whether this is a Spring test with the memory store. */
+  public static boolean isTest(ConfigurableEnvironment environment) {
+    return isTestWithAnyStore(environment) && isSelected(environment);
+  }
+
+  public static boolean isTestWithAnyStore(ConfigurableEnvironment environment) {
+    return environment.getPropertySources().stream()
+        .anyMatch(source -> source.getName().startsWith(TEST_SOURCE));
+  }
+
+  /** Whether a test's choice of memory takes precedence over the configuration that names a KMS. */
+  public static boolean replacesKms(ConfigurableEnvironment environment) {
+    return isTest(environment)
+        && rank("latchkey.store.type", environment) < rank("latchkey.kms.type", environment);
+  }
+
+  private static long rank(String property, Environment environment) {
+    ConfigurationPropertyName name = ConfigurationPropertyName.of(property);
+    return StreamSupport.stream(ConfigurationPropertySources.get(environment).spliterator(), false)
+        .takeWhile(source -> source.getConfigurationProperty(name) == null)
+        .count();
+  }
+}
