@@ -94,15 +94,18 @@ final class Imports {
   /**
    * Imports nothing, if the import is optional.
    *
-   * @param isOptional whether it is, whatever its location says
+   * @param isOptional whether the path may be absent, whatever its location says
    * @return false if the import is not optional, or does not tolerate the reason
    */
   boolean takeNothing(
       SecretConfigDataResource resource, LatchkeyException reason, boolean isOptional) {
-    if (!(isOptional || resource.mayBeMissing())
-        || !(reason instanceof AbsentSecretException
-            || reason instanceof StoreUnavailableException
-            || reason instanceof LatchkeyDisabledException)) {
+    boolean isTolerated =
+        reason instanceof AbsentSecretException
+            ? isOptional || resource.mayBeMissing()
+            : resource.mayBeUnavailable()
+                && (reason instanceof StoreUnavailableException
+                    || reason instanceof LatchkeyDisabledException);
+    if (!isTolerated) {
       return false;
     }
     logger.warn("Import {} skipped: {}", resource, reason.getMessage());

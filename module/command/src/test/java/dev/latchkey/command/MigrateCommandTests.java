@@ -559,6 +559,37 @@ class MigrateCommandTests {
         .doesNotContain("cloud");
   }
 
+  @ParameterizedTest
+  @CsvSource({"application.yml, 'spring.config.import: optional:vault://'", "bootstrap.yml, ''"})
+  void keepsSpringCloudVaultUntilItsImportsAreTranslated(String file, String line)
+      throws IOException {
+    String text = "spring.cloud.vault.uri: https://vault.example.org\n" + line;
+    String build = "implementation 'org.springframework.cloud:spring-cloud-starter-vault-config'";
+    write(file, text);
+    Path gradle = Files.writeString(project.resolve("build.gradle"), build);
+
+    assertThat(migrate("--apply").out()).contains("vault://").doesNotContain("remove it together");
+
+    assertThat(read(file)).isEqualTo(text);
+    assertThat(gradle).hasContent(build);
+  }
+
+  @Test
+  void movesNoSecretToAPathWhereItWouldOverrideAnotherImport() throws IOException {
+    write(
+        "application.yml",
+        """
+        spring.application.name: shop
+        spring.config.import: latchkey:secret/application,latchkey:secret/shop?if-exists
+        spring.datasource.password: d3velopment-Passw0rd
+        """);
+
+    assertThat(migrate().out())
+        .contains("could override another import")
+        .doesNotContain("${vault@");
+    assertThat(migrate("--path", "secret/other").out()).contains("${vault@secret/other#");
+  }
+
   @Test
   void changesNoBuildFileOutsideOfTheProject() throws IOException {
     Path shared =
@@ -581,7 +612,7 @@ class MigrateCommandTests {
           application.name: shop
           config:
             import:
-              - vault://
+              - vault://secret/shop
           cloud:
             vault:
               # the server
@@ -596,7 +627,7 @@ class MigrateCommandTests {
         """);
 
     assertThat(migrate("--apply").out())
-        .contains("application.yml:5 spring.config.import[0]: also import secret/application")
+        .contains("application.yml:5 spring.config.import[0]: as before, the application starts")
         .contains("application.yml:10 spring.cloud.vault.port: remove it");
 
     assertThat(read("application.yml"))

@@ -108,6 +108,19 @@ class MigrateLayoutsTests {
         .contains("vault@secret/shop#mail.password: exists");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"", ":", ":placeholder", ":changeme", ":#{null}"})
+  void printsTheCommandForASecretInAVariableAlsoIfOthersMove(String fallback) {
+    app.resource(
+        "application.properties",
+        SECRET + "jwt.secret=${JWT_SECRET%s}\nshop.show-password=${SHOW:true}".formatted(fallback));
+
+    assertThat(run(app, "migrate").out())
+        .containsPattern("secret put secret/\\S+ jwt.secret")
+        .contains("remove the variable", "+ spring.datasource.password")
+        .doesNotContain("looks like an example", "show-password");
+  }
+
   @Test
   void listsSecretsInCommentsAndLikelyExamples() {
     app.resource("application.properties", "#" + SECRET + "mail.password=changeme");

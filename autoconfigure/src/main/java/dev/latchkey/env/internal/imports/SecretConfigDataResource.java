@@ -1,5 +1,6 @@
 package dev.latchkey.env.internal.imports;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.config.ConfigDataLocation;
 import org.springframework.boot.context.config.ConfigDataResource;
@@ -21,8 +22,14 @@ public final class SecretConfigDataResource extends ConfigDataResource {
     return imported;
   }
 
-  /** Returns whether the application starts if the path does not exist or is not reachable. */
+  /** Returns whether the application starts if the path does not exist. */
   public boolean mayBeMissing() {
+    return mayBeUnavailable()
+        || List.of(location.getValue().split("[?&]", -1)).contains(SecretImport.IF_EXISTS);
+  }
+
+  /** Returns whether the application also starts if the store is not reachable. */
+  public boolean mayBeUnavailable() {
     return location.isOptional();
   }
 

@@ -12,11 +12,14 @@ public record SecretImport(SecretReference path, String prefix) {
   /** The prefix that a location may omit. */
   private static final String VAULT = SecretReference.VAULT + "@";
 
+  /** The option with which the path may be absent, but the store must say so. */
+  static final String IF_EXISTS = "if-exists";
+
   public static final String PROPERTY = "spring.config.import";
 
   private static final String EXAMPLE =
       "Use a location such as 'latchkey:secret/orders-db?prefix=spring.datasource.', with the"
-          + " options prefix= and version= joined by '&'.";
+          + " options prefix=, version= and if-exists joined by '&'.";
 
   /** An import from Parameter Store takes a hierarchy, with or without the slash at its end. */
   private static final Pattern HIERARCHY = Pattern.compile("ssm@[^#]*[^#/]");
@@ -33,7 +36,7 @@ public record SecretImport(SecretReference path, String prefix) {
         prefix = option.substring("prefix=".length());
       } else if (option.startsWith("version=")) {
         version = "?" + option;
-      } else {
+      } else if (!option.equals(IF_EXISTS)) {
         throw new LatchkeyException(
             "Invalid option '%s' in location '%s%s'".formatted(option, LOCATION, text), EXAMPLE);
       }

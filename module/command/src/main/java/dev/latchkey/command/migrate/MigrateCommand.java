@@ -110,6 +110,9 @@ public final class MigrateCommand implements Callable<Integer> {
     } else if (plan.modules().isEmpty()) {
       printWhyNothingMoves(plan);
     }
+    print(
+        "Environment variables supply these secrets. To move one, run its command. Then set the property to\nthe printed reference, in the configuration file that names the store. When you deploy that file,\nremove the variable, which can take precedence over the reference:\n",
+        plan.inVariables().stream().map("    "::concat).toList());
     print("In Git's history, so rotate them too:", plan.describe(committed));
     print("To do by hand:", manual);
     print(
@@ -127,9 +130,6 @@ public final class MigrateCommand implements Callable<Integer> {
     } else if (!apply) {
       console.print("No secret to move.\n");
     }
-    print(
-        "Environment variables supply these secrets. To move one, run its command. Then set the property to\nthe printed reference, in the configuration file that names the store:\n",
-        plan.inVariables().stream().map("    "::concat).toList());
   }
 
   /** Without the starter, the application would use the text of a reference as its password. */

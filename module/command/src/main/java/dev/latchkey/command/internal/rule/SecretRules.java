@@ -28,7 +28,9 @@ public final class SecretRules {
   /** A prefix that states how the rest of a value is encoded. */
   private static final Pattern MARKER = Pattern.compile("^(?:\\{\\w++}|ENC\\(|\\w++:)");
 
-  private static final Pattern VARIABLE = Pattern.compile("\\$\\{[A-Z][A-Z0-9_]*+:?}");
+  private static final Pattern VARIABLE =
+      Pattern.compile(
+          "\\$\\{[A-Z][A-Z0-9_]*+(?::(?!(?:true|false|\\d++)})(?:#\\{null}|[^{}]*+))?}");
 
   private final Aliases aliases;
 
@@ -60,11 +62,11 @@ public final class SecretRules {
     return SecretsInNames.hidden(name);
   }
 
-  /** Whether a setting has the name of a secret, and only an environment variable as its value. */
+  /** Whether a secret's value is only an environment variable, with no secret as its default. */
   public boolean isSecretInVariable(Setting setting) {
     Name name = aliases.of(setting);
     return VARIABLE.matcher(setting.value().strip()).matches()
-        && name.isOfSecret()
+        && findOrExample(setting).map(PlaintextSecret::isExample).orElseGet(name::isOfSecret)
         && !name.isOfReference()
         && !metadata.isNoText(name.text());
   }

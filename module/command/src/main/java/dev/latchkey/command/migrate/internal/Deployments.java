@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.core.env.ConfigurableEnvironment;
 
@@ -55,6 +56,14 @@ public final class Deployments {
   public static boolean namesStore(ConfigurableEnvironment environment) {
     return environment.containsProperty("latchkey.vault.uri")
         || environment.getProperty("latchkey.store.type", "").strip().equalsIgnoreCase("file");
+  }
+
+  /** The configuration of each deployment, and that of profiles that no file names. */
+  List<ConfigurableEnvironment> environments(Project project) {
+    return Stream.concat(
+            readable.stream().map(Deployment::environment),
+            Stream.of(project.environment(new Selection(List.of("default"), null))))
+        .toList();
   }
 
   /** Selects the deployments that have the address of a Vault server. */

@@ -2,6 +2,7 @@ package dev.latchkey.command.migrate.internal;
 
 import dev.latchkey.command.internal.Advice;
 import dev.latchkey.command.internal.file.Setting;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -54,6 +55,23 @@ record ImportLocation(String text, String importer) {
                 Pattern.quote(directory() + name())
                     + "(?:-(?<profile>[^/]+))?"
                     + (extension.isEmpty() ? EXTENSION : Pattern.quote(extension))));
+  }
+
+  /** The path of an import from Latchkey's store. */
+  Optional<String> storePath() {
+    return Optional.of(text.replaceFirst("^(?:optional:)?latchkey:([^?]*).*", "$1"))
+        .filter(path -> !path.equals(text));
+  }
+
+  /** Whether it may have properties: only the project's own resources are known. */
+  boolean mayExist(List<ConfigurationFile> configuration) {
+    return !part("prefix").startsWith("classpath")
+        || files()
+            .map(
+                names ->
+                    configuration.stream()
+                        .anyMatch(each -> names.matcher(each.file().name()).matches()))
+            .orElse(true);
   }
 
   /** The name of the encoding in which Spring Boot reads properties. It detects that of YAML. */

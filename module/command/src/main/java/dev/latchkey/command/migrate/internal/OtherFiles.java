@@ -1,6 +1,7 @@
 package dev.latchkey.command.migrate.internal;
 
 import dev.latchkey.command.internal.Advice;
+import dev.latchkey.command.internal.file.Setting;
 import dev.latchkey.command.internal.file.Setting.Form;
 import dev.latchkey.command.internal.scan.Hit;
 import dev.latchkey.command.internal.scan.Scan;
@@ -46,13 +47,17 @@ record OtherFiles(
         .toList();
   }
 
-  /** Lists the manual steps for the remaining secrets. */
-  List<String> manual() {
+  static boolean hasBootstrap(Scan scan) {
+    return scan.files().keySet().stream().anyMatch(BOOTSTRAP.asMatchPredicate());
+  }
+
+  /** Lists the manual steps for the remaining secrets, except for those that have advice. */
+  List<String> manual(Set<Setting> advised) {
     List<String> manual = new ArrayList<>();
     scan.files().keySet().stream()
         .filter(each -> BOOTSTRAP.matcher(each).matches())
         .map(
-            "%s: read by Spring Cloud only; move its properties to the application's configuration"
+            "%s: read by Spring Cloud only; move its properties to the application's configuration, with a spring.config.import such as vault://"
                 ::formatted)
         .forEach(manual::add);
     application
@@ -82,6 +87,7 @@ record OtherFiles(
     byFile(inComments).forEach(each -> manual.add(subject(each) + ": in a comment; delete it"));
     scan.examples().stream()
         .filter(each -> isMigrated(each) && each.setting().form() != Form.COMMENT)
+        .filter(each -> !advised.contains(each.setting()))
         .forEach(each -> manual.add(each + ": looks like an example; if it is a secret, move it"));
     ofAnnotations.forEach(each -> manual.add(howToPut(each)));
     if (!ofAnnotations.isEmpty()) {

@@ -13,12 +13,14 @@ import dev.latchkey.command.internal.scan.Scan;
 import dev.latchkey.command.migrate.internal.Deployments.Deployment;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +46,9 @@ public final class Plan {
   private final JasyptMarkers markers;
   private final Advice advice;
   private final OtherFiles others;
+  private final SpringCloudVault cloud;
+  private final Set<String> imported;
+  private final Set<Setting> advised = new HashSet<>();
   private boolean needsJasypt;
   private boolean replacesSpringCloudVault;
 
@@ -64,10 +69,22 @@ public final class Plan {
     this.referenced = EarlyProperties.referencedBy(settings);
     this.markers = JasyptMarkers.of(settings, project.environment());
     this.deployments = new Deployments(project, configuration);
+    this.cloud = new SpringCloudVault(configuration, () -> deployments.environments(project));
+    this.imported =
+        Stream.concat(
+                cloud.importedPaths(),
+                settings.stream()
+                    .flatMap(each -> ImportLocation.in(each, ""))
+                    .flatMap(each -> each.storePath().stream()))
+            .collect(Collectors.toSet());
+    cloud.byHand().forEach(each -> manual.addAll(each.lines().toList()));
     configuration.forEach(this::add);
     Optional<BuildFile> build = BuildFile.in(project.directory());
     if (build.isPresent()) {
-      add(build.get());
+      // With a bootstrap file, Spring Cloud Vault reads its paths without an import.
+      add(
+          build.get(),
+          !cloud.byHand().isEmpty() || (imported.isEmpty() && OtherFiles.hasBootstrap(scan)));
     }
     FollowProperty follow = FollowProperty.of(configuration, scan.files());
     if (follow.isNeeded(replacesSpringCloudVault, !secrets.isEmpty())) {
@@ -75,7 +92,7 @@ public final class Plan {
     }
     build.flatMap(follow::missingDependency).ifPresent(manual::add);
     this.others = new OtherFiles(scan, application, PropertySourceFiles.in(scan), path, advice);
-    manual.addAll(others.manual());
+    manual.addAll(others.manual(advised));
   }
 
   /** The directories of other applications that have secrets in their configuration. */
@@ -184,7 +201,7 @@ public final class Plan {
         "%s:%s %s".formatted(file, setting.line(), SecretRules.withoutSecrets(setting.name()));
     String target = target(configuration, activation);
     configuration.unread(setting, path, advice).forEach(each -> manual.add(location + ": " + each));
-    Edit edit = SpringCloudVault.edit(setting, document, path);
+    Edit edit = cloud.edit(setting, document);
     replacesSpringCloudVault |= !edit.isEmpty();
     boolean isRenamed = !edit.name().equals(setting.name());
     if (isRenamed && referenced.contains(EarlyProperties.uniform(setting.name()))) {
@@ -197,20 +214,21 @@ public final class Plan {
       manual.add("%s: replace it by %s".formatted(location, edit.name()));
       return new Edit(setting, setting.name(), setting.value());
     }
-    SpringCloudVault.advice(edit).ifPresent(each -> manual.add(location + ": " + each));
+    cloud.advice(edit).ifPresent(each -> manual.add(location + ": " + each));
     return edit.value().equals(setting.value())
         ? new Edit(setting, edit.name(), moved(setting, activation, target, location))
         : edit;
   }
 
   /** Latchkey's starter replaces the first one that is no longer necessary. */
-  private void add(BuildFile build) {
+  private void add(BuildFile build, boolean needsSpringCloudVault) {
     List<String> unnecessary =
         Stream.of(BuildFile.SPRING_CLOUD_VAULT, BuildFile.JASYPT)
             .filter(build::has)
+            .filter(each -> !each.equals(BuildFile.SPRING_CLOUD_VAULT) || !needsSpringCloudVault)
             .filter(each -> !each.equals(BuildFile.JASYPT) || (jasypt != null && !needsJasypt))
             .toList();
-    replacesSpringCloudVault |= build.has(BuildFile.SPRING_CLOUD_VAULT);
+    replacesSpringCloudVault |= unnecessary.contains(BuildFile.SPRING_CLOUD_VAULT);
     boolean hasLatchkey = build.has(BuildFile.LATCHKEY);
     if (!hasLatchkey && !unnecessary.isEmpty()) {
       files.add(build.withLatchkeyFor(unnecessary.get(0)));
@@ -227,13 +245,14 @@ public final class Plan {
     String value = setting.value();
     if (rules.isSecretInVariable(setting) && obstacle(setting, activation).isEmpty()) {
       inVariables.add(advice.command("secret", "put", target, field(setting, value)));
+      advised.add(setting);
     }
     Optional<String> encrypted = markers.ciphertext(value);
     if (encrypted.isPresent()) {
       Optional<String> obstacle =
           jasypt == null
               ? Optional.of("encrypted with jasypt; add --jasypt-password to move it")
-              : obstacle(setting, activation, ValuePart.whole(value));
+              : obstacle(setting, activation, target, ValuePart.whole(value));
       obstacle.ifPresent(each -> manual.add(location + ": " + each));
       return jasypt == null || obstacle.isPresent()
           ? value
@@ -256,7 +275,7 @@ public final class Plan {
         return value;
       }
       ValuePart secret = new ValuePart(value, found.get().start(), found.get().end());
-      Optional<String> obstacle = obstacle(setting, activation, secret);
+      Optional<String> obstacle = obstacle(setting, activation, target, secret);
       if (obstacle.isPresent()) {
         manual.add(location + ": " + obstacle.get());
         return value;
@@ -294,7 +313,13 @@ public final class Plan {
     return Optional.empty();
   }
 
-  private Optional<String> obstacle(Setting setting, Activation activation, ValuePart secret) {
+  private Optional<String> obstacle(
+      Setting setting, Activation activation, String target, ValuePart secret) {
+    if (imported.contains(target) && imported.size() > 1 && !early.contains(setting)) {
+      return Optional.of(
+          "not moved, since the application imports %s, where it could override another import; delete it, or choose a --path"
+              .formatted(target));
+    }
     boolean isEditable =
         List.of(Form.PROPERTIES, Form.YAML, Form.YAML_FLOW).contains(setting.form());
     return obstacle(setting, activation)

@@ -1,10 +1,16 @@
 package dev.latchkey.command.migrate.internal;
 
 import dev.latchkey.command.internal.file.Setting;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
+import org.springframework.core.env.ConfigurableEnvironment;
 
 /** What Latchkey calls differently than Spring Cloud Vault and Spring Cloud Config. */
 final class SpringCloudVault {
@@ -18,23 +24,42 @@ final class SpringCloudVault {
               + "|(?:app-role|aws-ec2|aws-iam|azure-msi|gcp-gce|gcp-iam(?!\\.project-id)|github"
               + "|kubernetes|pcf)\\..+");
 
-  /** An import of one path. */
-  private static final Pattern IMPORT = Pattern.compile("(?<![\\w:])(optional:)?vault:/*(?=\\w)");
+  private final Map<Setting, VaultImports> imports = new IdentityHashMap<>();
+  private final List<String> byHand = new ArrayList<>();
 
-  /** An import of whatever belongs to the application and its profiles. */
-  private static final Pattern IMPORT_OF_ALL =
-      Pattern.compile("(?<![\\w:])(?:optional:)?vault:/*+(?!\\w)");
+  /**
+   * @param environments reads the configuration of each deployment
+   */
+  SpringCloudVault(
+      List<ConfigurationFile> configuration, Supplier<List<ConfigurableEnvironment>> environments) {
+    for (ConfigurationFile file : configuration) {
+      for (List<Setting> document : file.documents()) {
+        if (document.stream().anyMatch(VaultImports::areIn)) {
+          VaultImports found = new VaultImports(file, document, environments.get());
+          document.stream().filter(VaultImports::areIn).forEach(each -> imports.put(each, found));
+          found.byHand(configuration).ifPresent(byHand::add);
+        }
+      }
+    }
+  }
 
-  private SpringCloudVault() {}
+  /** The imports to translate by hand. Until then, Spring Cloud Vault keeps all its settings. */
+  List<String> byHand() {
+    return byHand;
+  }
+
+  Stream<String> importedPaths() {
+    return imports.values().stream().flatMap(VaultImports::paths);
+  }
 
   /** The setting as Latchkey calls it; unchanged if there is no rule. */
-  static Edit edit(Setting setting, List<Setting> document, String path) {
-    if (setting.name().startsWith("spring.config.import")) {
-      String value = IMPORT.matcher(setting.value()).replaceAll("$1latchkey:");
-      return new Edit(
-          setting,
-          setting.name(),
-          IMPORT_OF_ALL.matcher(value).replaceAll("optional:latchkey:" + path));
+  Edit edit(Setting setting, List<Setting> document) {
+    if (!byHand.isEmpty()) {
+      return new Edit(setting, setting.name(), setting.value());
+    }
+    VaultImports imported = imports.get(setting);
+    if (imported != null) {
+      return new Edit(setting, setting.name(), imported.translate(setting));
     }
     String name = name(setting);
     if (name.equals("host") && value("uri", document).isEmpty()) {
@@ -63,12 +88,12 @@ final class SpringCloudVault {
   }
 
   /** What an operator has to do about a setting that was not, or not completely, replaced. */
-  static Optional<String> advice(Edit edit) {
+  Optional<String> advice(Edit edit) {
     Setting setting = edit.setting();
     if (setting.name().startsWith("spring.config.import")) {
-      if (IMPORT_OF_ALL.matcher(setting.value()).find()) {
+      if (!edit.isEmpty() && edit.value().contains("optional:latchkey:")) {
         return Optional.of(
-            "also import secret/application and the paths of profiles, if they exist");
+            "as before, the application starts if Vault is down; to prevent that, remove optional:");
       }
       return setting.value().contains("configserver:")
           ? Optional.of("the server keeps its secrets; migrate the files that it serves")
@@ -77,7 +102,12 @@ final class SpringCloudVault {
     if (setting.value().startsWith("{cipher}")) {
       return Optional.of("decrypt it with the server of Spring Cloud Config, and migrate again");
     }
-    return edit.name().startsWith(PREFIX)
+    if (name(setting)
+        .matches(
+            "(?:databases?|mysql|postgresql|mongodb|cassandra|couchbase|elasticsearch|rabbitmq|consul|aws)\\.(?:.+\\.)?role")) {
+      return Optional.of("no import reads these credentials; declare them under latchkey.secrets");
+    }
+    return byHand.isEmpty() && edit.name().startsWith(PREFIX)
         ? Optional.of("remove it together with Spring Cloud Vault")
         : Optional.empty();
   }
