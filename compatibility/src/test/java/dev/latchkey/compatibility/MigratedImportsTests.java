@@ -10,6 +10,7 @@ import dev.latchkey.test.BaoServer;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -141,7 +142,8 @@ final class MigratedImportsTests {
   }
 
   private List<String> outcomes(boolean withSpringCloud) throws IOException {
-    HttpServer down = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    HttpServer down =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     down.createContext("/", HttpExchange::close);
     down.start();
     try {
