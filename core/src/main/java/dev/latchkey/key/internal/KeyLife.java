@@ -3,6 +3,7 @@ package dev.latchkey.key.internal;
 import dev.latchkey.key.KeyDestruction;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
+import dev.latchkey.key.KeysetMetadata;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -64,6 +65,12 @@ public final class KeyLife {
     Instant since = Objects.requireNonNull(key.since());
     times.put(KeyState.RETIRED, at.isBefore(since) ? since : at.truncatedTo(ChronoUnit.MILLIS));
     return replacementRequestedAt(key) == null ? with(key, key.state(), times) : key;
+  }
+
+  /** Whether the active key or the spare of a keyset is still to be replaced after a compromise. */
+  public static boolean awaitsReplacement(KeysetMetadata keyset) {
+    return keyset.active().compromised()
+        || (keyset.spare().isEmpty() && keyset.keys().stream().anyMatch(KeyMetadata::compromised));
   }
 
   static KeyMetadata markCompromised(KeyMetadata key, Instant at) {

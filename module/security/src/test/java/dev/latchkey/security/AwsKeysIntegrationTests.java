@@ -26,6 +26,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.regions.Region;
@@ -189,6 +191,49 @@ class AwsKeysIntegrationTests {
 
     assertThat(aws.signingKeys()).isEqualTo(6);
     assertThat(check()).isTrue();
+  }
+
+  @Test
+  void getsThroughEmergenciesWhileCreateKeyIsDenied() throws Exception {
+    startAll();
+    Emergencies emergencies =
+        new Emergencies(
+            instances,
+            oracle,
+            () -> aws.refuse("CreateKey", "AccessDeniedException"),
+            "AWS reports: Refused",
+            () -> {
+              aws.repair();
+              clock.advance(POLICY.emergencyPropagation());
+            });
+
+    emergencies.loseTheActiveKey(
+        key -> aws.administer("DisableKey", Map.of("KeyId", first().location(key))));
+    emergencies.compromiseTheActiveKey();
+    emergencies.compromiseAllKeys(false);
+    emergencies.compromiseAllKeys(true);
+
+    assertThat(first().status().signing().unused()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void waitsForAKeyThatIsStillBeingCreated(int lostResponses) {
+    Issuer issuer = started();
+    long next = issuer.spare();
+    clock.advance(PERIOD);
+    aws.stallNewKeys();
+    aws.loseResponses("CreateKey", lostResponses);
+
+    for (int i = 0; i < 3; i++) {
+      issuer.owner.refresh();
+    }
+    assertThat(issuer.attention().toString()).contains("is not ready");
+    aws.repair();
+    issuer.owner.refresh();
+
+    assertThat(issuer.active()).isEqualTo(next);
+    assertThat(aws.signingKeys()).isEqualTo(3);
   }
 
   private void raceAndCrash() throws Exception {

@@ -24,11 +24,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three instances sign in SoftHSM. The {@link TokenOracle} checks them after each fault. */
 class HsmKeysIntegrationTests {
+
+  private static final int DEVICE_MEMORY = 0x31;
 
   private static final int DEVICE_REMOVED = 0x32;
 
@@ -66,6 +69,25 @@ class HsmKeysIntegrationTests {
 
     instances.set(1, started(template));
     allSign();
+  }
+
+  @Test
+  void getsThroughEmergenciesWhileTheDeviceIsFull() throws Exception {
+    instances.add(started("JWT_ES256"));
+    Emergencies emergencies =
+        new Emergencies(
+            instances,
+            oracle,
+            () -> hsm.fail(DEVICE_MEMORY, SoftHsm.CREATE_OBJECT),
+            "CKR_DEVICE_MEMORY",
+            () -> {
+              hsm.repair();
+              clock.advance(Duration.ofHours(1));
+            });
+
+    emergencies.loseTheActiveKey(key -> hsm.delete(first().location(key)));
+    emergencies.compromiseTheActiveKey();
+    emergencies.compromiseAllKeys(true);
   }
 
   private void raceToRotate() throws Exception {

@@ -65,7 +65,9 @@ class RemoteKeysIntegrationTests {
   @Test
   void returnsOnlyValidTokensAndShowsEachFailure() throws Exception {
     server.post("sys/mounts/transit", Map.of("type", "transit"));
-    token = server.token(server.policy(ConfiguredPolicies.of("application", environment())));
+    String rules = ConfiguredPolicies.of("application", environment());
+    String policy = server.policy(rules);
+    token = server.token(policy);
     Callable<Issuer> start = this::started;
     for (Future<Issuer> each : threads.invokeAll(Collections.nCopies(3, start))) {
       instances.add(each.get());
@@ -84,6 +86,25 @@ class RemoteKeysIntegrationTests {
     makeExportableAndFollowTheAdvice();
 
     instances.forEach(each -> assertThat(each.attention()).isEmpty());
+    getThroughEmergenciesWithoutTheRightToRotate("sys/policies/acl/" + policy, rules);
+  }
+
+  private void getThroughEmergenciesWithoutTheRightToRotate(String policy, String rules)
+      throws Exception {
+    String denial = "\npath \"%s/rotate\" { capabilities = [\"deny\"] }".formatted(KEY);
+    Emergencies emergencies =
+        new Emergencies(
+            instances,
+            oracle,
+            () -> server.post(policy, Map.of("policy", rules + denial)),
+            KEY + "/rotate",
+            () -> server.post(policy, Map.of("policy", rules)));
+    int newest = server.get(KEY).at("/data/latest_version").asInt();
+
+    emergencies.loseTheActiveKey(
+        key -> server.post(KEY + "/config", Map.of("min_decryption_version", newest)));
+    emergencies.compromiseTheActiveKey();
+    emergencies.compromiseAllKeys(false);
   }
 
   private void raceToRotate() throws Exception {

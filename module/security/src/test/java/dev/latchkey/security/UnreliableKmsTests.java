@@ -7,8 +7,14 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.internal.UnsignableMessageException;
+import dev.latchkey.key.KeyMetadata;
+import dev.latchkey.key.KeysetAccess;
+import dev.latchkey.key.document.internal.PublicHalves;
+import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.internal.KeysetDefinition;
+import dev.latchkey.key.rotation.internal.KeysetReader;
+import dev.latchkey.key.rotation.internal.PropagationRule;
 import dev.latchkey.test.MutableClock;
 import java.io.EOFException;
 import java.io.IOException;
@@ -19,11 +25,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.web.util.DisconnectedClientHelper;
@@ -175,19 +181,120 @@ class UnreliableKmsTests {
     assertThat(kms.created).isEqualTo(3);
   }
 
-  @ParameterizedTest
-  @EnumSource(names = {"ROTATE", "COMPROMISE"})
-  void createsOneKeyForAllAttemptsWhileTheKmsDoesNotKnowIt(KeyAction action) {
-    clock.advance(Duration.ofDays(1));
+  @Test
+  void createsOneReplacementOfCompromisedKeysWhileTheKmsDoesNotKnowIt() {
     kms.unknownFrom = 3;
+    assertThat(issuer.owner.perform(KeyAction.COMPROMISE, null, false, "alice").orElseThrow())
+        .contains("v3");
     for (int i = 0; i < 10; i++) {
-      assertThatThrownBy(() -> issuer.perform(action, null, false)).hasMessageContaining("v3");
+      assertThatThrownBy(() -> issuer.perform(KeyAction.ROTATE, null, true))
+          .hasMessageContaining("v3");
       clock.advance(Duration.ofMinutes(1));
       issuer.owner.refresh();
     }
 
     kms.catchUp();
-    issuer.perform(action, null, false);
+    issuer.owner.refresh();
+
+    assertThat(issuer.location(issuer.spare())).isEqualTo("v3");
+    assertThat(kms.created).isEqualTo(3);
+  }
+
+  @Test
+  void publishesTheMarksBeforeItAsksTheKmsAndUsesNoOlderKeyAfterACrash() {
+    IntStream.range(0, 10).forEach(i -> kms.rotateByHand());
+    kms.afterCreate =
+        () -> {
+          throw new Issuer.Crash();
+        };
+
+    assertThatThrownBy(() -> issuer.perform(KeyAction.COMPROMISE, null, true))
+        .isInstanceOf(Issuer.Crash.class);
+
+    assertThat(
+            PublicHalves.nextTo(store)
+                .load(Issuer.TOKENS, null)
+                .orElseThrow()
+                .snapshot()
+                .metadata()
+                .keys())
+        .allMatch(KeyMetadata::compromised);
+    kms.afterCreate = () -> {};
+    Issuer restarted = start(kms);
+    assertThat(restarted.location(restarted.spare())).isEqualTo("v14");
+  }
+
+  @Test
+  void completesAForcedCompromiseWhenAnotherInstanceAddsTheSpare() {
+    Issuer other = start(kms);
+    kms.afterCreate =
+        () -> {
+          kms.afterCreate = () -> {};
+          other.owner.refresh();
+        };
+
+    issuer.perform(KeyAction.COMPROMISE, null, true);
+
+    assertThat(issuer.active()).isEqualTo(other.spare());
+    assertThat(issuer.attention()).isEmpty();
+  }
+
+  @Test
+  void promotesALocalSpareAfterACompromiseWhileTheMoveIntoTheKmsFails() {
+    RestorableStore local = new RestorableStore(clock);
+    long next =
+        new Issuer(Issuer.local("JWT_ES256", REMOTE.policy()), local, kms, clock).opened().spare();
+    kms.unknownFrom = 3;
+    Issuer moving = new Issuer(REMOTE, local, kms, clock).opened();
+
+    moving.perform(KeyAction.COMPROMISE, moving.active(), false);
+    clock.advance(REMOTE.policy().emergencyPropagation());
+    moving.owner.refresh();
+
+    assertThat(moving.active()).isEqualTo(next);
+  }
+
+  @Test
+  void letsAReaderFollowACompromiseOfAKeyThatHadAShortPropagation() {
+    issuer.perform(KeyAction.COMPROMISE, issuer.spare(), false);
+    clock.advance(REMOTE.policy().emergencyPropagation());
+    issuer.perform(KeyAction.ROTATE, null, false);
+    kms.down = true;
+    issuer.perform(KeyAction.COMPROMISE, null, false);
+    Duration hour = Duration.ofHours(1);
+    KeysetReader reader =
+        new KeysetReader(
+            KeysetDefinition.foreign(
+                Issuer.TOKENS,
+                REMOTE.template(),
+                KeysetAccess.PUBLIC,
+                hour,
+                new PropagationRule(hour, hour, hour, hour)),
+            PublicHalves.nextTo(store),
+            new KeysetRegistry(
+                Map.of("tokens", REMOTE.template().family()),
+                Map.of("tokens", KeysetAccess.PUBLIC)),
+            clock,
+            event -> {});
+
+    assertThat(reader.openExisting()).isTrue();
+
+    assertThat(reader.status().metadata().keys()).allMatch(KeyMetadata::compromised);
+  }
+
+  @Test
+  void createsOneKeyForAllAttemptsWhileTheKmsDoesNotKnowIt() {
+    clock.advance(Duration.ofDays(1));
+    kms.unknownFrom = 3;
+    for (int i = 0; i < 10; i++) {
+      assertThatThrownBy(() -> issuer.perform(KeyAction.ROTATE, null, false))
+          .hasMessageContaining("v3");
+      clock.advance(Duration.ofMinutes(1));
+      issuer.owner.refresh();
+    }
+
+    kms.catchUp();
+    issuer.perform(KeyAction.ROTATE, null, false);
 
     assertThat(issuer.location(issuer.spare())).isEqualTo("v3");
     assertThat(kms.created).isEqualTo(3);

@@ -71,7 +71,9 @@ public final class Outcome {
   public static boolean isReplacedAutomatically(KeysetStatus keyset) {
     KeysetStatus.NextStep next = keyset.next();
     boolean addsSpare =
-        next.action() == KeysetStatus.NextStep.Action.ADD_SPARE && next.at() != null;
+        next.action() == KeysetStatus.NextStep.Action.ADD_SPARE
+            && next.at() != null
+            && keyset.signing() == null; // a KMS has failed to create it
     return next.action() == KeysetStatus.NextStep.Action.PROMOTE || addsSpare;
   }
 }

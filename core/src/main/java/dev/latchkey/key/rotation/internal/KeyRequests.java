@@ -1,5 +1,6 @@
 package dev.latchkey.key.rotation.internal;
 
+import dev.latchkey.LatchkeyException;
 import dev.latchkey.WriteConflictException;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.rotation.KeyAction;
@@ -7,9 +8,12 @@ import dev.latchkey.key.rotation.internal.data.Inquiry;
 import dev.latchkey.key.rotation.internal.data.KeysetData;
 import dev.latchkey.key.rotation.internal.data.RecentUses;
 import dev.latchkey.key.rotation.internal.data.Verdict;
+import dev.latchkey.key.rotation.internal.plan.PromotionRule;
 import dev.latchkey.key.rotation.internal.plan.RotationPlanner;
 import dev.latchkey.key.rotation.internal.plan.Step;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -20,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 record KeyRequests(
     FollowedKeyset keyset,
     KeysetSteps steps,
+    SpareSupply spares,
     KeysetData data,
     KeyDestroyer destroyer,
     RecentUses uses,
@@ -88,6 +93,50 @@ record KeyRequests(
         if (action == KeyAction.ROTATE && keyset.metadata().active().id() != active) {
           return Optional.empty(); // another instance did what was requested
         }
+      }
+    }
+  }
+
+  /**
+   * Takes the steps that need a new key of the KMS, after a request is stored. If they fail, the
+   * request has still succeeded, and each refresh tries again.
+   *
+   * @param promotes whether to replace the compromised active key immediately
+   * @return the note of the request, with the risk and with what remains open
+   */
+  Optional<String> completeEmergency(boolean promotes, Optional<String> note) {
+    List<String> notes = new ArrayList<>();
+    try {
+      supply(promotes);
+    } catch (LatchkeyException ex) {
+      events.failed(ex);
+      notes.add(
+          "the request is stored, but a new key is missing, and each refresh tries again: "
+              + RotationEvents.text(ex));
+    }
+    if (promotes && !keyset.metadata().active().compromised()) {
+      notes.add(0, PromotionRule.RISK);
+    }
+    return Stream.concat(
+            note.stream(), notes.stream().map(it -> "Keyset %s: %s".formatted(name(), it)))
+        .reduce((first, second) -> first + ". " + second);
+  }
+
+  private void supply(boolean promotes) {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        spares.tryToSupply();
+        if (promotes) {
+          steps.forceReplacement();
+          spares.followStep();
+        }
+        spares.requireSupplied();
+        return;
+      } catch (WriteConflictException ex) {
+        if (attempt == ATTEMPTS) {
+          throw ex;
+        }
+        keyset.followProved();
       }
     }
   }

@@ -7,6 +7,7 @@ import dev.latchkey.key.KeysetAccess;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.KeysetTemplate;
+import dev.latchkey.key.internal.KeyLife;
 import dev.latchkey.key.internal.KeysetEditor;
 import dev.latchkey.key.internal.KeysetOrigin;
 import dev.latchkey.key.rotation.RotationPolicy;
@@ -183,7 +184,7 @@ public record KeysetDefinition(
                 : "Set the keyset's template to %s, as its owner does.".formatted(key.template()));
       }
     }
-    if (!access.owns()) {
+    if (!access.owns() && !KeyLife.awaitsReplacement(stored)) {
       // an emergency shortens the propagation of one key; the other shows the usual one
       Stream.concat(Stream.of(stored.active()), stored.spare().stream())
           .map(KeyMetadata::propagation)

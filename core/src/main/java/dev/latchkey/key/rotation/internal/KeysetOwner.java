@@ -69,6 +69,8 @@ public final class KeysetOwner implements Rotator {
   private final Rewrapper rewrapper;
   private final Restorer restorer;
   private final KeysetSteps steps;
+  private final SpareSupply spares;
+
   private final KeyRequests requests;
   private @Nullable KeysetEditor first;
 
@@ -160,7 +162,8 @@ public final class KeysetOwner implements Rotator {
     steps =
         new KeysetSteps(
             definition, keyset, writer, rule, publicHalf, usage, data, remoteKeys, trust, events);
-    requests = new KeyRequests(keyset, steps, data, destroyer, uses, events);
+    spares = new SpareSupply(steps);
+    requests = new KeyRequests(keyset, steps, spares, data, destroyer, uses, events);
   }
 
   @Override
@@ -245,12 +248,13 @@ public final class KeysetOwner implements Rotator {
   }
 
   /**
-   * Replaces a spare that is unfit. A failure fails neither startup nor a request, since the next
-   * refresh tries again.
+   * Replaces a spare that is unfit or missing. A failure fails neither startup nor a request, since
+   * the next refresh tries again.
    */
   private void replaceUnfitSpare() {
     try {
-      steps.replaceUnfitSpare();
+      spares.tryToSupply();
+      spares.requireSupplied();
     } catch (WriteConflictException ex) {
       besideRequest(keyset::follow);
     } catch (LatchkeyException ex) {
@@ -310,12 +314,13 @@ public final class KeysetOwner implements Rotator {
             restorer::forgetFailure,
             remoteKeys::check,
             remoteKeys::cleanUp,
-            steps::replaceUnfitSpare,
+            spares::tryToSupply,
             inquiry::follow,
             countStranded,
             steps::announce,
             () -> steps.prepare(inquiry),
             () -> steps.takeDue(inquiry),
+            spares::followStep,
             () -> {
               if (trust.doubt() == null) {
                 destroyer.resume(inquiry);
@@ -325,6 +330,7 @@ public final class KeysetOwner implements Rotator {
             rewrapper::follow,
             () -> receipts.follow(keyset.metadata()),
             oldGenerations::follow, // may fail for a long time, and nothing else waits for it
+            spares::requireSupplied,
             publicHalf::requireFollowed);
     rewrapper.refreshBegins();
     boolean succeeded = keyset.refresh(chores);
@@ -412,7 +418,7 @@ public final class KeysetOwner implements Rotator {
             replaceUnfitSpare();
           }
           case COMPROMISE ->
-              note = remoteKeys.withOnlyNewKeys(() -> change(action, key, force, by, inquiry));
+              note = remoteKeys.duringCompromise(() -> change(action, key, force, by, inquiry));
           default -> note = change(action, key, force, by, inquiry);
         }
         receipts.follow(keyset.metadata());
@@ -437,15 +443,22 @@ public final class KeysetOwner implements Rotator {
       rewrapper.lookForOperator();
     }
     boolean mayPromote = action == KeyAction.ROTATE || action == KeyAction.COMPROMISE;
-    if (mayPromote) {
-      if (force) {
-        remoteKeys.checkForOperator();
-      } else {
-        remoteKeys.check();
-      }
+    boolean marksFirst = action == KeyAction.COMPROMISE && definition.createsKeysInKms();
+    if (mayPromote && !marksFirst) {
+      checkKms(force);
       replaceUnfitSpare();
+      if (keyset.metadata().spare().isEmpty()) {
+        spares.requireSupplied();
+      }
     }
+    long active = keyset.metadata().active().id();
     Optional<String> note = requests.perform(action, key, force, by, inquiry);
+    if (mayPromote && remoteKeys.isEmergency()) {
+      besideRequest(publicHalf::follow);
+      checkKms(force);
+      note =
+          requests.completeEmergency(marksFirst && force && (key == null || key == active), note);
+    }
     if (mayPromote) {
       remoteKeys.check();
     }
@@ -460,6 +473,14 @@ public final class KeysetOwner implements Rotator {
       besideRequest(oldGenerations::follow);
     }
     return note;
+  }
+
+  private void checkKms(boolean force) {
+    if (force) {
+      remoteKeys.checkForOperator();
+    } else {
+      remoteKeys.check();
+    }
   }
 
   /**

@@ -47,7 +47,8 @@ record KeysetSteps(
         storeNow,
         trust,
         remoteKeys.unfit(),
-        data.steps().staging(keys));
+        data.steps().staging(keys),
+        remoteKeys.isEmergency());
   }
 
   /** The policy as it is configured, unless the keyset's data prevents or allows rotations. */
@@ -131,7 +132,8 @@ record KeysetSteps(
   /**
    * Takes the first step that is due as of the last read, and that no reference to its key
    * prevents. The public half is checked before a step and published after it. A destruction is
-   * only recorded as requested: it takes its own time, and nothing else waits for it.
+   * only recorded as requested: it takes its own time, and nothing else waits for it. What {@link
+   * #supplySpare()} has failed to do is not tried again.
    */
   void takeDue(Inquiry inquiry) {
     Instant storeNow = keyset.held().reading().readAt();
@@ -140,7 +142,8 @@ record KeysetSteps(
     }
     for (int key = keyset.metadata().keys().size(); key > 0; key--) {
       Step step = next(storeNow);
-      if (!step.isDue(storeNow)) {
+      if (!step.isDue(storeNow)
+          || supplyOfSpare().filter(it -> it.action() == step.action()).isPresent()) {
         return;
       }
       Verdict verdict = verdictOn(step, inquiry);
@@ -148,27 +151,31 @@ record KeysetSteps(
         return;
       }
       if (verdict.isYes()) {
-        take(step);
-        publicHalf.tryToFollow();
+        takeAndPublish(step);
         return;
       }
     }
   }
 
-  /**
-   * Replaces the spare if it must not be promoted, so that the next step need not wait for that.
-   */
-  void replaceUnfitSpare() {
-    if (remoteKeys.unfit().isEmpty()) {
-      return;
-    }
-    planner(keyset.held().reading().readAt())
-        .replacementOfSpare()
-        .ifPresent(
-            step -> {
-              take(step);
-              publicHalf.tryToFollow();
-            });
+  /** Supplies a spare that can be promoted, so that the next step need not wait for that. */
+  void supplySpare() {
+    supplyOfSpare().ifPresent(this::takeAndPublish);
+  }
+
+  private Optional<Step> supplyOfSpare() {
+    return remoteKeys.unfit().isEmpty() && !remoteKeys.isEmergency()
+        ? Optional.empty()
+        : planner(keyset.held().reading().readAt()).replacementOfSpare();
+  }
+
+  /** Replaces an active key that is marked as compromised, without waiting for other instances. */
+  void forceReplacement() {
+    planner(keyset.held().reading().readAt()).forcedReplacement().ifPresent(this::takeAndPublish);
+  }
+
+  private void takeAndPublish(Step step) {
+    take(step);
+    publicHalf.tryToFollow();
   }
 
   void take(Step step) {

@@ -45,7 +45,9 @@ record AwsKmsErrors(
               "does not support %s (%s)".formatted(operation, code),
               "Use a symmetric encryption key, which `aws kms create-key` creates by default.");
       case "AccessDeniedException" ->
-          refusal("denies kms:%s to the application".formatted(operation), howToAllow());
+          refusal(
+              "denies kms:%s to the application".formatted(operation),
+              quoted(message) + howToAllow());
       default ->
           refusal(
               "refuses %s: %s".formatted(operation, code),
@@ -79,6 +81,11 @@ record AwsKmsErrors(
   /**
    * The statement is for the role alone: AWS accepts no {@code aws:ResourceTag} in a key policy.
    */
+  /** AWS's own reason for a denial, as a line. Only it says which kind of policy denies. */
+  static String quoted(String reason) {
+    return reason.isBlank() ? "" : "AWS reports: " + reason.strip() + "\n";
+  }
+
   private String howToAllow() {
     boolean isByTag = policy.key().isAlias() || !key.id().equals(policy.key().id());
     return "Allow it in a policy of the application's role:\n"

@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.services.kms.model.AliasListEntry;
 import software.amazon.awssdk.services.kms.model.KeyMetadata;
+import software.amazon.awssdk.services.kms.model.KeyState;
 import software.amazon.awssdk.services.kms.model.OriginType;
 
 /**
@@ -154,14 +155,21 @@ final class SigningKeyCatalog {
     return new Listed(arn, publicKeys.get(arn), createdAt, disabled, null);
   }
 
+  /** Whether a key is enabled, or in a state that AWS ends on its own. */
+  static boolean isOrBecomesUsable(KeyMetadata key) {
+    return Set.of(KeyState.ENABLED, KeyState.CREATING, KeyState.UPDATING).contains(key.keyState());
+  }
+
   private static @Nullable String disabled(KeyMetadata key) {
     String arn = key.arn();
     if (key.origin() != OriginType.AWS_KMS) {
       return "AWS KMS did not generate key %s, so Latchkey does not use it.".formatted(arn);
     }
+    if (isOrBecomesUsable(key)) {
+      return null;
+    }
     String enable = SigningRequests.command("enable-key", arn);
     return switch (key.keyState()) {
-      case ENABLED -> null;
       case DISABLED -> "KMS key %s is disabled. To enable it, run `%s`.".formatted(arn, enable);
       case PENDING_DELETION ->
           "KMS key %s is scheduled for deletion. To keep it, run `%s` and `%s`."

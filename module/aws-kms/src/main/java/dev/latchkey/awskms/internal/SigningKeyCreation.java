@@ -21,7 +21,6 @@ import software.amazon.awssdk.services.kms.model.AlreadyExistsException;
 import software.amazon.awssdk.services.kms.model.CreateKeyRequest;
 import software.amazon.awssdk.services.kms.model.KeyListEntry;
 import software.amazon.awssdk.services.kms.model.KeyMetadata;
-import software.amazon.awssdk.services.kms.model.KeyState;
 import software.amazon.awssdk.services.kms.model.KeyUsageType;
 import software.amazon.awssdk.services.kms.model.OriginType;
 import software.amazon.awssdk.services.kms.model.Tag;
@@ -96,7 +95,7 @@ final class SigningKeyCreation {
   private boolean isGivenUp(KeyMetadata key) {
     return requests
         .describe(key.arn())
-        .map(now -> now.keyState() != KeyState.ENABLED)
+        .map(now -> !SigningKeyCatalog.isOrBecomesUsable(now))
         .orElseGet(
             () ->
                 !Durations.isWithin(
@@ -127,7 +126,7 @@ final class SigningKeyCreation {
   }
 
   private void recover(KeyMetadata key) {
-    if (names.describes(key) && key.keyState() == KeyState.ENABLED) {
+    if (names.describes(key) && SigningKeyCatalog.isOrBecomesUsable(key)) {
       catalog.add(key);
       boolean isOwn = unanswered.remove(key.description()) != null;
       if (isOwn) {

@@ -118,7 +118,8 @@ record SigningRequests(Supplier<KmsClient> clients, KeysetId keyset, Clock clock
                           message.contains("kms:TagResource")
                               ? "kms:TagResource"
                               : "kms:" + operation,
-                          subject);
+                          subject,
+                          message);
                   case NOT_FOUND ->
                       new LatchkeyException(
                           "AWS KMS in %s has no key %s".formatted(region(), subject),
@@ -135,10 +136,11 @@ record SigningRequests(Supplier<KmsClient> clients, KeysetId keyset, Clock clock
                 });
   }
 
-  private LatchkeyException denied(String action, String subject) {
+  private LatchkeyException denied(String action, String subject, String reason) {
     return new LatchkeyException(
         "AWS KMS denies %s for %s".formatted(action, subject),
-        "Print the application's policy again, or allow this in a policy of its role:\n"
+        AwsKmsErrors.quoted(reason)
+            + "Print the application's policy again, or allow this in a policy of its role:\n"
             + new SigningPolicy(List.of(keyset), region()).allowing(action));
   }
 

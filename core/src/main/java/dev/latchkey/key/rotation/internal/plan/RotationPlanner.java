@@ -47,6 +47,8 @@ import org.jspecify.annotations.Nullable;
  * @param trust whether that time may end the use of a key
  * @param unfit the ids of keys that must be replaced, such as those that their KMS has lost
  * @param staging whether the promotion and the next spare are two steps, and what they wait for
+ * @param spareFollows whether a change leaves the new spare to a later write, because it is urgent,
+ *     and a KMS may fail to create the key
  */
 public record RotationPlanner(
     KeysetTemplate template,
@@ -58,7 +60,8 @@ public record RotationPlanner(
     Instant storeNow,
     ClockTrust trust,
     Set<Long> unfit,
-    Staging staging) {
+    Staging staging,
+    boolean spareFollows) {
 
   private static final String UNCHECKED =
       "the step was not checked, so a unique index may accept duplicates. Keep writes to its columns paused until the re-encryption is complete with the new key and no row has failed";
@@ -83,7 +86,8 @@ public record RotationPlanner(
         storeNow,
         trust,
         Set.of(),
-        Staging.NONE);
+        Staging.NONE,
+        /* spareFollows= */ false);
   }
 
   /**
@@ -198,8 +202,21 @@ public record RotationPlanner(
     return age == null ? null : require(active.since()).plus(age);
   }
 
-  /** Replaces a spare that is unfit. It retires, as an unfit active key does: no trust is lost. */
+  /**
+   * Adds the spare that an emergency has left out, or replaces a spare that is unfit. That retires,
+   * as an unfit active key does: no trust is lost.
+   */
   public Optional<Step> replacementOfSpare() {
+    if (spareFollows && metadata.spare().isEmpty()) {
+      boolean onlySpareWasCompromised =
+          metadata.keys().get(metadata.keys().size() - 1).compromised()
+              && !metadata.active().compromised();
+      Duration wait =
+          onlySpareWasCompromised ? policy.emergencyPropagation() : policy.propagation();
+      return Optional.of(
+          new Step(
+              Action.ADD_SPARE, null, storeNow, null, editor -> editor.addSpare(template, wait)));
+    }
     return metadata
         .spare()
         .filter(spare -> unfit.contains(spare.id()))
@@ -415,7 +432,8 @@ public record RotationPlanner(
 
   /**
    * Marks keys as compromised. The spare is replaced immediately: it was never used. The active key
-   * stays in use until every instance knows the new spare; force promotes the spare immediately.
+   * stays in use until every instance knows the new spare; force promotes the spare immediately. If
+   * the spare follows, this step only stores the marks.
    */
   private Step compromise(List<KeyMetadata> keys, boolean force) {
     List<KeyMetadata> open =
@@ -425,7 +443,7 @@ public record RotationPlanner(
           new Block("all named keys are already marked as compromised", "There is nothing to do."));
     }
     Consumer<KeysetEditor> mark = editor -> open.forEach(key -> mark(editor, key));
-    if (!force || open.stream().noneMatch(key -> key.state() == ACTIVE)) {
+    if (!force || spareFollows || open.stream().noneMatch(key -> key.state() == ACTIVE)) {
       return Step.requested(mark);
     }
     return Step.requested(mark.andThen(this::promoteNow))
@@ -439,12 +457,21 @@ public record RotationPlanner(
                     + (staging.isSplit() && !breaksOutputs ? ". Also, " + UNCHECKED : "")));
   }
 
+  /** What remains of a forced compromise after its marks; empty without a spare that can sign. */
+  public Optional<Step> forcedReplacement() {
+    return metadata
+        .spare()
+        .filter(spare -> metadata.active().compromised() && !unfit.contains(spare.id()))
+        .map(spare -> Step.requested(this::promote));
+  }
+
   private void mark(KeysetEditor editor, KeyMetadata key) {
     switch (key.state()) {
       case ACTIVE, DESTROY_SCHEDULED -> editor.markCompromised(key.id(), storeNow);
-      case PENDING ->
-          editor.bring(key.id(), COMPROMISED).addSpare(template, policy.emergencyPropagation());
       default -> editor.bring(key.id(), COMPROMISED);
+    }
+    if (key.state() == PENDING && !spareFollows) {
+      editor.addSpare(template, policy.emergencyPropagation());
     }
   }
 
@@ -558,7 +585,7 @@ public record RotationPlanner(
 
   private void promote(KeysetEditor editor) {
     editor.promoteSpare();
-    if (!staging.isSplit()) {
+    if (!staging.isSplit() && !spareFollows) {
       addSpare(editor);
     }
   }

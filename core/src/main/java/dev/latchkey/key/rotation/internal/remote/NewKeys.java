@@ -10,14 +10,12 @@ import dev.latchkey.key.internal.RemoteKey;
 import java.security.GeneralSecurityException;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Supplies the keys of a KMS for the next generation of a keyset. A key must exist before the
@@ -34,11 +32,6 @@ final class NewKeys {
 
   private static final Duration RECENT = Duration.ofDays(7);
 
-  /**
-   * For how long further attempts to replace compromised keys use the keys of the first attempt.
-   */
-  private static final Duration SAME_COMPROMISE = Duration.ofHours(1);
-
   /** For how many consistency delays instances use each other's new keys. */
   private static final int SHARED_DELAYS = 3;
 
@@ -46,14 +39,16 @@ final class NewKeys {
   private final Clock clock;
   private final UnpublishedKeys kept;
   private final ConsistencyWait wait;
-  private @Nullable Instant compromisedAt;
+  private List<Long> compromised = List.of();
 
   /** Why a key is needed. */
   enum Occasion {
     /** The keyset is created, and startup waits for it. */
     STARTUP,
-    /** No key may be used that existed before. */
+    /** An operator waits for the replacement of a compromised key. */
     COMPROMISE,
+    /** A later attempt at that replacement, on any instance. */
+    AFTER_COMPROMISE,
     /** Any other step. */
     ROTATION
   }
@@ -71,13 +66,12 @@ final class NewKeys {
    * @param known the keys that the keyset contains or contained
    */
   RemoteKey next(long id, KeysetTemplate template, List<SigningKey> known, Occasion occasion) {
-    if (occasion == Occasion.COMPROMISE) {
-      distrustExistingKeys();
-    }
+    boolean mustBeNew = occasion == Occasion.COMPROMISE || occasion == Occasion.AFTER_COMPROMISE;
+    boolean isAwaited = occasion == Occasion.COMPROMISE || occasion == Occasion.STARTUP;
     SigningAlgorithm algorithm = template.signingAlgorithm().orElseThrow();
     Function<SigningKey, RemoteKey> remote = key -> remote(key, template, id);
     List<Listed> listed = kms.list(algorithm);
-    List<Listed> ofOthers = occasion == Occasion.COMPROMISE ? List.of() : newerThan(known, listed);
+    List<Listed> ofOthers = mustBeNew ? List.of() : newerThan(known, listed);
     Supplier<RemoteKey> attempt =
         () -> {
           SigningKey key =
@@ -89,25 +83,21 @@ final class NewKeys {
           kept.appeared(key);
           return proven;
         };
-    return occasion == Occasion.ROTATION ? wait.briefly(attempt) : wait.fully(attempt);
+    return isAwaited ? wait.fully(attempt) : wait.briefly(attempt);
   }
 
-  private void distrustExistingKeys() {
-    if (!Durations.isWithin(SAME_COMPROMISE, compromisedAt, clock.instant())) {
+  /** Gives up the keys that exist, once for each compromise: an attacker may have used them. */
+  void distrustKeysBefore(List<Long> marked) {
+    if (!compromised.containsAll(marked)) {
       kept.distrustAll();
       kms.keys().abandonIncomplete(kms.keyset());
-      compromisedAt = clock.instant();
+      compromised = marked;
     }
   }
 
   /** Waits only briefly again for a new key that does not appear. */
   void resetWait() {
     kept.resetWait();
-  }
-
-  /** Lets the next compromise distrust the keys that exist by then. */
-  void compromiseIsRecorded() {
-    compromisedAt = null;
   }
 
   private static RemoteKey remote(SigningKey key, KeysetTemplate template, long id) {

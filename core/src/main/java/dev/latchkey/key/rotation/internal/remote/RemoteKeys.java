@@ -6,11 +6,13 @@ import dev.latchkey.internal.problem.ProblemKind;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetId;
+import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.SigningKey;
 import dev.latchkey.key.document.Erased;
 import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.OperatorNeededException;
+import dev.latchkey.key.internal.KeyLife;
 import dev.latchkey.key.internal.KeysetEditor;
 import dev.latchkey.key.internal.KeysetSnapshot;
 import dev.latchkey.key.internal.RemoteKey;
@@ -55,7 +57,7 @@ public final class RemoteKeys {
   private final RemoteKeyChecks checks;
   private final RemoteDestruction destruction;
 
-  private boolean replacesCompromisedKeys;
+  private volatile boolean replacesCompromisedKeys;
   private volatile boolean wasChecked;
 
   /**
@@ -116,8 +118,18 @@ public final class RemoteKeys {
 
   /** Lets the KMS create the keys that a generation adds, if they belong there. */
   public void complete(KeysetEditor next) {
-    complete(
-        next, replacesCompromisedKeys ? NewKeys.Occasion.COMPROMISE : NewKeys.Occasion.ROTATION);
+    KeysetMetadata keys = held.get().metadata();
+    if (createsInKms && KeyLife.awaitsReplacement(keys)) {
+      newKeys.distrustKeysBefore(
+          keys.keys().stream().filter(KeyMetadata::compromised).map(KeyMetadata::id).toList());
+      complete(
+          next,
+          replacesCompromisedKeys
+              ? NewKeys.Occasion.COMPROMISE
+              : NewKeys.Occasion.AFTER_COMPROMISE);
+    } else {
+      complete(next, NewKeys.Occasion.ROTATION);
+    }
   }
 
   private void complete(KeysetEditor next, NewKeys.Occasion occasion) {
@@ -133,13 +145,21 @@ public final class RemoteKeys {
     complete(first, NewKeys.Occasion.STARTUP);
   }
 
-  /** Runs a task whose keys must be new: an attacker may have used any key that exists. */
-  public <T> T withOnlyNewKeys(Supplier<T> task) {
+  /** Whether changes of the keyset are too urgent to wait for a new key of the KMS. */
+  public boolean isEmergency() {
+    KeysetMetadata keys = held.get().metadata();
+    return createsInKms
+        && (replacesCompromisedKeys
+            || keys.active().compromised()
+            || keys.spare().isEmpty()
+            || checks.isFailing(keys));
+  }
+
+  /** Runs an operator's request to replace compromised keys. */
+  public <T> T duringCompromise(Supplier<T> task) {
     replacesCompromisedKeys = true;
     try {
-      T result = task.get();
-      newKeys.compromiseIsRecorded();
-      return result;
+      return task.get();
     } finally {
       replacesCompromisedKeys = false;
     }
@@ -184,9 +204,12 @@ public final class RemoteKeys {
     }
   }
 
-  /** The keys that are lost, and a local spare that would delay the move into the KMS. */
+  /**
+   * The keys that are lost, and a local spare that would delay the move into the KMS, unless it has
+   * to replace a compromised key.
+   */
   public Set<Long> unfit() {
-    if (!createsInKms) {
+    if (!createsInKms || held.get().metadata().active().compromised()) {
       return checks.lost().replaceable();
     }
     KeysetSnapshot now = held.get();

@@ -160,6 +160,7 @@ class StagedStepsTests {
         clock.instant(),
         new ClockTrust(clock, () -> 0, Duration.ofHours(1), store, true),
         Set.of(),
-        staging);
+        staging,
+        /* spareFollows= */ false);
   }
 }

@@ -54,6 +54,8 @@ public final class EmulatedKms implements AutoCloseable {
   private Duration keyLag = Duration.ZERO;
   private Duration tagLag = Duration.ZERO;
 
+  private Instant creatingFrom = Instant.MAX;
+
   private record Created(ObjectNode request, Instant at, Instant knownFrom, Instant taggedFrom) {}
 
   private EmulatedKms(MutableClock clock, HttpServer server) {
@@ -97,7 +99,13 @@ public final class EmulatedKms implements AutoCloseable {
     refusals.put(operation, code);
   }
 
+  /** Keeps new keys in the state {@code Creating}, until {@link #repair()}. */
+  public synchronized void stallNewKeys() {
+    creatingFrom = clock.instant();
+  }
+
   public synchronized void repair() {
+    creatingFrom = Instant.MAX;
     refusals.clear();
   }
 
@@ -198,6 +206,10 @@ public final class EmulatedKms implements AutoCloseable {
     if (denied.isPresent()) {
       return refusal("AccessDeniedException", "User is not authorized to perform: " + denied.get());
     }
+    if (isCreating(id) && List.of("Sign", "GetPublicKey").contains(operation)) {
+      clock.advance(Duration.ofSeconds(30));
+      return refusal("KMSInvalidStateException", "Key is creating");
+    }
     return isUnknown
         ? refusal("NotFoundException", "Key does not exist")
         : perform(operation, request);
@@ -226,6 +238,9 @@ public final class EmulatedKms implements AutoCloseable {
     if (response.get("KeyMetadata") instanceof ObjectNode metadata) {
       metadata.put(
           "CreationDate", Objects.requireNonNull(keys.get(id(metadata))).at().getEpochSecond());
+      if (isCreating(id(metadata))) {
+        metadata.put("KeyState", "Creating");
+      }
     }
     return response;
   }
@@ -239,6 +254,11 @@ public final class EmulatedKms implements AutoCloseable {
     if (to < all.size()) {
       response.put("Truncated", true).put("NextMarker", Integer.toString(to));
     }
+  }
+
+  private boolean isCreating(String id) {
+    Created key = keys.get(id);
+    return key != null && !key.at().isBefore(creatingFrom);
   }
 
   private boolean isKnown(String id) {
