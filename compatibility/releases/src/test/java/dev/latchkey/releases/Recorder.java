@@ -2,6 +2,7 @@ package dev.latchkey.releases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.latchkey.releases.accounts.AccountRecording;
 import dev.latchkey.releases.certificates.CertificateRecording;
 import dev.latchkey.releases.fields.FieldRecording;
 import dev.latchkey.releases.keysets.KeysetRecording;
@@ -36,7 +37,8 @@ class Recorder {
 
   private static final String KINDS =
       "embedded,vault,jdbc,jdbc-aws,jdbc-pkcs11,jdbc-tink,jdbc-restored,fields,tenants,"
-          + "unfinished-tables,development-ca,members,tokens-embedded,tokens-vault";
+          + "unfinished-tables,development-ca,members,next-columns,"
+          + "tokens-embedded,tokens-vault,tokens-aws";
 
   private final String release = Objects.requireNonNull(System.getProperty("release"), "-Drelease");
 
@@ -70,7 +72,8 @@ class Recorder {
             run(UnfinishedTableRecording.class, "all", recording, store, Map.of());
         case "development-ca" -> run(CertificateRecording.class, "all", recording, store, Map.of());
         case "members" -> run(MemberRecording.class, "all", recording, store, Map.of());
-        case "tokens-embedded", "tokens-vault" ->
+        case "next-columns" -> run(AccountRecording.class, "all", recording, store, Map.of());
+        case "tokens-embedded", "tokens-vault", "tokens-aws" ->
             run(TokenKeysRecording.class, "all", recording, store, Map.of());
         default -> {
           run(KeysetRecording.class, "begin", recording, store, clockSetBack());
@@ -108,6 +111,9 @@ class Recorder {
       Class<?> main, String step, Path recording, Store store, Map<String, String> environment)
       throws Exception {
     List<String> command = new ArrayList<>();
+    if (step.matches("end|restore")) {
+      command.add("-XX:TieredStopAtLevel=4"); // these steps encrypt millions of times
+    }
 
     command.addAll(List.of("-Daws.accessKeyId=test", "-Daws.secretAccessKey=test"));
     command.addAll(

@@ -16,13 +16,14 @@ record Recording(String release, String kind) {
 
   static final Path ROOT = Path.of("recorded");
 
-  /** The recordings of all releases whose kind matches an expression. */
+  /** The recordings of all releases, or of {@code -Drelease}, whose kind matches an expression. */
   static List<Recording> of(String kinds) throws IOException {
     try (Stream<Path> files = Files.walk(ROOT, 2)) {
       return files
           .sorted()
           .filter(file -> file.getNameCount() == 3 && file.getName(2).toString().matches(kinds))
           .map(file -> new Recording(file.getName(1).toString(), file.getName(2).toString()))
+          .filter(each -> each.release.equals(System.getProperty("release", each.release)))
           .toList();
     }
   }

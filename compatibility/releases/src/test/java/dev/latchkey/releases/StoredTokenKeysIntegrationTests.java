@@ -23,7 +23,7 @@ import tools.jackson.databind.json.JsonMapper;
 class StoredTokenKeysIntegrationTests {
 
   static List<Recording> recordings() throws IOException {
-    return Recording.of("tokens-embedded|tokens-vault");
+    return Recording.of("tokens-embedded|tokens-vault|tokens-aws");
   }
 
   @ParameterizedTest

@@ -25,7 +25,9 @@ final class AwsStore implements Store {
 
   private static final String ID = "1234abcd-12ab-34cd-56ef-1234567890ab";
 
-  private static final String ARN = "arn:aws:kms:eu-west-1:111122223333:key/" + ID;
+  private static final String PLACE = "arn:aws:kms:eu-west-1:111122223333:";
+
+  private static final String ARN = PLACE + "key/" + ID;
 
   private static final Map<String, String> CREDENTIALS =
       Map.of("aws.accessKeyId", "test", "aws.secretAccessKey", "test");
@@ -33,15 +35,17 @@ final class AwsStore implements Store {
   private final DatabaseStore database;
   private final HttpServer server;
 
+  private final AwsSigningAccount signingKeys = new AwsSigningAccount(PLACE);
+
   AwsStore(DatabaseStore database) throws IOException {
     this.database = database;
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.createContext("/", AwsStore::handle);
+    server.createContext("/", this::handle);
     server.start();
     CREDENTIALS.forEach(System::setProperty);
   }
 
-  private static void handle(HttpExchange exchange) throws IOException {
+  private void handle(HttpExchange exchange) throws IOException {
     try (exchange) {
       int status = 200;
       Map<String, ?> response;
@@ -60,8 +64,11 @@ final class AwsStore implements Store {
     }
   }
 
-  private static Map<String, ?> answer(String operation, JsonNode request)
+  private Map<String, ?> answer(String operation, JsonNode request)
       throws GeneralSecurityException {
+    if (signingKeys.has(request.path("KeyId").asString(""))) {
+      return signingKeys.answer(operation, request);
+    }
     Aead key = new AesGcmJce(new byte[32]);
     Map<String, String> sorted = new TreeMap<>();
     request
@@ -85,7 +92,7 @@ final class AwsStore implements Store {
           Map.of(
               "KeyMetadata",
               Map.of("KeyId", ID, "Arn", ARN, "Enabled", true, "KeyState", "Enabled"));
-      default -> throw new UnsupportedOperationException(operation);
+      default -> signingKeys.answer(operation, request);
     };
   }
 
@@ -101,11 +108,13 @@ final class AwsStore implements Store {
   @Override
   public void save(Path recording) throws Exception {
     database.save(recording);
+    signingKeys.save(recording);
   }
 
   @Override
   public void load(Path recording) throws Exception {
     database.load(recording);
+    signingKeys.load(recording);
   }
 
   @Override

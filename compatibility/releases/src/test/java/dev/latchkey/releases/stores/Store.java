@@ -18,9 +18,15 @@ public interface Store extends AutoCloseable {
       case "embedded", "key-states", "development-ca", "tokens-embedded" -> new EmbeddedStore(work);
       case "vault" -> new VaultStore(release);
       case "tokens-vault" -> new VaultStore("tokens-" + release);
-      case "jdbc", "jdbc-restored", "fields", "tenants", "unfinished-tables", "members" ->
+      case "jdbc",
+          "jdbc-restored",
+          "fields",
+          "tenants",
+          "unfinished-tables",
+          "members",
+          "next-columns" ->
           new DatabaseStore(work);
-      case "jdbc-aws" -> new AwsStore(new DatabaseStore(work));
+      case "jdbc-aws", "tokens-aws" -> new AwsStore(new DatabaseStore(work));
       case "jdbc-pkcs11" -> new HsmStore(new DatabaseStore(work));
       case "jdbc-tink" -> new TinkStore(new DatabaseStore(work));
       default -> throw new IllegalArgumentException("There is no kind of store named " + kind);
