@@ -37,6 +37,11 @@ record Replacement(boolean mayBeUnique, boolean inSteps, boolean isHeldBack, boo
               "Resolve the keyset's problem %s first, which holds back the replacement.",
               keyset.frozen() ? "keyset-frozen" : "rotation-blocked"));
     }
+    if (keyset.signing() != null && keyset.metadata().spare().isEmpty()) {
+      return Remedy.act(
+          Text.of(
+              "Make sure that the KMS can create a new key: until then, this key signs and verifies. Running instances try at each refresh, and show the KMS's reason as refresh-failed."));
+    }
     if (refreshFails) {
       return Remedy.act(
           Text.of(
