@@ -2,6 +2,7 @@ package dev.latchkey.reencryption;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.live.Reencryptor;
+import dev.latchkey.reencryption.internal.DataSources;
 import dev.latchkey.reencryption.internal.Route;
 import dev.latchkey.reencryption.internal.jdbc.CiphertextEncoding;
 import dev.latchkey.reencryption.internal.jdbc.Column;
@@ -93,6 +94,13 @@ record ColumnSource<I>(
       return all; // there may be no connection to ask
     }
     return all.stream().filter(each -> !each.column().isViewOfAnother()).toList();
+  }
+
+  /** The one database of these rows; empty if tenants or a router choose it. */
+  Optional<DatabaseName> database() {
+    return hasTenants() || DataSources.router(dataSource) != null
+        ? Optional.empty()
+        : Optional.of(new DatabaseName(dataSource));
   }
 
   RegisteredColumn registered(

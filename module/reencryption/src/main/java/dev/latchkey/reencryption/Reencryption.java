@@ -218,6 +218,10 @@ public final class Reencryption<I> implements KeyReferences, KeyCensus {
         : Optional.empty();
   }
 
+  Optional<DatabaseName> database() {
+    return source instanceof ColumnSource<I> column ? column.database() : Optional.empty();
+  }
+
   boolean acceptsPlaintext() {
     return reencryptor instanceof RoutedReencryptor values && values.acceptsPlaintext();
   }

@@ -5,6 +5,7 @@ import dev.latchkey.autoconfigure.internal.RefreshProperties;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import dev.latchkey.follow.internal.Followers;
 import dev.latchkey.key.rotation.internal.RotationService;
+import dev.latchkey.key.rotation.internal.data.Databases;
 import dev.latchkey.reencryption.internal.TenantRoutes;
 import dev.latchkey.reencryption.internal.jdbc.ColumnCounter;
 import dev.latchkey.store.Backend;
@@ -16,7 +17,9 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
 
 /**
  * Auto-configuration of the action {@code reencrypt} of the rotation endpoint, for every {@link
@@ -38,6 +41,7 @@ public final class ReencryptionAutoConfiguration {
       RotationService rotation,
       Followers followers,
       RefreshProperties refresh,
+      Environment environment,
       ObjectProvider<Backend> backend,
       ListableBeanFactory beans,
       ObjectProvider<Tenants> tenants,
@@ -46,7 +50,8 @@ public final class ReencryptionAutoConfiguration {
         rotation,
         followers,
         refresh.interval(),
-        () -> backend.getObject().keysets(),
+        backend::getObject,
+        Binder.get(environment).bind(Databases.SEVERAL, Boolean.class).orElse(false),
         () -> declared(beans),
         () ->
             EveryBean.of(ReencryptionSource.class, beans).values().stream()

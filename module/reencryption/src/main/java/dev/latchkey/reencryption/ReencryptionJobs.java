@@ -2,7 +2,6 @@ package dev.latchkey.reencryption;
 
 import dev.latchkey.follow.internal.Followers;
 import dev.latchkey.follow.internal.Following;
-import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.rotation.internal.KeysetDefinition;
 import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.key.rotation.internal.RotationService;
@@ -12,6 +11,7 @@ import dev.latchkey.key.rotation.internal.data.DataReencryption;
 import dev.latchkey.key.rotation.internal.data.ReferenceSource;
 import dev.latchkey.reencryption.internal.jdbc.ColumnCounter;
 import dev.latchkey.reencryption.internal.jdbc.RegisteredColumn;
+import dev.latchkey.store.Backend;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
@@ -36,7 +36,9 @@ final class ReencryptionJobs implements SmartInitializingSingleton, SmartLifecyc
   private final RotationService rotation;
   private final Followers followers;
   private final Duration interval;
-  private final Supplier<KeysetStore> store;
+  private final Supplier<Backend> store;
+
+  private final boolean hasSeveralDatabases;
   private final Supplier<Map<String, Reencryption<?>>> beans;
   private final Supplier<Stream<Reencryption<?>>> found;
   private final List<ColumnCounter> counters;
@@ -56,7 +58,8 @@ final class ReencryptionJobs implements SmartInitializingSingleton, SmartLifecyc
       RotationService rotation,
       Followers followers,
       Duration interval,
-      Supplier<KeysetStore> store,
+      Supplier<Backend> store,
+      boolean hasSeveralDatabases,
       Supplier<Map<String, Reencryption<?>>> beans,
       Supplier<Stream<Reencryption<?>>> found,
       List<ColumnCounter> counters) {
@@ -65,6 +68,7 @@ final class ReencryptionJobs implements SmartInitializingSingleton, SmartLifecyc
     this.followers = followers;
     this.interval = interval;
     this.store = store;
+    this.hasSeveralDatabases = hasSeveralDatabases;
     this.beans = beans;
     this.found = found;
   }
@@ -126,6 +130,14 @@ final class ReencryptionJobs implements SmartInitializingSingleton, SmartLifecyc
             data.isColumn(),
             column.flatMap(this::offer).orElse(null),
             () -> column.flatMap(this::pairOf)));
+    rotation.owned(data.keyset()).ifPresent(owner -> addDatabase(data, owner));
+  }
+
+  /** Keysets in a database or a directory are copied with their rows, and then are not shared. */
+  private void addDatabase(Reencryption<?> data, KeysetOwner owner) {
+    if (store.get().type().equals("vault")) {
+      data.database().ifPresent(name -> owner.data().databases().add(name, hasSeveralDatabases));
+    }
   }
 
   private Optional<ColumnPair> pairOf(RegisteredColumn column) {
@@ -155,7 +167,7 @@ final class ReencryptionJobs implements SmartInitializingSingleton, SmartLifecyc
             keys, keyset.reencryptsAfterRotation(), keyset.template().family().outputsChange());
     ReencryptionJob job =
         new ReencryptionJob(
-            keyset.id(), keys, triggers, data, store.get(), interval, Clock.systemUTC());
+            keyset.id(), keys, triggers, data, store.get().keysets(), interval, Clock.systemUTC());
 
     job.onEnd(names -> counters.forEach(each -> each.runEnded(names)));
     owner.data().reencryptWith(job);

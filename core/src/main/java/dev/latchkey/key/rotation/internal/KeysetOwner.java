@@ -140,6 +140,7 @@ public final class KeysetOwner implements Rotator {
             documents,
             atLeast -> rule.olderKeyInUseUntil(keyset.metadata(), atLeast, keyset.storeTime()),
             () -> rule.settlingTime(keyset.metadata()),
+            purpose,
             clock);
     RecentUses uses =
         new RecentUses(
@@ -370,11 +371,12 @@ public final class KeysetOwner implements Rotator {
 
   /** Whether a refresh has left work for {@link #takePostponedSteps()}. */
   public boolean hasPostponedSteps() {
-    return data.ask().hasPostponed();
+    return data.ask().hasPostponed() || !data.databases().areIdentified();
   }
 
   /** Asks the databases, and takes the steps that they allow. Refreshes continue meanwhile. */
   public void takePostponedSteps() {
+    data.identifyDatabases();
     for (int round = 2 * keyset.metadata().keys().size(); round > 0; round--) {
       Inquiry answered = data.ask().answerPostponed().orElse(null);
       if (answered == null) {

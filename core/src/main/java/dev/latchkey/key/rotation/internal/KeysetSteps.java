@@ -73,7 +73,7 @@ record KeysetSteps(
     Step next = planner(storeNow).next(operations(), data.keysThatStay());
     Optional<Step.Block> obstacle =
         next.endsUse()
-            ? data.obstacleToEnding()
+            ? data.obstacleToEnding(Objects.requireNonNull(next.key()))
             : next.action() == Action.NONE ? data.obstacleToRotating() : Optional.empty();
     boolean hasOwnReason = next.block() != null && next.action() != Action.NONE;
     return hasOwnReason ? next : obstacle.map(next::blocked).orElse(next);

@@ -1,5 +1,6 @@
 package dev.latchkey.key.rotation.internal.data;
 
+import dev.latchkey.key.KeyState;
 import dev.latchkey.key.rotation.internal.data.References.Found;
 import java.util.Objects;
 import java.util.Optional;
@@ -7,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +21,11 @@ public final class Inquiries {
 
   private final References references;
   private final RegisteredData registered;
+  private final Databases databases;
+
   private final Uniqueness uniqueness;
+
+  private final LongFunction<KeyState> states;
   private final LongSupplier generation;
   private final LongConsumer needsReencryption;
   private final Set<Question> postponed = new CopyOnWriteArraySet<>();
@@ -38,12 +44,16 @@ public final class Inquiries {
   Inquiries(
       References references,
       RegisteredData registered,
+      Databases databases,
       Uniqueness uniqueness,
+      LongFunction<KeyState> states,
       LongSupplier generation,
       LongConsumer needsReencryption) {
     this.references = references;
     this.registered = registered;
+    this.databases = databases;
     this.uniqueness = uniqueness;
+    this.states = states;
     this.generation = generation;
     this.needsReencryption = needsReencryption;
   }
@@ -104,7 +114,7 @@ public final class Inquiries {
     if (found.filter(it -> !it.failed() && it.source().unique() != null).isPresent()) {
       needsReencryption.accept(key);
     }
-    return Verdict.of(found.map(Found::block));
+    return Verdict.of(found.map(Found::block).or(databases::identify));
   }
 
   private Verdict postpone(Question question) {
@@ -132,7 +142,7 @@ public final class Inquiries {
     @Override
     public Verdict mayEnd(long key) {
       Verdict counted = databases.apply(question(key));
-      return counted.isYes() ? Verdict.of(registered.verify()) : counted;
+      return counted.isYes() ? Verdict.of(registered.verify(states.apply(key))) : counted;
     }
 
     @Override

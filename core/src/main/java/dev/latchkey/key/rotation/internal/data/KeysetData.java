@@ -3,6 +3,7 @@ package dev.latchkey.key.rotation.internal.data;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.internal.AttendedRun;
+import dev.latchkey.internal.Purpose;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemKind;
 import dev.latchkey.internal.problem.Remedy;
@@ -59,6 +60,8 @@ public final class KeysetData implements DataReencryption.Keyset {
   private final Supplier<KeysetSnapshot> held;
   private final KeyEncryptionKeys keyEncryptionKeys;
   private final References references;
+  private final Databases databases;
+
   private final RegisteredData registered;
   private final Uniqueness uniqueness;
   private final Inquiries inquiries;
@@ -84,6 +87,7 @@ public final class KeysetData implements DataReencryption.Keyset {
       OwnedDocuments documents,
       Function<Duration, Optional<Instant>> olderKeyInUseUntil,
       Supplier<Duration> settlingTime,
+      Purpose purpose,
       Clock clock) {
     this.settlingTime = settlingTime;
     this.olderKeyInUseUntil = olderKeyInUseUntil;
@@ -92,10 +96,20 @@ public final class KeysetData implements DataReencryption.Keyset {
     this.keyEncryptionKeys = documents.keyEncryptionKeys();
     LongSupplier generation = () -> held.get().generation();
     references = new References(keyset, clock);
-    registered = new RegisteredData(keyset, generation, references, documents.references(), clock);
+    databases = new Databases(purpose);
+    registered =
+        new RegisteredData(
+            keyset, generation, references, databases, documents.references(), clock);
     uniqueness = new Uniqueness(family, references, registered, clock);
     inquiries =
-        new Inquiries(references, registered, uniqueness, generation, this::referencesRemain);
+        new Inquiries(
+            references,
+            registered,
+            databases,
+            uniqueness,
+            this::state,
+            generation,
+            this::referencesRemain);
     steps = new StepCondition(uniqueness, () -> reencryption);
   }
 
@@ -154,9 +168,25 @@ public final class KeysetData implements DataReencryption.Keyset {
         .map(KeyMetadata::id);
   }
 
-  /** Why no key can end on this instance, as of the last read. */
-  public Optional<Block> obstacleToEnding() {
-    return registered.gap();
+  /** Why a key cannot end on this instance, as of the last read. */
+  public Optional<Block> obstacleToEnding(long key) {
+    return registered.obstacleToEnding(state(key));
+  }
+
+  private KeyState state(long key) {
+    return metadata().state(key).orElse(KeyState.DESTROYED);
+  }
+
+  /** The databases of this instance's columns. */
+  public Databases databases() {
+    return databases;
+  }
+
+  /** Asks the databases for their names and stores those, unless that is done. Never throws. */
+  public void identifyDatabases() {
+    if (!databases.areIdentified() && databases.identify().isEmpty()) {
+      registered.follow();
+    }
   }
 
   /** What prevents a rotation without force, as of the last queries. */
@@ -213,6 +243,7 @@ public final class KeysetData implements DataReencryption.Keyset {
 
   /** Counts all references on request, including data that is not in a column. */
   public void countAll() {
+    identifyDatabases();
     count(source -> true);
   }
 
@@ -369,6 +400,7 @@ public final class KeysetData implements DataReencryption.Keyset {
    *     instance lacks the data
    */
   public void forget(@Nullable String name, String by) {
+    identifyDatabases();
     registered.forget(name, by);
   }
 
@@ -387,6 +419,7 @@ public final class KeysetData implements DataReencryption.Keyset {
   public List<Problem> attention() {
     List<Problem> problems = new ArrayList<>();
     registered.attention().ifPresent(problems::add);
+    registered.sharing().ifPresent(problems::add);
     uniqueness.attention().ifPresent(problems::add);
     List<String> plain = writtenAsPlaintext();
     if (!plain.isEmpty()) {

@@ -10,6 +10,7 @@ import dev.latchkey.internal.problem.ProblemKind;
 import dev.latchkey.internal.problem.Remedy;
 import dev.latchkey.internal.problem.Request;
 import dev.latchkey.internal.problem.Text;
+import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.internal.ReferenceNames;
 import dev.latchkey.key.document.internal.ReferenceNames.Kind;
@@ -49,6 +50,8 @@ final class RegisteredData {
   private final KeysetId keyset;
   private final LongSupplier generation;
   private final References references;
+  private final Databases databases;
+
   private final ReferenceNames store;
   private final Clock clock;
   private final Map<String, Kind> asked = new ConcurrentHashMap<>();
@@ -68,11 +71,13 @@ final class RegisteredData {
       KeysetId keyset,
       LongSupplier generation,
       References references,
+      Databases databases,
       ReferenceNames store,
       Clock clock) {
     this.keyset = keyset;
     this.generation = generation;
     this.references = references;
+    this.databases = databases;
     this.store = store;
     this.clock = clock;
   }
@@ -111,7 +116,7 @@ final class RegisteredData {
         || failure instanceof NewerFormatException
         || (failure == null && !withOwn(known).equals(known))) {
       exchange();
-    } else if (gap().isPresent()
+    } else if ((gap().isPresent() || databases.attention(known).isPresent())
         && (++skipped >= Backoff.doubled(1, pauses, LONGEST_PAUSE)
             || !Durations.isWithin(LONGEST_INTERVAL, last.at(), clock.instant()))) {
       pauses++;
@@ -123,10 +128,22 @@ final class RegisteredData {
    * Reads the names now, before a key ends. The document must exist: if this instance may not
    * create it, neither could one that has data.
    */
-  synchronized Optional<Block> verify() {
+  synchronized Optional<Block> verify(KeyState key) {
     mustExist = true;
     exchange();
-    return gap();
+    return obstacleToEnding(key);
+  }
+
+  /** Why a key in a state cannot end on this instance, as of the last read. */
+  Optional<Block> obstacleToEnding(KeyState key) {
+    return gap().or(() -> databases.obstacle(known, key));
+  }
+
+  /**
+   * Returns the problem of a keyset that another database uses too, unless other data is missing.
+   */
+  Optional<Problem> sharing() {
+    return gap().isPresent() ? Optional.empty() : databases.attention(known);
   }
 
   /** Stores the names of this instance's data, and reads the names of all instances. */
@@ -165,6 +182,7 @@ final class RegisteredData {
     references
         .listed()
         .forEach((name, source) -> own.put(name, kind(name, source, all.data().get(name))));
+    databases.toRegister().forEach(name -> own.put(name, Kind.COUNTED));
     return all.registering(own);
   }
 
@@ -178,6 +196,7 @@ final class RegisteredData {
   Map<String, Kind> missing() {
     Map<String, Kind> missing = new TreeMap<>(known.data());
     missing.keySet().removeAll(references.listed().keySet());
+    missing.entrySet().removeIf(Databases::isDatabase);
     return missing;
   }
 
@@ -240,18 +259,18 @@ final class RegisteredData {
     if (failed != null) {
       throw failed;
     }
-    if (name != null && references.listed().containsKey(name)) {
+    if (name != null && (references.listed().containsKey(name) || databases.own().contains(name))) {
       throw new Block(
               "this instance counts %s, and would register that data again".formatted(name),
               "Remove that data from the application first.")
           .refusal(keyset);
     }
-    if (name == null || !missing().containsKey(name)) {
+    if (name == null || !known.data().containsKey(name)) {
       throw new Block(
               name == null
                   ? "\"forget\" requires \"data\", the name to forget"
                   : "there is no data named '%s'".formatted(name),
-              gap()
+              obstacleToEnding(KeyState.RETIRED)
                   .map(Block::remedy)
                   .orElse(
                       Remedy.act(Text.of("There is nothing to forget: no data is missing here."))))

@@ -24,6 +24,11 @@ public class Dialect implements Syntax {
     this.queries = new Queries(connection);
   }
 
+  /** A name that is the same for all clients, also after a failover; null if there is none. */
+  public @Nullable String databaseName() throws SQLException {
+    return connection.getCatalog();
+  }
+
   /** Whether the server replays the changes of another one, and accepts none of its own. */
   public boolean isStandby() throws SQLException {
     return false;

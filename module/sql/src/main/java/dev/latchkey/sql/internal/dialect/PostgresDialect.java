@@ -220,6 +220,21 @@ final class PostgresDialect extends Dialect {
   }
 
   @Override
+  public @Nullable String databaseName() throws SQLException {
+    String name = queries.text("select current_database()"); // a pooler may have an alias
+    try {
+      return name
+          + " of server "
+          + queries.text("select system_identifier from pg_control_system()");
+    } catch (SQLException ex) {
+      if (String.valueOf(ex.getSQLState()).matches("(42|0A|XX)...")) {
+        return name; // the function is denied, or a compatible database lacks it
+      }
+      throw ex;
+    }
+  }
+
+  @Override
   public boolean isStandby() throws SQLException {
     return queries.exists("select 1 where pg_is_in_recovery()");
   }
