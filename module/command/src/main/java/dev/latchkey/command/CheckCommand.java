@@ -73,6 +73,7 @@ final class CheckCommand implements Callable<Integer> {
   public Integer call() {
     project.requireApplication();
     ConfigurableEnvironment environment = project.environment();
+    project.warnOfSharedKeysets(environment);
     namespace = project.applicationNamespace(environment);
     ConfiguredReferences references =
         ConfiguredReferences.in(environment)

@@ -127,6 +127,11 @@ public final class Project {
     }
   }
 
+  /** Warns of each other profile whose environment would have the keys of this one. */
+  public void warnOfSharedKeysets(ConfigurableEnvironment environment) {
+    new SharedKeysets(this, environment).warnings().forEach(this::warn);
+  }
+
   private void warn(String text) {
     note("Warning: " + text);
   }

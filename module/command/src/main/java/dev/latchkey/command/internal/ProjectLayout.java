@@ -1,10 +1,14 @@
 package dev.latchkey.command.internal;
 
+import dev.latchkey.command.internal.file.TextFile;
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -32,6 +36,35 @@ public record ProjectLayout(List<String> names) {
             file ->
                 names.stream()
                     .anyMatch(it -> file.startsWith(it + ".") || file.startsWith(it + "-")));
+  }
+
+  /** The profiles that have a file, or a document in the main file. */
+  List<String> profiles(Path directory) {
+    return LOCATIONS.stream()
+        .flatMap(each -> children(directory.resolve(each)))
+        .flatMap(file -> names.stream().flatMap(name -> profiles(file, name)))
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  private static Stream<String> profiles(File file, String name) {
+    Matcher parts =
+        Pattern.compile(Pattern.quote(name) + "(?:-(.+))?\\.(?:properties|ya?ml)")
+            .matcher(file.getName());
+    if (!parts.matches()) {
+      return Stream.empty();
+    }
+    try {
+      return parts.group(1) != null
+          ? Stream.of(parts.group(1))
+          : TextFile.read(file.toPath(), file.getName()).settings().stream()
+              .filter(each -> each.name().matches("(?i)spring\\.config\\.activate\\.on-?profile.*"))
+              .flatMap(each -> Stream.of(each.value().split("[\\s,!&|()]+", -1)))
+              .filter(each -> !each.isEmpty());
+    } catch (IOException | RuntimeException ex) {
+      return Stream.empty(); // reading the configuration reports a file that matters
+    }
   }
 
   /** Whether a directory has files with properties, but none that Spring Boot would find. */
