@@ -294,7 +294,7 @@ final class KeysetImport {
   }
 
   private String problem(KeysetMetadata held, Set<Long> missing) {
-    return "Keyset %s exists and does NOT hold key(s) %s of %s: nothing was imported. Keep %s. %s"
+    return "Keyset %s exists and does NOT hold key(s) %s of %s: nothing was imported. Keep %s. %s. But first check whether another environment has created the keyset: each needs its own latchkey.owner"
         .formatted(
             held.name(),
             missing.stream().map(String::valueOf).collect(Collectors.joining(", ")),

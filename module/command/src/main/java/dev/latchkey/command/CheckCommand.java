@@ -73,7 +73,7 @@ final class CheckCommand implements Callable<Integer> {
   public Integer call() {
     project.requireApplication();
     ConfigurableEnvironment environment = project.environment();
-    project.warnOfSharedKeysets(environment);
+
     namespace = project.applicationNamespace(environment);
     ConfiguredReferences references =
         ConfiguredReferences.in(environment)
@@ -98,9 +98,11 @@ final class CheckCommand implements Callable<Integer> {
     List<String> hidden =
         new HiddenReferences(environment)
             .describe(path -> fieldsOfPaths.getOrDefault(path, Set.of()));
-    hidden.forEach(each -> console.line("WARNING  %s", each));
-    if (problems.isEmpty() && !hidden.isEmpty()) {
-      console.line("Warnings: %s", hidden.size());
+    List<String> warnings =
+        Stream.concat(project.sharedKeysets(environment).stream(), hidden.stream()).toList();
+    warnings.forEach(each -> console.line("WARNING  %s", each));
+    if (problems.isEmpty() && !warnings.isEmpty()) {
+      console.line("Warnings: %s", warnings.size());
     } else {
       console.line(problems.isEmpty() ? "No problems" : "Problems: %s", problems.size());
     }

@@ -49,7 +49,7 @@ final class PolicyCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     project.requireApplication();
     ConfigurableEnvironment environment = project.environment();
-    project.warnOfSharedKeysets(environment);
+    project.sharedKeysets(environment).forEach(each -> console.note("Warning: " + each));
     if (ConfiguredPolicies.in(environment).isEmpty()) {
       throw new LatchkeyException(
           "There is no policy '%s': the configuration has no keyset and no secret that needs one"

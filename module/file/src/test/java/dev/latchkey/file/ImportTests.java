@@ -170,7 +170,7 @@ class ImportTests {
     inStore("store", PROPERTY + "=file:" + file).run(context -> assertThat(context).hasNotFailed());
 
     assertThat(output)
-        .contains(notImported(file))
+        .contains(notImported(file), "another environment", "latchkey.owner")
         .doesNotContain("are still in cleartext", "shred", "starts with the keys");
   }
 

@@ -127,9 +127,9 @@ public final class Project {
     }
   }
 
-  /** Warns of each other profile whose environment would have the keys of this one. */
-  public void warnOfSharedKeysets(ConfigurableEnvironment environment) {
-    new SharedKeysets(this, environment).warnings().forEach(this::warn);
+  /** A warning for each other profile whose environment would have the keys of this one. */
+  public List<String> sharedKeysets(ConfigurableEnvironment environment) {
+    return new SharedKeysets(this, environment).warnings();
   }
 
   private void warn(String text) {
