@@ -52,6 +52,7 @@ final class PropertiesPage {
           new Section("Mail", "latchkey.mail."),
           new Section("MongoDB", "latchkey.mongodb."),
           new Section("OAuth2 clients", "latchkey.oauth2."),
+          new Section("Backups", "latchkey.backup."),
           new Section("Stores", "latchkey.store."),
           new Section("Key-encryption keys", "latchkey.kms."),
           new Section(

@@ -63,7 +63,19 @@ record ArchitectureRules(String root) {
     house = room(house, "annotation", "key", "secret", "internal", "property");
     house = room(house, "client", "annotation", "secret", "internal", "property");
     house = room(house, "actuate", "annotation", "internal", "key", "secret");
-    house = room(house, "action", "actuate", "key", "store", "internal", "property");
+    house =
+        room(
+            house,
+            "backup",
+            "actuate",
+            "check",
+            "env",
+            "key",
+            "secret",
+            "store",
+            "internal",
+            "property");
+    house = room(house, "action", "actuate", "backup", "key", "store", "internal", "property");
     house =
         room(
             house,
@@ -80,6 +92,7 @@ record ArchitectureRules(String root) {
         room(
             house,
             "autoconfigure",
+            "backup",
             "internal",
             "property",
             "follow",
@@ -179,6 +192,7 @@ record ArchitectureRules(String root) {
         room(
             house,
             "command",
+            "backup",
             "check",
             "internal",
             "property",

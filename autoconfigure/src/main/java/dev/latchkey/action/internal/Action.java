@@ -12,6 +12,7 @@ import dev.latchkey.actuate.internal.text.InvalidRequestException;
 import dev.latchkey.actuate.internal.text.JarCommands;
 import dev.latchkey.actuate.internal.text.Outcome;
 import dev.latchkey.actuate.internal.text.PageText;
+import dev.latchkey.backup.internal.BackupWriter;
 import dev.latchkey.internal.ApplicationTime;
 import dev.latchkey.internal.AttendedRun;
 import dev.latchkey.internal.Inspectable;
@@ -74,6 +75,14 @@ final class Action {
 
   Report perform() {
     try {
+      if (arguments.isBackup()) {
+        BackupWriter.Written backup =
+            BackupWriter.write(Path.of(arguments.get(Option.OUTPUT).orElseThrow()), context);
+        return new Report(
+            backup.attention().isEmpty() ? ExitCode.DONE : ExitCode.ATTENTION,
+            backup.text(),
+            backup);
+      }
       start();
       if (arguments.isStatus()) {
         return status();

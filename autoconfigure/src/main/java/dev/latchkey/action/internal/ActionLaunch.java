@@ -72,7 +72,7 @@ final class ActionLaunch {
           Report.error(
               ExitCode.REFUSED,
               "\"restore\" needs the keys in the memory of a running instance, and a new process has only those in the store",
-              "DO NOT RESTART the instances. Send {\"action\": \"restore\"} to the rotation endpoint of one that holds the newest keys, over HTTP or JMX. If its endpoint is read-only, restore a newer backup of the store."));
+              "DO NOT RESTART the instances. The log and the status of each show a command, `touch .../latchkey-restore-...`. Run it on the machine of one that holds the newest keys. If no instance runs, use `latchkey backup recover`."));
     }
     process.begin(arguments.purpose());
     return new ActionLaunch(application, arguments, process);

@@ -93,7 +93,7 @@ final class Arguments {
     long subjects = SUBJECTS.stream().filter(options::containsKey).count();
     require(subjects < 2, "An action takes only one keyset, secret or certificate.");
     require(
-        subjects == 1 || isStatus(),
+        subjects == 1 || isStatus() || isBackup(),
         "\"%s\" requires %s.".formatted(action(), Option.KEYSET.example()));
   }
 
@@ -103,7 +103,22 @@ final class Arguments {
     if (!isStatus()) {
       refuse(Option.PAGE);
     }
-    get(Option.PAGE).ifPresent(Arguments::requireWritable); // before a count that may take long
+    // before a count that may take long
+    get(Option.PAGE).ifPresent(page -> requireWritable("page", page));
+    if (isBackup()) {
+      SUBJECTS.forEach(this::refuse);
+      require(
+          options.containsKey(Option.OUTPUT),
+          "\"backup\" requires %s.".formatted(Option.OUTPUT.example()));
+      String file = get(Option.OUTPUT).orElseThrow();
+      require(
+          !new File(file).exists(),
+          "%s exists, and a backup overwrites nothing. Put the time into the name."
+              .formatted(file));
+      requireWritable("file", file);
+    } else {
+      refuse(Option.OUTPUT);
+    }
     if (KeyAction.find(action()).isPresent()) {
       Long ignored = request().keyId(); // fails before the application loads
     } else {
@@ -111,11 +126,11 @@ final class Arguments {
     }
   }
 
-  private static void requireWritable(String page) {
-    File directory = new File(page).getAbsoluteFile().getParentFile();
+  private static void requireWritable(String what, String path) {
+    File directory = new File(path).getAbsoluteFile().getParentFile();
     require(
-        new File(page).canWrite() || (directory != null && directory.canWrite()),
-        "The page %s is not in a writable directory.".formatted(page));
+        new File(path).canWrite() || (directory != null && directory.canWrite()),
+        "The %s %s is not in a writable directory.".formatted(what, path));
   }
 
   private void requireOneOf(Option option, String one, String other) {
@@ -145,11 +160,15 @@ final class Arguments {
     return action().equals(Option.STATUS);
   }
 
+  boolean isBackup() {
+    return action().equals(Option.BACKUP);
+  }
+
   Optional<String> get(Option option) {
     return Optional.ofNullable(options.get(option));
   }
 
-  /** The name of the keyset, secret or certificate. Only the status needs none. */
+  /** The name of the keyset, secret or certificate. The status and a backup need none. */
   Optional<String> name() {
     return SUBJECTS.stream().flatMap(each -> get(each).stream()).findFirst();
   }

@@ -19,9 +19,11 @@ enum Option {
   FORCE("true", "overrides a precaution"),
   ACTOR("NAME", "who acts, for receipts and the log"),
   FORMAT("json", "prints JSON instead of text"),
-  PAGE("FILE", "with status, saves the page");
+  PAGE("FILE", "with status, saves the page"),
+  OUTPUT("FILE", "with backup, the new file");
 
   static final String STATUS = "status";
+  static final String BACKUP = "backup";
   static final String DESTRUCTION_STEPS = "destruction-steps";
 
   private final String value;
@@ -58,7 +60,7 @@ enum Option {
   /** The values of {@link #ACTION}. */
   static List<String> actions() {
     return Stream.concat(
-            Stream.of(STATUS, DESTRUCTION_STEPS),
+            Stream.of(STATUS, BACKUP, DESTRUCTION_STEPS),
             Stream.of(KeyAction.values()).map(KeyAction::text))
         .toList();
   }

@@ -1,15 +1,19 @@
 package dev.latchkey.autoconfigure.key;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.actuate.internal.text.JarCommands;
 import dev.latchkey.autoconfigure.internal.ChecksAbsentKeysets;
 import dev.latchkey.autoconfigure.internal.EventRelay;
 import dev.latchkey.autoconfigure.internal.EveryBean;
 import dev.latchkey.autoconfigure.internal.RefreshProperties;
 import dev.latchkey.autoconfigure.internal.ServedJwkSets;
+import dev.latchkey.backup.internal.BackupProperties;
 import dev.latchkey.follow.internal.Followers;
 import dev.latchkey.imports.internal.ImportFrom;
 import dev.latchkey.imports.internal.KeysetImports;
 import dev.latchkey.internal.ApplicationTime;
+import dev.latchkey.internal.problem.Remedy;
+import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.KeyReferences;
 import dev.latchkey.key.rotation.KeysetStatus;
@@ -190,6 +194,25 @@ final class KeysetsConfiguration {
             .all()
             .forEach(
                 each -> settings.warn(reason, "latchkey.keysets." + each.keyset(), "jwks.path"));
+  }
+
+  @Bean
+  SmartInitializingSingleton latchkeyBackupWatch(
+      RotationService latchkeyRotationService,
+      ObjectProvider<Backend> backend,
+      ConfigurableEnvironment environment) {
+    return () ->
+        BackupProperties.recipient(environment)
+            .ifPresent(
+                key -> {
+                  Remedy backUp =
+                      Remedy.act(Text.NONE).run(List.of(JarCommands.in(environment).backup()));
+                  latchkeyRotationService
+                      .owners()
+                      .forEach(
+                          each ->
+                              each.watchBackups(backend.getObject().keysets(), key.id(), backUp));
+                });
   }
 
   /** Every bean that counts references to keys is asked before a key is destroyed. */

@@ -51,6 +51,7 @@ final class ReadOnlyEndpoint {
             != Access.UNRESTRICTED;
     return ("{\"error\":\"The rotation endpoint is read-only\",\"fix\":\"Run the action from"
             + " the application's jar, with --latchkey.action=ACTION --latchkey.keyset=NAME."
+            + " For restore, run the command that attention shows (touch .../latchkey-restore-...) on this instance's machine."
             + " To allow actions here, secure"
             + " the endpoint, and set management.endpoint.rotation.access=unrestricted%s.\"}")
         .formatted(isLimited ? " and " + LIMIT + "=unrestricted" : "")

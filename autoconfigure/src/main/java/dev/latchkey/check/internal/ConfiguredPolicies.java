@@ -5,6 +5,7 @@ import dev.latchkey.annotation.internal.ConfiguredKeysets;
 import dev.latchkey.env.internal.ConfiguredReferences;
 import dev.latchkey.env.internal.PropertyLookups;
 import dev.latchkey.key.KeysetId;
+import dev.latchkey.key.document.internal.BackupRecord;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.store.Backend;
 import dev.latchkey.store.Connections;
@@ -18,8 +19,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 
@@ -91,11 +94,14 @@ public final class ConfiguredPolicies {
             (name, keyset) ->
                 keysets.add(
                     new Keyset(
-                        new KeysetId(owner(name, environment, isShared), name),
+                        new KeysetId(
+                            owner(name, environment)
+                                .orElseGet(() -> UnnamedApplication.owner(isShared)),
+                            name),
                         keyset.access(),
                         keyset.template().family().hasPublicKeys(),
                         mayBeCreated(name, environment),
-                        keyset.documents(),
+                        withBackupRecord(keyset.documents(), environment),
                         signsInKms(name, environment)
                             ? keyset.template().signingAlgorithm().orElse(null)
                             : null)));
@@ -113,18 +119,26 @@ public final class ConfiguredPolicies {
     return new Access(keysets, secrets);
   }
 
-  private static String owner(String keyset, Environment environment, boolean isShared) {
-    for (String property :
-        List.of(
-            "latchkey.keysets.%s.owner".formatted(keyset),
-            "latchkey.owner",
-            "spring.application.name")) {
-      String owner = environment.getProperty(property, "");
-      if (!owner.isBlank()) {
-        return owner;
-      }
-    }
-    return UnnamedApplication.owner(isShared);
+  /** The owner of a keyset; empty if the application has no name. */
+  public static Optional<String> owner(String keyset, Environment environment) {
+    return text("latchkey.keysets.%s.owner".formatted(keyset), environment)
+        .or(() -> owner(environment));
+  }
+
+  /** The owner of the keysets without an owner of their own. */
+  public static Optional<String> owner(Environment environment) {
+    return text("latchkey.owner", environment)
+        .or(() -> text("spring.application.name", environment));
+  }
+
+  private static List<String> withBackupRecord(List<String> documents, Environment environment) {
+    return text("latchkey.backup.public-key", environment).isEmpty()
+        ? documents
+        : Stream.concat(documents.stream(), Stream.of(BackupRecord.KIND)).toList();
+  }
+
+  private static Optional<String> text(String property, Environment environment) {
+    return Optional.ofNullable(environment.getProperty(property)).filter(it -> !it.isBlank());
   }
 
   private static boolean signsInKms(String keyset, Environment environment) {

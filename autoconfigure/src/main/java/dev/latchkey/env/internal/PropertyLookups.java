@@ -18,6 +18,7 @@ import dev.latchkey.secret.AbsentSecretException;
 import dev.latchkey.secret.LookupStatus;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretSource;
+import dev.latchkey.secret.SecretValue;
 import dev.latchkey.secret.rotating.internal.Polling;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -291,6 +292,11 @@ public final class PropertyLookups implements ImportedFields {
   /** Returns the references that startup resolved so far, as in {@code @Value}. Reads nothing. */
   public List<SecretReference> resolvedAtStartup() {
     return reader.resolved();
+  }
+
+  /** Returns the kind of the secret that was found at a path. Reads nothing. */
+  public Optional<SecretValue.Kind> kindOf(SecretReference path) {
+    return Optional.ofNullable(reader.found(path)).map(SecretValue::kind);
   }
 
   private String quote(String text) {

@@ -3,6 +3,7 @@ package dev.latchkey.action.internal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.latchkey.LatchkeyException;
 import dev.latchkey.autoconfigure.LookupAutoConfiguration;
 import dev.latchkey.autoconfigure.RotatingKeyAutoConfiguration;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
@@ -53,6 +54,9 @@ final class Shop {
 
   /** Whether only the writer of a generation knows that polls show it. */
   boolean usesChangeMarks;
+
+  /** The name of a document that the policy does not allow to be written. */
+  String denied = "";
 
   private final KeysetStore documents = new MemoryKeysetStore(Clock.systemUTC());
   private final MemoryKeyEncryptionKeys kms = new MemoryKeyEncryptionKeys();
@@ -142,6 +146,9 @@ final class Shop {
 
     @Override
     public StoredDocument save(KeysetId keyset, String content, long expectedGeneration) {
+      if (keyset.name().equals(denied)) {
+        throw new LatchkeyException("Permission denied", "Write the policy again.");
+      }
       written.add(keyset);
       own.put(keyset, expectedGeneration + 1);
       return documents.save(keyset, content, expectedGeneration);

@@ -49,7 +49,9 @@ public final class ProblemLog {
     now.forEach(
         (topic, group) -> {
           List<Problem> before = known.getOrDefault(topic, List.of());
-          if (group.size() > before.size() || toActOn(group) > toActOn(before)) {
+          if (group.size() > before.size()
+              || toActOn(group) > toActOn(before)
+              || !urgentCommands(before).containsAll(urgentCommands(group))) {
             group.stream().filter(each -> !before.contains(each)).forEach(this::appeared);
           }
         });
@@ -61,6 +63,14 @@ public final class ProblemLog {
           }
         });
     known = now;
+  }
+
+  /** The log may be an operator's only view, and a command may be valid only once. */
+  private static List<String> urgentCommands(List<Problem> group) {
+    return group.stream()
+        .filter(each -> each.severity() == Severity.CRITICAL)
+        .flatMap(each -> each.remedy().commands().stream())
+        .toList();
   }
 
   private static long toActOn(List<Problem> group) {

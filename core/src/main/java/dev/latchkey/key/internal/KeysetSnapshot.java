@@ -68,6 +68,12 @@ public record KeysetSnapshot(
     return withStatus((key, status) -> KeysetEditor.status(key.state(), reject));
   }
 
+  /** Whether none of its compromised keys still decrypts or verifies. */
+  @SuppressWarnings("ReferenceEquality") // an unchanged snapshot is the same object
+  public boolean rejectsCompromised() {
+    return rejectCompromised(true) == this;
+  }
+
   /**
    * This generation for an instance that knew some {@linkplain KeyLife#keptSince kept} keys as
    * destroyed: there, they stay so and do nothing. Never written.
@@ -188,7 +194,7 @@ public record KeysetSnapshot(
   }
 
   /** Whether every id still identifies the same key. */
-  private boolean sameKeys(KeysetSnapshot held) {
+  public boolean sameKeys(KeysetSnapshot held) {
     Map<Integer, Key> before = held.keys();
     return keys().entrySet().stream()
         .allMatch(

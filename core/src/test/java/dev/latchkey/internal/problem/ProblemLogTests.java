@@ -30,6 +30,15 @@ class ProblemLogTests {
   }
 
   @Test
+  void logsEachNewCommandOfACriticalProblem() {
+    for (String command : List.of("rm a", "rm a", "rm b")) {
+      log.update(List.of(FULL.of("The disk is full").run(List.of(command))));
+    }
+
+    assertThat(events).hasSize(2);
+  }
+
+  @Test
   void logsAProblemOnceWhileItsCountsAndTimesChange() {
     log.update(List.of(FULL.of("%s files since %s", 999, Instant.EPOCH).waitFor("It is checked.")));
     log.update(

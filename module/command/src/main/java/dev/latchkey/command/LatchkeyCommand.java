@@ -36,6 +36,7 @@ import picocli.CommandLine.ScopeType;
       CheckCommand.class,
       DatabaseCommand.class,
       SecretCommand.class,
+      BackupCommand.class,
       EncryptColumnCommand.class,
       AuditCommand.class,
       MigrateCommand.class

@@ -81,6 +81,13 @@ public record JarCommands(String launcher) implements Commands {
     return command + (request.property() == null ? "" : Shell.command(" --%s", request.property()));
   }
 
+  /** The command that writes a backup. The time makes the name of its file new. */
+  public String backup() {
+    String time = File.separatorChar == '/' ? "$(date +%s)" : "$(Get-Date -UFormat %s)";
+    return launcher
+        + " --latchkey.action=backup --latchkey.output=latchkey-%s.backup".formatted(time);
+  }
+
   private String command(String action, String keyset) {
     return launcher + Shell.command(" --latchkey.action=%s --latchkey.keyset=%s", action, keyset);
   }

@@ -2,7 +2,6 @@ package dev.latchkey.key.document.internal;
 
 import com.google.crypto.tink.Aead;
 import com.google.crypto.tink.InsecureSecretKeyAccess;
-import com.google.crypto.tink.KeysetHandle;
 import com.google.crypto.tink.RegistryConfiguration;
 import com.google.crypto.tink.TinkProtoKeysetFormat;
 import dev.latchkey.LatchkeyException;
@@ -72,11 +71,7 @@ final class KeysetDocument {
     byte[] keys = new byte[0];
     byte format = draft.hasRemoteKeys() ? MIXED_KEYS : LOCAL_KEYS;
     try {
-      keys =
-          format == MIXED_KEYS
-              ? MixedKeys.serialize(draft)
-              : TinkProtoKeysetFormat.serializeKeyset(
-                  draft.handle(), InsecureSecretKeyAccess.get(), RegistryConfiguration.get());
+      keys = serialize(draft);
       byte[] ciphertext =
           keyEncryptionKey.encrypt(keys, associatedData(format, generation, metadata));
       return Base64.getEncoder()
@@ -114,16 +109,8 @@ final class KeysetDocument {
           && !Arrays.equals(envelope.metadata(), take(inner, length(inner)))) {
         throw damaged("carries metadata that differs from the encrypted metadata");
       }
-      KeysetMetadata described = metadata(envelope);
-      TinkKeys.register(described);
       keys = take(inner, inner.remaining());
-      if (envelope.format() == MIXED_KEYS) {
-        return snapshot(MixedKeys.parse(keys, described), stored);
-      }
-      KeysetHandle handle =
-          TinkProtoKeysetFormat.parseKeyset(
-              keys, InsecureSecretKeyAccess.get(), RegistryConfiguration.get());
-      return snapshot(new KeysetDraft(described, handle), stored);
+      return snapshot(parse(keys, envelope.format() == MIXED_KEYS, metadata(envelope)), stored);
     } catch (GeneralSecurityException | JacksonException | IllegalArgumentException ex) {
       throw new NewerFormatException(
           "%s, generation %s, holds keys that this version of Latchkey cannot read"
@@ -132,6 +119,25 @@ final class KeysetDocument {
       Arrays.fill(keys, (byte) 0);
       Arrays.fill(plaintext, (byte) 0);
     }
+  }
+
+  /** The keys in the clear: {@link MixedKeys} if any is in a KMS, otherwise a Tink keyset. */
+  static byte[] serialize(KeysetDraft draft) throws GeneralSecurityException {
+    return draft.hasRemoteKeys()
+        ? MixedKeys.serialize(draft)
+        : TinkProtoKeysetFormat.serializeKeyset(
+            draft.handle(), InsecureSecretKeyAccess.get(), RegistryConfiguration.get());
+  }
+
+  static KeysetDraft parse(byte[] keys, boolean mixed, KeysetMetadata described)
+      throws GeneralSecurityException {
+    TinkKeys.register(described);
+    return mixed
+        ? MixedKeys.parse(keys, described)
+        : new KeysetDraft(
+            described,
+            TinkProtoKeysetFormat.parseKeyset(
+                keys, InsecureSecretKeyAccess.get(), RegistryConfiguration.get()));
   }
 
   /**

@@ -55,7 +55,7 @@ public record KeysetErasure(KeysetStore store, KeyEncryptionKeys keyEncryptionKe
       throw ex;
     }
     return Optional.of(
-        stored.and(keyEncryptionKeys.end(keyset, fence.retained(), onTrust)).and(fromMemory()));
+        stored.and(keyEncryptionKeys.end(keyset, fence.retained(), onTrust)).and(elsewhere()));
   }
 
   /** Lists the steps that {@link #fence} and {@link #erase} may need from an operator, in order. */
@@ -68,13 +68,14 @@ public record KeysetErasure(KeysetStore store, KeyEncryptionKeys keyEncryptionKe
         .toList();
   }
 
-  private static Erased fromMemory() {
+  private static Erased elsewhere() {
     return new Erased(
         List.of(),
         List.of(
             "the memory of processes that had the key, until it is used for something else or they"
                 + " end; their heap dumps and core dumps",
-            "swap space, and images of suspended machines"));
+            "swap space, and images of suspended machines",
+            "files of the action 'backup' from before the destruction, until their private key is destroyed"));
   }
 
   /**

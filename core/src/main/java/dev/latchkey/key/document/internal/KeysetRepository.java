@@ -59,6 +59,16 @@ public final class KeysetRepository implements KeysetLoader {
             .filter(it -> it.restores() <= held.metadata().restores());
   }
 
+  /** Opens a document that was loaded from the store. */
+  public KeysetSnapshot open(KeysetId keyset, StoredDocument stored) {
+    return document(keyset).open(stored);
+  }
+
+  /** What a document says about its keys, even if it does not open. Not authenticated. */
+  public Optional<KeysetMetadata> claimed(KeysetId keyset, StoredDocument stored) {
+    return document(keyset).claimed(stored);
+  }
+
   private @Nullable KekVersion wrappedBy(KeysetId keyset, StoredDocument stored) {
     return keyEncryptionKeys.versionOf(keyset, document(keyset).wrapped(stored)).orElse(null);
   }

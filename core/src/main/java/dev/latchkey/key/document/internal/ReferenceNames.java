@@ -1,9 +1,7 @@
 package dev.latchkey.key.document.internal;
 
-import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.KeysetStore;
-import dev.latchkey.key.document.StoredDocument;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
@@ -107,31 +105,6 @@ public final class ReferenceNames {
       Set<String> more = new TreeSet<>(forgotten);
       more.add(name);
       return new Names(format, rest, more);
-    }
-  }
-
-  /** A store that refuses reads that may be outdated, because an outdated list may lack a name. */
-  private record ProvenReads(KeysetStore store) implements KeysetStore {
-
-    @Override
-    public Optional<StoredDocument> load(KeysetId keyset) {
-      Optional<StoredDocument> stored = store.load(keyset);
-      if (stored.isPresent() && !stored.get().proved()) {
-        throw new StoreUnavailableException(
-            "%s returned a version that is not confirmed as current".formatted(location(keyset)),
-            "Wait until the store's node has caught up with the active node.");
-      }
-      return stored;
-    }
-
-    @Override
-    public StoredDocument save(KeysetId keyset, String content, long expectedGeneration) {
-      return store.save(keyset, content, expectedGeneration);
-    }
-
-    @Override
-    public String location(KeysetId keyset) {
-      return store.location(keyset);
     }
   }
 }

@@ -6,11 +6,13 @@ import dev.latchkey.WriteConflictException;
 import dev.latchkey.internal.NewerFormatException;
 import dev.latchkey.internal.Purpose;
 import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.Remedy;
 import dev.latchkey.internal.problem.Subject;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.document.ErasureStep;
 import dev.latchkey.key.document.KeyEncryptionKeys;
+import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.internal.KeysetErasure;
 import dev.latchkey.key.document.internal.KeysetRepository;
 import dev.latchkey.key.document.internal.OwnedDocuments;
@@ -72,6 +74,8 @@ public final class KeysetOwner implements Rotator {
   private final SpareSupply spares;
 
   private final KeyRequests requests;
+  private final RestoreFile restoreFile = new RestoreFile();
+  private volatile @Nullable BackupWatch backups;
   private @Nullable KeysetEditor first;
 
   /**
@@ -198,7 +202,7 @@ public final class KeysetOwner implements Rotator {
       throw new LatchkeyException(
           "Keyset %s does not exist at %s, and an action does not create keysets"
               .formatted(name(), keyset.location()),
-          "Use the version, profiles and environment of the deployed application. If the keyset is new, start the application first.");
+          "Use the version, profiles and environment of the deployed application. If the keyset is new, start the application first. If it was lost, do not restart running instances: their log shows how to restore it. Without one, use `latchkey backup recover`.");
     }
     if (first == null) {
       definition.requireMayCreate(keyset.location(), keyEncryptionKeys::commandsToCreate);
@@ -220,8 +224,8 @@ public final class KeysetOwner implements Rotator {
     if (counter.isPresent() && !keyset.open()) {
       throw new LatchkeyException(
           "Keyset %s is gone from %s, although it was used".formatted(name(), keyset.location()),
-          ("DO NOT RESTART instances that still run: the action 'restore' of their endpoint"
-                  + " 'rotation' writes it back. If no instance runs, restore the keyset from a"
+          ("DO NOT RESTART instances that still run: their log shows the command for 'restore', which writes it back."
+                  + " If no instance runs, use `latchkey backup recover`, or another"
                   + " backup. To create a new keyset, which decrypts no existing data, delete its"
                   + " usage counter at %s.")
               .formatted(counter.get()));
@@ -234,6 +238,22 @@ public final class KeysetOwner implements Rotator {
     trust.observeEarlier(keyset.metadata(), definition.longestGap(keyset.metadata()));
     receipts.follow(keyset.metadata());
     remoteKeys.check();
+  }
+
+  /**
+   * From now on, reports what the last backup lacks.
+   *
+   * @param recipient the ID of the key that backups are encrypted for
+   */
+  public synchronized void watchBackups(KeysetStore records, long recipient, Remedy backUp) {
+    backups = new BackupWatch(keyset, records, recipient, backUp);
+    if (!registry.absent().contains(name())) {
+      followBackups();
+    }
+  }
+
+  private void followBackups() {
+    Optional.ofNullable(backups).ifPresent(BackupWatch::follow);
   }
 
   /** Publishes the public half, if the keyset has one, and replaces a spare that is unfit. */
@@ -313,6 +333,7 @@ public final class KeysetOwner implements Rotator {
     List<Runnable> chores =
         List.of(
             restorer::forgetFailure,
+            this::followBackups,
             remoteKeys::check,
             remoteKeys::cleanUp,
             spares::tryToSupply,
@@ -340,6 +361,19 @@ public final class KeysetOwner implements Rotator {
     }
     if (!succeeded || !keyset.held().reading().proved()) {
       remoteKeys.check(); // whether the keyset signs does not depend on the store
+    }
+    restoreIfRequested();
+  }
+
+  private void restoreIfRequested() {
+    if (keyset.frozen() == null && stranded.problems(keyset.metadata()).isEmpty()) {
+      restoreFile.withdraw();
+    } else if (restoreFile.take()) {
+      try {
+        perform(KeyAction.RESTORE, null, false, "restore file").ifPresent(events::restoredWith);
+      } catch (LatchkeyException ex) {
+        restorer.failed(ex);
+      }
     }
   }
 
@@ -414,6 +448,7 @@ public final class KeysetOwner implements Rotator {
             note = restorer.restore(force);
             events.succeeded(); // DO NOT RESTART no longer holds
             data.restoreNames();
+            followBackups();
             data.steps().proceed();
             besideRequest(publicHalf::follow);
             remoteKeys.checkForOperator();
@@ -560,7 +595,7 @@ public final class KeysetOwner implements Rotator {
         Stream.concat(
                 keyProblems(keyset.frozen(), newerFormats(), status.next(), Optional.empty())
                     .stream(),
-                warnings())
+                Stream.concat(warnings(), backupProblem().stream()))
             .toList(),
         dataProblems(),
         new Replacement(
@@ -568,6 +603,13 @@ public final class KeysetOwner implements Rotator {
             data.rotatesInSteps(),
             data.rotatesInSteps() && steps.attention().isPresent(),
             data.isReencryptedAfterRotation()));
+  }
+
+  /** A backup reads the store, so it does not help while the keyset is frozen. */
+  private Optional<Problem> backupProblem() {
+    return Optional.ofNullable(backups)
+        .filter(it -> keyset.frozen() == null)
+        .flatMap(BackupWatch::problem);
   }
 
   /** Lists the problems of the keys. No other problem may hide that the keyset does not sign. */
@@ -582,6 +624,9 @@ public final class KeysetOwner implements Rotator {
       problems.add(data.rotatesInSteps() ? problem.risking(Replacement.DUPLICATES) : problem);
     } else {
       problems.addAll(failures(newer));
+    }
+    if (purpose == Purpose.SERVICE) {
+      problems.replaceAll(restoreFile::offerIn);
     }
     if (problems.isEmpty()) {
       unlessFailing.ifPresent(problems::add);

@@ -66,6 +66,10 @@ final class Restorer {
                 .withText(it -> it.then(Text.of("The last 'restore' failed: %s", failed))));
   }
 
+  void failed(LatchkeyException ex) {
+    failure = RotationEvents.text(ex);
+  }
+
   /** Called when the keyset follows the store. */
   void forgetFailure() {
     failure = null;
@@ -152,7 +156,7 @@ final class Restorer {
     } catch (WriteConflictException ex) {
       throw ex;
     } catch (LatchkeyException ex) {
-      failure = RotationEvents.text(ex);
+      failed(ex);
       throw ex;
     }
   }

@@ -213,6 +213,11 @@ final class RotationEvents {
         forced ? " (forced)" : "");
   }
 
+  /** The note of a restore that has no caller to receive it. */
+  void restoredWith(String note) {
+    logger.warn("Keyset {}: restored, but {}", keyset.name(), note);
+  }
+
   void destructionForced(long key) {
     logger.info("Keyset {}: requested destroy on {} (forced)", keyset.name(), key);
   }

@@ -282,7 +282,8 @@ public final class RotationService implements RotationStatus, ProblemSource {
     return find(name).filter(KeysetOwner.class::isInstance).map(KeysetOwner.class::cast);
   }
 
-  private List<KeysetOwner> owners() {
+  /** The keysets that this application owns. */
+  public List<KeysetOwner> owners() {
     return rotators.keySet().stream().flatMap(name -> owned(name).stream()).toList();
   }
 

@@ -25,6 +25,9 @@ import dev.latchkey.key.rotation.RotationRefusedException;
 import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
 import dev.latchkey.test.MutableClock;
 import dev.latchkey.test.internal.TestKeysets;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
@@ -87,6 +90,47 @@ class RestoreTests {
     instance.rotator.refresh();
     made.add(other.encrypt());
     assertThat(made).allMatch(instance::opens);
+  }
+
+  @Test
+  void restoresOnlyWhenTheFileOfItsProblemIsCreated() throws IOException {
+    TestInstance instance = instance();
+    long backup = server.generation();
+    rotate(instance);
+    rotate(instance);
+    byte[] newest = instance.encrypt();
+    server.goBackTo(backup);
+    instance.rotator.refresh();
+    Path file = restoreFile(instance);
+    instance.rotator.refresh();
+    assertThat(server.generation()).isEqualTo(backup);
+
+    Files.createFile(file);
+    instance.rotator.refresh();
+
+    assertThat(instance.status().problem()).isNull();
+    assertThat(instance().opens(newest)).isTrue();
+    assertThat(file).doesNotExist();
+  }
+
+  @Test
+  void forcesNothingForAFileAndOffersANewName() throws IOException {
+    TestInstance instance = instance();
+    server.save(ORDERS, server.load(ORDERS).orElseThrow().content(), server.generation());
+    long unopened = server.generation();
+    instance.rotator.refresh();
+
+    Path file = Files.createFile(restoreFile(instance));
+    instance.rotator.refresh();
+
+    assertThat(server.generation()).isEqualTo(unopened);
+    assertThat(instance.status().problem()).contains("DO NOT RESTART", "may hold keys");
+    assertThat(restoreFile(instance)).isNotEqualTo(file);
+  }
+
+  private static Path restoreFile(TestInstance instance) {
+    String command = instance.rotator.problems().get(0).remedy().commands().get(0);
+    return Path.of(command.split(" ", 2)[1].replace("'", ""));
   }
 
   @Test

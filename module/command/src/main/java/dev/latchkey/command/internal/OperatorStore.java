@@ -84,6 +84,15 @@ public final class OperatorStore implements AutoCloseable {
     }
   }
 
+  /** Runs a task without a result, as {@link #call} does. */
+  public void run(Consumer<Backend> task) {
+    call(
+        backend -> {
+          task.accept(backend);
+          return backend;
+        });
+  }
+
   /**
    * A stored token must not stop what the application's login can do. Besides a refusal, it can
    * cause an error of a gateway, or lack the cubbyhole that proves a read.

@@ -215,6 +215,16 @@ public final class Project {
     return withLogins(null, each -> open(each, Role.OPERATOR), notes);
   }
 
+  /**
+   * The same with a type of store, which is created if it is the embedded one and {@code create} is
+   * set.
+   */
+  public OperatorStore openAsOperator(String type, boolean create, Consumer<String> notes) {
+    Map<String, Object> store =
+        Map.of("latchkey.store.type", type, EMBEDDED, embeddedStore(environment()).toString());
+    return withLogins(null, each -> open(each, store, create, Role.OPERATOR), notes);
+  }
+
   private OperatorStore withLogins(
       @Nullable String type,
       Function<ConfigurableEnvironment, Backend> open,

@@ -4,6 +4,7 @@ import com.google.crypto.tink.subtle.Random;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.key.envelope.internal.DataKeys;
+import dev.latchkey.key.envelope.internal.DataKeys.DataKey;
 import dev.latchkey.key.envelope.internal.WrappedKey;
 import dev.latchkey.key.internal.AccessesKeyMaterial;
 import java.security.GeneralSecurityException;
@@ -125,8 +126,8 @@ final class TokenDataKeys implements DataKeys {
   private static LatchkeyException wrappedByMissing(String kek) {
     return new LatchkeyException(
         "The HSM has no key %s, which wraps the stored keyset".formatted(kek),
-        "If the store was restored from a backup, DO NOT RESTART instances that still run: the action"
-            + " 'restore' of their endpoint 'rotation' writes the keyset back. Otherwise check that"
+        "If the store was restored from a backup, DO NOT RESTART instances that still run: their log shows"
+            + " the command for 'restore', which writes the keyset back. Otherwise check that"
             + " latchkey.kms.pkcs11.* names the right token, or restore the key in the HSM.");
   }
 

@@ -42,8 +42,9 @@ class FirstExamplesIntegrationTests {
 
   private static final Pattern KEYSET = Pattern.compile("latchkey\\.keysets\\.([\\w-]+)\\.");
 
-  /** The first needs Google's credentials, and the second a keyset that exists. */
-  private static final Set<String> NOT_STARTED = Set.of("stores/other-kms", "stores/policies");
+  /** These need Google's credentials, a keyset that exists, and the key pair of the drills. */
+  private static final Set<String> NOT_STARTED =
+      Set.of("stores/other-kms", "stores/policies", "operate/backup");
 
   private final Servers servers = new Servers();
 

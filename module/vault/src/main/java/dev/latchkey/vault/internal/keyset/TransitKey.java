@@ -188,9 +188,10 @@ final class TransitKey {
   /** It is missing, while this instance has the keyset in memory. */
   LatchkeyException lost() {
     return Remedy.act(
-            Text.of("DO NOT RESTART: create it, then rewrap the keyset on a running instance."))
+            Text.of(
+                "DO NOT RESTART: create it. This instance then rewraps the keyset within five minutes, or when you %s.",
+                Request.rewrap().onInstance()))
         .run(List.of(commandToCreate()))
-        .send(Request.rewrap().onInstance())
         .failure(
             fix ->
                 new LatchkeyException(
@@ -200,8 +201,9 @@ final class TransitKey {
   LatchkeyException missing() {
     return new LatchkeyException(
         "The Transit key %s does not exist in %s".formatted(this, connection),
-        "If it existed before, restore a backup of the server: a new key decrypts nothing."
-            + " Otherwise create it: `%s`.".formatted(commandToCreate()));
+        "If it existed before, a new key decrypts nothing, but a running instance can still save the keys: do not restart it, and follow its status."
+            + " Without one, use `latchkey backup recover`, or restore a backup of the server."
+            + " If it is new, create it: `%s`.".formatted(commandToCreate()));
   }
 
   private VaultAnswer post(String operation, Map<String, Object> body, byte[] associatedData) {

@@ -46,6 +46,8 @@ public final class VaultKeysetStore implements KeysetStore {
           "Delete it, and counting starts again: `%1$s`.",
           ".receipts",
           "Delete it to start a new list: `%1$s`.",
+          ".backup",
+          "Delete it, and back up again: `%1$s`.",
           ".public",
           "Overwrite it with any text, which the owner of the keyset then replaces: `%2$s`.");
 
@@ -73,7 +75,10 @@ public final class VaultKeysetStore implements KeysetStore {
     this.path = path;
     this.values =
         new VersionedKeyValues(
-            connection, mount, ResponseLimit.DOCUMENT, it -> it.endsWith(".references"));
+            connection,
+            mount,
+            ResponseLimit.DOCUMENT,
+            it -> it.endsWith(".references") || it.endsWith(".backup"));
     this.changes = new DocumentChanges(connection, mount, path, values);
   }
 

@@ -255,7 +255,12 @@ public final class VersionedKeyValues {
       return new GoneVersionException(
           "Version %s of %s is destroyed in %s".formatted(version, location(path), connection),
           "Restore a backup of the server: a destroyed version cannot be recovered. Latchkey does"
-              + " not replace it, because data that depends on it would become unreadable.");
+              + " not replace it, because data that depends on it would become unreadable."
+              + " To write it again from a running instance or with `latchkey backup recover`, first delete the path, which loses its older versions: `%s`."
+                  .formatted(
+                      connection
+                          .address()
+                          .command("kv metadata delete", "-mount=%s %s", mount, path)));
     }
     return new GoneVersionException(
         "Version %s of %s is deleted in %s".formatted(version, location(path), connection),

@@ -1,0 +1,162 @@
+package dev.latchkey.backup.internal;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.backup.internal.RecoveryStep.Verdict;
+import dev.latchkey.check.internal.ConfiguredPolicies;
+import dev.latchkey.internal.Printable;
+import dev.latchkey.internal.TextFiles;
+import dev.latchkey.key.KeysetTemplate;
+import dev.latchkey.key.PrimitiveFamily;
+import dev.latchkey.key.document.internal.Backup;
+import dev.latchkey.key.document.internal.BackupKey;
+import dev.latchkey.key.document.internal.BackupRecord;
+import dev.latchkey.secret.SecretSource;
+import dev.latchkey.store.Backend;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.core.env.Environment;
+
+/**
+ * An opened backup file, and its way into a store. A recovery that was interrupted can be repeated.
+ */
+public final class Recovery {
+
+  private final Backup backup;
+  private final String digest;
+  private final long recipient;
+
+  private Recovery(Backup backup, String digest, long recipient) {
+    this.backup = backup;
+    this.digest = digest;
+    this.recipient = recipient;
+  }
+
+  /** Writes a new key pair to two new files. */
+  public static void generateKeys(Path privateKey, Path publicKey) throws IOException {
+    BackupKey.generate().save(privateKey, publicKey);
+  }
+
+  public static Recovery open(Path file, Path privateKey) throws IOException {
+    String source = "The key file " + privateKey;
+    BackupKey key = BackupKey.parsePrivate(TextFiles.read(privateKey, source), source);
+    try (InputStream stream = Files.newInputStream(file)) {
+      byte[] bytes = stream.readNBytes(BackupKey.MAX_FILE_SIZE + 1);
+      return new Recovery(key.open(bytes, file.toString()), BackupKey.digest(bytes), key.id());
+    }
+  }
+
+  /** The time, the digest, the keys and the paths of secrets. */
+  public String contents() {
+    return BackupSummary.of(backup, digest).text();
+  }
+
+  /**
+   * Refuses the file of another application. A drill needs no project, so a configuration without a
+   * name accepts any file, except in a store that other applications share.
+   */
+  public void requireOwner(Environment project, boolean isShared) {
+    if (backup.owner() != null) {
+      requireOwner(backup.owner(), ConfiguredPolicies.owner(project), isShared);
+    }
+    for (Backup.Keyset each : backup.keysets()) {
+      requireOwner(
+          each.id().owner(), ConfiguredPolicies.owner(each.id().name(), project), isShared);
+    }
+  }
+
+  private static void requireOwner(String found, Optional<String> configured, boolean isShared) {
+    if (!configured.map(found::equals).orElse(!isShared)) {
+      throw new LatchkeyException(
+          "The backup belongs to the owner '%s', but the project %s"
+              .formatted(
+                  Printable.name(found),
+                  configured.map("is '%s'"::formatted).orElse("has no spring.application.name")),
+          "Nothing was written. Use this application's backup, or correct --project and --profiles.");
+    }
+  }
+
+  /** Compares everything with a store, and writes nothing. */
+  public Plan plan(Backend backend, SecretSource secrets) {
+    List<RecoveryStep> steps = new ArrayList<>();
+    for (Backup.Keyset each : backup.keysets()) {
+      BackupRecord record = BackupRecord.of(each.keys().metadata(), backup.createdAt(), recipient);
+      steps.add(new KeysetRecovery(each, record, backend).plan());
+    }
+    backup
+        .secrets()
+        .forEach((path, fields) -> steps.add(new SecretRecovery(secrets).plan(path, fields)));
+    return new Plan(steps);
+  }
+
+  /**
+   * What an operator does after the recovery, since the file lacks everything that happened later.
+   */
+  public List<String> advice() {
+    List<String> advice = new ArrayList<>();
+    advice.add("Before the application writes, run its action 'status', and do what that says.");
+    for (Backup.Keyset each : backup.keysets()) {
+      String name = each.id().name();
+      if (KeysetTemplate.of(each.keys().metadata().active().template()).family()
+          == PrimitiveFamily.PRF) {
+        advice.add(
+            "If %s rotated after the backup, a unique index accepts duplicates. Before the first write, run 'rotate' with force, and then 'reencrypt'."
+                .formatted(name));
+      }
+      if (!each.keys().remoteKeys().isEmpty()) {
+        advice.add(
+            "If the KMS has lost the signing keys of %s, they only verify. The status shows how to replace them."
+                .formatted(name));
+      }
+    }
+    if (!backup.keysets().isEmpty()) {
+      advice.add(
+          "Repeat each 'compromise' and each destruction since %s.".formatted(backup.createdAt()));
+      advice.add(
+          "Usage counters may have started again at zero. Rotate the keysets that encrypt, and back up.");
+    }
+    return advice;
+  }
+
+  /** What a recovery does with each keyset and secret. */
+  public static final class Plan {
+
+    private final List<RecoveryStep> steps;
+
+    private Plan(List<RecoveryStep> steps) {
+      this.steps = steps;
+    }
+
+    public List<String> lines() {
+      return steps.stream().map(RecoveryStep::text).map(Printable::text).toList();
+    }
+
+    /** Fails unless every step may be taken. */
+    public void check(boolean force) {
+      if (has(Verdict.REFUSED)) {
+        throw new LatchkeyException(
+            "The recovery would lose keys that are in the store",
+            "Nothing was written. Do what the line of that keyset says.");
+      }
+      if (has(Verdict.NEEDS_FORCE) && !force) {
+        throw new LatchkeyException(
+            "The store conflicts with the backup",
+            "Nothing was written. Check the store, and the lines that mention --force. If they are as you expect, add --force.");
+      }
+    }
+
+    private boolean has(Verdict verdict) {
+      return steps.stream().anyMatch(step -> step.verdict() == verdict);
+    }
+
+    /** Checks all steps, and then takes them. */
+    public void apply(boolean force) {
+      check(force);
+      steps.forEach(step -> step.write().run());
+    }
+  }
+}

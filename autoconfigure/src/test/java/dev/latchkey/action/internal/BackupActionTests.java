@@ -1,0 +1,123 @@
+package dev.latchkey.action.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.latchkey.action.internal.Shop.Result;
+import dev.latchkey.backup.internal.Recovery;
+import dev.latchkey.key.KeysetId;
+import dev.latchkey.key.document.internal.Backup;
+import dev.latchkey.key.document.internal.BackupKey;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class BackupActionTests {
+
+  @TempDir Path directory;
+  private final Shop shop = new Shop();
+  private int files;
+
+  @BeforeEach
+  void createKeys() throws IOException {
+    Recovery.generateKeys(directory.resolve("private"), directory.resolve("public"));
+    shop.properties.add("latchkey.backup.public-key=file:" + directory.resolve("public"));
+  }
+
+  @Test
+  void savesKeysetsAndSecretsAndNamesWhatItLeavesOut() throws IOException {
+    List.of("secret/pinned", "secret/rotating", "secret/imported", "secret/unused")
+        .forEach(path -> shop.secrets.write(path, Map.of("value", "canary"), 0));
+    shop.properties.addAll(
+        List.of(
+            "a=${vault@secret/generated?generate=32#value}",
+            "b=${vault@secret/pinned?version=1#value}",
+            "c=${vault@secret/absent#value:fallback}",
+            "spring.config.import=latchkey:vault@secret/imported",
+            "latchkey.secrets.api.reference=vault@secret/rotating"));
+    shop.deploy();
+
+    Result result = backUp("format=json");
+
+    byte[] file = Files.readAllBytes(directory.resolve("1"));
+    Backup backup =
+        BackupKey.parsePrivate(Files.readString(directory.resolve("private")), "key")
+            .open(file, "file");
+    assertThat(result.code()).isZero();
+    assertThat(result.json().path("sha256").asString()).isEqualTo(BackupKey.digest(file));
+    assertThat(result.out()).contains("secret/pinned?version=1").doesNotContain("canary");
+    assertThat(backup.keysets())
+        .extracting(it -> it.id().name())
+        .containsExactly("orders", "tokens");
+    assertThat(backup.secrets())
+        .containsOnlyKeys("secret/generated", "secret/rotating", "secret/imported");
+    assertThat(shop.written)
+        .extracting(KeysetId::name)
+        .containsOnly("orders.backup", "tokens.backup");
+  }
+
+  @Test
+  void asksForABackupUntilOneIsWritten() {
+    shop.deploy();
+
+    Result status = shop.act("action=status");
+
+    assertThat(status.out()).contains("key-not-backed-up", "--latchkey.action=backup");
+    assertThat(backUp().code()).isZero();
+    assertThat(shop.act("action=status").code()).isZero();
+  }
+
+  @Test
+  void keepsTheFileWhenThePolicyDeniesTheRecord() {
+    shop.deploy();
+    shop.denied = "orders.backup";
+
+    Result result = backUp();
+
+    assertThat(result.code()).isEqualTo(4);
+    assertThat(result.out()).contains("SHA-256", "orders is not recorded: Permission denied");
+    assertThat(directory.resolve("1")).isNotEmptyFile();
+  }
+
+  @Test
+  void refusesWrongOptionsBeforeItStarts() {
+    assertThat(
+            List.of(
+                shop.act("action=backup"),
+                shop.act("action=backup", "output=" + directory.resolve("private")),
+                shop.act("action=backup", "output=" + directory.resolve("absent/file")),
+                shop.act("action=status", "output=" + directory.resolve("file")),
+                backUp("keyset=orders")))
+        .allMatch(it -> it.code() == 2);
+  }
+
+  @Test
+  void acceptsOnlyAPublicKeyInAFileThatNoSecretNames() {
+    shop.secrets.write("secret/key", Map.of("file", "file:" + directory.resolve("public")), 0);
+    Map.of(
+            "${vault@secret/key#file}",
+            "cannot be a secret",
+            "file:" + directory.resolve("private"),
+            "is a private key",
+            "classpath:absent.json",
+            "Cannot read classpath:absent.json",
+            "backup-key.json",
+            "expected classpath:PATH or file:PATH")
+        .forEach(
+            (value, error) -> {
+              shop.properties.add("latchkey.backup.public-key=" + value);
+              assertThatThrownBy(shop::deploy).hasStackTraceContaining(error);
+            });
+  }
+
+  private Result backUp(String... options) {
+    Stream<String> action = Stream.of("action=backup", "output=" + directory.resolve("" + ++files));
+    return shop.act(Stream.concat(action, Stream.of(options)).toArray(String[]::new));
+  }
+}

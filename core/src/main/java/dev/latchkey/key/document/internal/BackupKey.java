@@ -1,0 +1,181 @@
+package dev.latchkey.key.document.internal;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.crypto.tink.HybridDecrypt;
+import com.google.crypto.tink.HybridEncrypt;
+import com.google.crypto.tink.InsecureSecretKeyAccess;
+import com.google.crypto.tink.KeysetHandle;
+import com.google.crypto.tink.PrivateKey;
+import com.google.crypto.tink.RegistryConfiguration;
+import com.google.crypto.tink.TinkJsonProtoKeysetFormat;
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.NewFile;
+import dev.latchkey.key.KeysetTemplate;
+import dev.latchkey.key.PrimitiveFamily;
+import dev.latchkey.key.internal.AccessesKeyMaterial;
+import dev.latchkey.key.internal.TinkKeys;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+
+/**
+ * The key of backup files: the public half seals them, and the private half opens them. A file is
+ * one ciphertext, so that none of its keysets can be exchanged without the others.
+ */
+@AccessesKeyMaterial
+public final class BackupKey {
+
+  /** The size of the largest file, in bytes. */
+  public static final int MAX_FILE_SIZE = 16 << 20;
+
+  private static final String TEMPLATE = "DHKEM_X25519_HKDF_SHA256_HKDF_SHA256_AES_256_GCM";
+  private static final byte[] CONTEXT = "latchkey-backup".getBytes(UTF_8);
+
+  private final KeysetHandle keys;
+
+  private BackupKey(KeysetHandle keys) {
+    this.keys = keys;
+  }
+
+  /** Generates a private key. */
+  public static BackupKey generate() {
+    try {
+      return new BackupKey(
+          KeysetHandle.generateNew(
+              TinkKeys.parameters(KeysetTemplate.of(TEMPLATE)), RegistryConfiguration.get()));
+    } catch (GeneralSecurityException ex) {
+      throw new IllegalStateException("Tink could not generate a key", ex);
+    }
+  }
+
+  /** Parses a public key. {@code source} names it in messages. */
+  public static BackupKey parsePublic(String json, String source) {
+    BackupKey key = parse(json, source);
+    if (key.isPrivate()) {
+      throw new LatchkeyException(
+          source + " is a private key, which must stay offline",
+          "Use the file of --public-key. If the private key was committed or deployed, generate a new pair.");
+    }
+    return key;
+  }
+
+  /** Parses a private key. {@code source} names it in messages. */
+  public static BackupKey parsePrivate(String json, String source) {
+    BackupKey key = parse(json, source);
+    if (!key.isPrivate()) {
+      throw new LatchkeyException(
+          source + " is a public key, which cannot open a backup",
+          "Use the other file that `latchkey backup keygen` wrote.");
+    }
+    return key;
+  }
+
+  private static BackupKey parse(String json, String source) {
+    TinkKeys.register(PrimitiveFamily.HYBRID);
+    try {
+      KeysetHandle keys =
+          TinkJsonProtoKeysetFormat.parseKeyset(
+              json, RegistryConfiguration.get(), InsecureSecretKeyAccess.get());
+      HybridEncrypt ignored = TinkKeys.primitive(keys, HybridEncrypt.class);
+      return new BackupKey(keys);
+    } catch (GeneralSecurityException | RuntimeException ex) { // its message may quote the key
+      throw new LatchkeyException(
+          source + " is not a key for backups", "Use a file that `latchkey backup keygen` wrote.");
+    }
+  }
+
+  private boolean isPrivate() {
+    return keys.getPrimary().getKey() instanceof PrivateKey;
+  }
+
+  /** The {@code primaryKeyId} of both halves. */
+  public long id() {
+    return Integer.toUnsignedLong(keys.getPrimary().getId());
+  }
+
+  /** Writes both halves to new files, or neither. */
+  public void save(Path privateFile, Path publicFile) throws IOException {
+    try {
+      NewFile.write(publicFile, json(TinkKeys.publicHalf(keys)));
+      try {
+        NewFile.writeForOwner(privateFile, json(keys));
+      } catch (LatchkeyException ex) {
+        Files.delete(publicFile);
+        throw ex;
+      }
+    } catch (GeneralSecurityException ex) {
+      throw new IllegalStateException("Tink could not serialize a key", ex);
+    }
+  }
+
+  private static byte[] json(KeysetHandle keys) throws GeneralSecurityException {
+    return TinkJsonProtoKeysetFormat.serializeKeyset(
+            keys, RegistryConfiguration.get(), InsecureSecretKeyAccess.get())
+        .getBytes(UTF_8);
+  }
+
+  /** Returns the bytes of a backup file. */
+  public byte[] seal(Backup backup) {
+    try {
+      byte[] file =
+          TinkKeys.primitive(keys, HybridEncrypt.class)
+              .encrypt(BackupDocument.write(backup), CONTEXT);
+      requireSize(
+          file,
+          "The backup",
+          "Destroy keys that no data needs, or move large secrets to another source.");
+      return file;
+    } catch (GeneralSecurityException ex) {
+      throw new LatchkeyException(
+          "The backup cannot be encrypted for key " + id(),
+          "Generate a new pair with `latchkey backup keygen`.",
+          ex);
+    }
+  }
+
+  /** Opens the bytes of a backup file. {@code name} names it in messages. */
+  public Backup open(byte[] file, String name) {
+    requireSize(file, name, "Check that it is the right file.");
+    try {
+      return BackupDocument.read(
+          TinkKeys.primitive(keys, HybridDecrypt.class).decrypt(file, CONTEXT), name);
+    } catch (GeneralSecurityException ex) {
+      // a ciphertext of Tink begins with the byte 1 and the ID of its key
+      long recipient =
+          file.length > 5 && file[0] == 1
+              ? Integer.toUnsignedLong(ByteBuffer.wrap(file).getInt(1))
+              : id();
+      throw recipient == id()
+          ? new LatchkeyException(
+              name + " is damaged, or is not a backup",
+              "Compare its SHA-256 with the log of the job that wrote it. Copy it again as a binary file, or use another backup.")
+          : new LatchkeyException(
+              "%s is encrypted for key %s, but the private key is %s"
+                  .formatted(name, recipient, id()),
+              "Use the private key with that primaryKeyId. If you never had such a key, the file is damaged.");
+    }
+  }
+
+  private static void requireSize(byte[] file, String name, String fix) {
+    if (file.length > MAX_FILE_SIZE) {
+      throw new LatchkeyException(
+          "%s is larger than %s MiB, the limit of a backup".formatted(name, MAX_FILE_SIZE >> 20),
+          fix);
+    }
+  }
+
+  /** The SHA-256 of a backup file, as {@code sha256sum} prints it. */
+  public static String digest(byte[] file) {
+    try {
+      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(file));
+    } catch (NoSuchAlgorithmException ex) {
+      throw new IllegalStateException("Every Java runtime has SHA-256", ex);
+    }
+  }
+}

@@ -1,0 +1,96 @@
+package dev.latchkey.key.rotation.internal;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.ProblemKind;
+import dev.latchkey.internal.problem.Remedy;
+import dev.latchkey.key.KeyMetadata;
+import dev.latchkey.key.KeyState;
+import dev.latchkey.key.KeysetMetadata;
+import dev.latchkey.key.document.KeysetStore;
+import dev.latchkey.key.document.internal.BackupRecord;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Compares a keyset with the record of its last backup. It only reports: no step waits for it. */
+final class BackupWatch {
+
+  private static final ProblemKind NOT_BACKED_UP = ProblemKind.critical("key-not-backed-up");
+  private static final ProblemKind OUTDATED = ProblemKind.warning("backup-outdated");
+
+  private final FollowedKeyset keyset;
+  private final KeysetStore store;
+  private final long recipient;
+  private final Remedy backUp;
+  private volatile @Nullable BackupRecord last;
+  private volatile @Nullable LatchkeyException failure;
+
+  /** The write of the keyset that the record was last found to cover. */
+  private @Nullable String covered;
+
+  BackupWatch(FollowedKeyset keyset, KeysetStore store, long recipient, Remedy backUp) {
+    this.keyset = keyset;
+    this.store = store;
+    this.recipient = recipient;
+    this.backUp = backUp;
+  }
+
+  /** Reads the record after each change of the keyset, and then until a backup has caught up. */
+  void follow() {
+    KeysetMetadata keys = keyset.metadata();
+    if (keys.operation().equals(covered)) {
+      return;
+    }
+    try {
+      BackupRecord read = BackupRecord.load(store, keyset.id()).orElse(null);
+      last = read;
+      failure = null;
+      if (read != null && read.equals(BackupRecord.of(keys, read.createdAt(), recipient))) {
+        covered = keys.operation();
+      }
+    } catch (LatchkeyException ex) {
+      failure = ex;
+    }
+  }
+
+  Optional<Problem> problem() {
+    BackupRecord record = last;
+    LatchkeyException failed = failure;
+    if (record == null) {
+      return Optional.of(
+          failed == null
+              ? NOT_BACKED_UP.of("no backup is recorded").with(backUp)
+              : OUTDATED.of("the last backup is unknown").because(failed));
+    }
+    KeysetMetadata keys = keyset.metadata();
+    Set<Long> missing = record.lacks(keys);
+    if (!missing.isEmpty()) {
+      String ids =
+          missing.stream().sorted().map("key %s"::formatted).collect(Collectors.joining(", "));
+      return Optional.of(
+          NOT_BACKED_UP.of("the backup of %s lacks %s", record.createdAt(), ids).with(backUp));
+    }
+    return whyOutdated(record, keys)
+        .map(why -> OUTDATED.of("the backup of %s %s", record.createdAt(), why).with(backUp));
+  }
+
+  private Optional<String> whyOutdated(BackupRecord record, KeysetMetadata keys) {
+    BackupRecord wanted = BackupRecord.of(keys, record.createdAt(), recipient);
+    if (record.recipient() != recipient) {
+      return Optional.of("is encrypted for another key pair");
+    }
+    if (!record.compromised().containsAll(wanted.compromised())) {
+      return Optional.of("precedes a compromise");
+    }
+    if (record.keys().stream().anyMatch(id -> keys.state(id).orElse(null) == KeyState.DESTROYED)) {
+      return Optional.of("contains a destroyed key");
+    }
+    return keys.spare()
+        .filter(spare -> !record.keys().contains(spare.id()))
+        .map(KeyMetadata::promotableFrom)
+        .filter(ready -> !ready.isAfter(keyset.storeTime()))
+        .map(ready -> "lacks the next key, which a rotation can now activate");
+  }
+}

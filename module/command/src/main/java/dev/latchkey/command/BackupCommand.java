@@ -1,0 +1,140 @@
+package dev.latchkey.command;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.backup.internal.Recovery;
+import dev.latchkey.command.internal.Console;
+import dev.latchkey.command.internal.Environments;
+import dev.latchkey.command.internal.OperatorStore;
+import dev.latchkey.command.internal.Project;
+import dev.latchkey.store.Backend;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.util.ObjectUtils;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The steps of a backup that need the private key, which never reaches a server. */
+@Command(
+    name = "backup",
+    description = "Creates the key pair for backups, and recovers keysets and secrets.",
+    synopsisSubcommandLabel = "COMMAND")
+final class BackupCommand {
+
+  enum Store {
+    vault,
+    file
+  }
+
+  @Command(description = "Writes a new key pair. Overwrites no file.")
+  void keygen(
+      @Mixin Console console,
+      @Mixin Project project,
+      @Option(
+              names = "--private-key",
+              required = true,
+              paramLabel = "FILE",
+              description = "Opens backups. Keep it offline.")
+          Path privateKey,
+      @Option(
+              names = "--public-key",
+              required = true,
+              paramLabel = "FILE",
+              description = "For latchkey.backup.public-key.")
+          Path publicKey)
+      throws IOException {
+    Recovery.generateKeys(privateKey, publicKey);
+    console.line(
+        "Wrote %s. Keep it offline, in two places: no backup opens without it.", privateKey);
+    console.line(
+        "Wrote %s. Add it to the application, and name it in latchkey.backup.public-key.",
+        publicKey);
+  }
+
+  @Command(description = "Shows a backup, and writes the keysets and secrets that the store lacks.")
+  void recover(
+      @Mixin Console console,
+      @Mixin Project project,
+      @Parameters(paramLabel = "BACKUP", description = "File that the action 'backup' wrote.")
+          Path file,
+      @Option(
+              names = "--private-key",
+              required = true,
+              paramLabel = "FILE",
+              description = "Private key of 'backup keygen'.")
+          Path privateKey,
+      @Option(
+              names = "--store",
+              description = "vault or file (the embedded store). Default: as configured.")
+          @Nullable Store store,
+      @Option(names = "--apply", description = "Writes to the store. Default: only shows the plan.")
+          boolean apply,
+      @Option(
+              names = "--force",
+              description =
+                  "Also merges a keyset that differs, and overwrites one that does not open.")
+          boolean force)
+      throws IOException {
+    Recovery recovery = Recovery.open(file, privateKey);
+    console.line("%s%n", recovery.contents());
+    project.requireApplication();
+    ConfigurableEnvironment environment = project.environment();
+    Store type = store != null ? store : configured(environment);
+    recovery.requireOwner(environment, type == Store.vault);
+    console.line("Store: %s", project.describe(type.name(), environment));
+    if (!apply
+        && type == Store.file
+        && ObjectUtils.isEmpty(project.embeddedStore(environment).toFile().list())) {
+      console.line("The store does not exist: create it, and write everything.");
+    } else {
+      try (OperatorStore target =
+          store != null
+              ? project.open(store.name(), apply, console::note)
+              : project.openAsOperator(type.name(), apply, console::note)) {
+        Function<Backend, Recovery.Plan> plan = backend -> recovery.plan(backend, target.secrets());
+        Recovery.Plan shown = target.call(plan);
+        shown.lines().forEach(each -> console.line("%s", each));
+        shown.check(force);
+        if (apply) { // plans again, since a refused write is repeated with the application's login
+          target.run(backend -> plan.apply(backend).apply(force));
+        }
+      }
+    }
+    if (apply) {
+      console.line("%nRecovered. Next:");
+      recovery.advice().forEach(each -> console.line("- %s", each));
+    } else {
+      console.line("%nNothing was written. If the SHA-256 is in the log of your backup job, run:");
+      console.line("    %s", project.advice().with("--apply").again(file.toString()));
+    }
+  }
+
+  /** A forgotten profile must not put the keys of production into a developer's store. */
+  private static Store configured(ConfigurableEnvironment environment) {
+    String type = Environments.text("latchkey.store.type", environment).toLowerCase(Locale.ROOT);
+    String kms = Environments.text("latchkey.kms.type", environment).toLowerCase(Locale.ROOT);
+    if (!type.matches("|vault|file") || !kms.matches("|transit|file")) {
+      throw new LatchkeyException(
+          "The command cannot write to the application's store or KMS (%s)"
+              .formatted((type + " " + kms).strip()),
+          "Add --store file. Then start the application once on this machine, with a new table or path, and with import-from=file-store:DIRECTORY for each keyset.");
+    }
+    if (!type.isEmpty()) {
+      return Store.valueOf(type);
+    }
+    if (!Environments.text("latchkey.vault.uri", environment).isEmpty()) {
+      return Store.vault;
+    }
+    if (environment.containsProperty("latchkey.store.file.directory")) {
+      return Store.file;
+    }
+    throw new LatchkeyException(
+        "The project's configuration does not name a store",
+        "Name the profile of production with --profiles. To recover into the embedded store, add --store file.");
+  }
+}
