@@ -12,6 +12,7 @@ enum Targets {
   FIELDS,
   REFERENCES,
   STORE,
+  BACKUP,
   SQL;
 
   static Targets named(String name) {
@@ -28,6 +29,7 @@ enum Targets {
       case FIELDS -> new FieldTarget();
       case REFERENCES -> new ReferenceTarget();
       case STORE -> new StoreTarget(directory);
+      case BACKUP -> new BackupTarget(directory);
       case SQL -> new SqlTarget();
     };
   }

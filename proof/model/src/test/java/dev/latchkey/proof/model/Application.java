@@ -33,8 +33,13 @@ import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
  *
  * @param key the file of the key-encryption key
  * @param automatic whether it also rotates, re-encrypts and destroys keys without an operator
+ * @param more further properties
  */
-record Application(Database database, Path key, boolean automatic) {
+record Application(Database database, Path key, boolean automatic, List<String> more) {
+
+  Application(Database database, Path key, boolean automatic) {
+    this(database, key, automatic, List.of());
+  }
 
   @Configuration(proxyBeanMethods = false)
   @ImportAutoConfiguration({
@@ -74,7 +79,7 @@ record Application(Database database, Path key, boolean automatic) {
   private Instance startWith(String name, List<Table> tables, String... entities) {
     Wire wire = new Wire(database.pool());
     AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
-    properties().applyTo(context);
+    properties().and(more).applyTo(context);
     context.register(Beans.class);
     context.registerBean(DataSource.class, () -> wire);
     context.registerBean(PersistenceManagedTypes.class, () -> PersistenceManagedTypes.of(entities));

@@ -57,6 +57,10 @@ final class Database implements AutoCloseable {
     backups = 0;
   }
 
+  void deleteKeysets() {
+    jdbc.update("delete from latchkey_keysets where name <> 'latchkey'");
+  }
+
   /** How far the store's clock is ahead of this machine's. */
   Duration ahead() {
     return ahead;

@@ -173,6 +173,11 @@ record Instance(
     return Column.KEYSETS.stream().anyMatch(this::saysDoNotRestart);
   }
 
+  boolean lacksBackup(String keyset) {
+    return keyset(keyset).problems().stream()
+        .anyMatch(it -> it.kind().name().equals("key-not-backed-up"));
+  }
+
   /** Whether it has not read a keyset for longer than {@code max-staleness}. */
   boolean isStale() {
     return Column.KEYSETS.stream()

@@ -26,7 +26,7 @@ enum Operation {
   DESTROY,
   RESTART,
   START_WITHOUT_ENTITY,
-  /** Copies the table of the keysets. */
+  /** Copies the table of the keysets, and writes a backup file. */
   BACK_UP,
   /** Replaces the table of the keysets by an older copy. */
   ROLL_BACK,

@@ -23,5 +23,11 @@ enum Outcome {
   /** A row did not decrypt, and the error and the status named the action that helps. */
   ENDED_KEY_SHOWN,
   /** An instance that was cut off wrote rows with a destroyed key, and then that key back. */
-  KEY_WRITTEN_BACK
+  KEY_WRITTEN_BACK,
+  /** No status reported a key as missing from the last backup file. */
+  BACKUP_CURRENT,
+  /** Rows needed a key that the last backup file lacked, and a status said so. */
+  BACKUP_LACKED_ROWS,
+  /** New instances started with only the keys of a backup file. */
+  RECOVERED
 }

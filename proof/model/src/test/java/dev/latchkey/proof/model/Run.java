@@ -3,6 +3,8 @@ package dev.latchkey.proof.model;
 import dev.latchkey.key.KeyDestruction;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.rotation.KeyAction;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,16 +30,21 @@ final class Run {
   private final Requests requests;
   private final Jobs jobs;
   private final Recovery recovery;
+  private final BackupFiles files;
 
   private final Set<Enum<?>> reached = new LinkedHashSet<>();
   private final List<String> history = new ArrayList<>();
   private String current = "the first startup";
 
   /** With an even seed, the application also rotates, re-encrypts and destroys automatically. */
-  Run(long seed, Database database, Path key) {
+  Run(long seed, Database database, Path key) throws IOException {
     this.seed = seed;
     this.database = database;
-    this.fleet = new Fleet(new Application(database, key, seed % 2 == 0));
+    this.files =
+        new BackupFiles(
+            Files.createTempDirectory(key.getParent(), "backups"), database, reached::add);
+    this.fleet =
+        new Fleet(new Application(database, key, seed % 2 == 0, List.of(files.generateKeys())));
     this.excuses = new Excuses(fleet);
     this.checks = new Checks(database, fleet, ledger, excuses);
     this.keyFile = key;
@@ -66,10 +73,15 @@ final class Run {
 
   private void begin() {
     fleet.start();
-    database.backUp();
+    backUp(fleet.get(0));
     ledger.save(fleet.get(0), Table.CUSTOMER, 3);
     ledger.save(fleet.get(1), Table.INVOICE, 2);
     checks.run();
+  }
+
+  private void backUp(Instance instance) {
+    database.backUp();
+    files.backUp(instance);
   }
 
   private void take(Step step) {
@@ -86,6 +98,7 @@ final class Run {
     jobs.settle(fleet.get(step.instance()));
     checks.run();
     rule.check();
+    files.check(fleet, checks);
   }
 
   private Result perform(Step step, Instance instance) {
@@ -109,7 +122,7 @@ final class Run {
       case RESTART -> restart(instance, Fleet.ALL_TABLES);
       case START_WITHOUT_ENTITY ->
           restart(instance, List.of(Fleet.ALL_TABLES.get(step.choice() % 2)));
-      case BACK_UP -> done(database::backUp);
+      case BACK_UP -> done(() -> backUp(instance));
       case ROLL_BACK -> rollBack(step.choice());
       case RESTORE ->
           fleet.isRolledBack() || fleet.all().stream().anyMatch(Instance::saysDoNotRestart)
@@ -191,6 +204,13 @@ final class Run {
     current = "the last re-encryption";
     recovery.eraseKeptKeys();
     excuses.noteEndedKeys();
+    checks.run();
+    current = "the recovery from the last backup file";
+    files.recover(fleet);
+    recovery.undoEnds(fleet.get(0));
+    fleet.refreshAll();
+    fleet.finishJobs();
+    excuses.clear();
     checks.run();
   }
 }

@@ -1,0 +1,207 @@
+package dev.latchkey.proof.manual;
+
+import static dev.latchkey.proof.manual.BackedUpShop.KEYSETS;
+import static dev.latchkey.proof.manual.BackedUpShop.section;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.test.internal.process.Python;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+
+/** Follows "Back up and recover" after each kind of loss. Each drill leaves the shop intact. */
+@Timeout(300)
+@ExtendWith(OutputCaptureExtension.class)
+class RecoveryIntegrationTests {
+
+  private static final String RECOVER = "Recover from the file";
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+  @AutoClose private static BackedUpShop shop;
+
+  @BeforeAll
+  static void goLive(@TempDir Path home) throws Exception {
+    shop = new BackedUpShop(home, "backed_up");
+    shop.goLive("");
+  }
+
+  @Test
+  void recoversAnEmptyServerFromTheFile() throws Exception {
+    shop.rotate();
+    shop.stop();
+    replaceServer();
+
+    shop.follow(RECOVER);
+
+    shop.assertNothingIsLost();
+  }
+
+  @Test
+  void decryptsEveryRowWithTinkAlone() throws Exception {
+    Path tink = Python.install("tink", "tink==1.16.1");
+    Process python =
+        Python.with(tink, "-c", section("Read your data without Latchkey").first("python"))
+            .directory(shop.laptop.directory.toFile())
+            .redirectInput(Files.write(shop.file("rows"), shop.storedEmails()).toFile())
+            .redirectErrorStream(true)
+            .start();
+
+    assertThat(python.inputReader().lines()).containsExactlyElementsOf(shop.tokens.keySet());
+    assertThat(python.waitFor()).isZero();
+  }
+
+  @Test
+  @Tag("thorough")
+  void passesTheDrillWithoutAProjectAndALogin(@TempDir Path home) throws Exception {
+    try (Machine isolated = new Machine(home.toRealPath())) {
+      for (String each : List.of("shop.jar", "shop.backup", "offline.json")) {
+        Files.copy(shop.file(each), isolated.directory.resolve(each));
+      }
+
+      assertThat(isolated.type("set -e\n" + section("Run the drill").first("sh"), 0))
+          .doesNotContain(shop.vault.uri().toString());
+    }
+  }
+
+  @Test
+  @Tag("thorough")
+  void recoversDeletedPathsFromTheFile() throws Exception {
+    shop.rotate();
+    shop.stop();
+    deletePaths();
+
+    shop.follow(RECOVER);
+
+    shop.assertNothingIsLost();
+  }
+
+  @Test
+  @Tag("thorough")
+  void recoversFromADeletedTransitKeyWithTheFile() throws Exception {
+    shop.rotate();
+    shop.stop();
+    deleteTransitKey(shop);
+    assertThatThrownBy(shop::start).hasStackTraceContaining("does not exist");
+    String apply = section(RECOVER).first("sh").lines().toList().get(1);
+
+    assertThat(shop.laptop.type(apply, 1)).contains("add --force");
+    shop.laptop.type(apply + " --force", 0);
+
+    shop.assertNothingIsLost();
+  }
+
+  @Test
+  @Tag("thorough")
+  void restoresDeletedPathsFromARunningInstance(CapturedOutput log) throws Exception {
+    useKeysThatNoFileHas();
+    deletePaths();
+
+    restore(0, log);
+
+    shop.assertNothingIsLost();
+  }
+
+  @Test
+  @Tag("thorough")
+  void restoresAnEmptyServerFromARunningInstanceWithoutAShell(CapturedOutput log) throws Exception {
+    useKeysThatNoFileHas();
+    replaceServer();
+
+    restore(1, log);
+
+    shop.assertNothingIsLost();
+  }
+
+  @Test
+  @Tag("thorough")
+  void replacesADeletedTransitKeyWhileAnInstanceRuns() throws Exception {
+    useKeysThatNoFileHas();
+    deleteTransitKey(shop);
+    shop.advance(Duration.ofMinutes(55));
+    await().atMost(TIMEOUT).untilAsserted(() -> assertThat(warningsAgainstRestart()).hasSize(1));
+
+    shop.follow("Replace a deleted Transit key");
+    shop.advance(Duration.ofMinutes(5));
+
+    await().atMost(TIMEOUT).untilAsserted(() -> assertThat(warningsAgainstRestart()).isEmpty());
+    shop.assertNothingIsLost();
+  }
+
+  @Test
+  @Tag("thorough")
+  void recoversKeysetsInADatabaseWhenTheirKmsKeyIsLost(@TempDir Path home) throws Exception {
+    try (BackedUpShop other = new BackedUpShop(home, "backed_up_jdbc")) {
+      other.goLive(
+          """
+          latchkey.store.type=jdbc
+          latchkey.store.jdbc.initialize-schema=always
+          latchkey.kms.type=transit
+          """);
+      other.rotate();
+      other.stop();
+      deleteTransitKey(other);
+
+      other.follow("Recover into another store");
+      other.laptop.type("java -jar shop.jar --spring.profiles.active=prod && rm -r .latchkey", 0);
+
+      other.assertNothingIsLost();
+    }
+  }
+
+  private static void useKeysThatNoFileHas() {
+    shop.rotate();
+    shop.rotate();
+  }
+
+  /** Runs one block of the section for each keyset, with the name that its problem shows. */
+  private static void restore(int block, CapturedOutput log) throws Exception {
+    String line = section("Restore from a running instance").blocks().get(block).text();
+    await()
+        .atMost(TIMEOUT)
+        .untilAsserted(() -> assertThat(warningsAgainstRestart()).hasSameSizeAs(KEYSETS));
+    for (Problem each : warningsAgainstRestart()) {
+      String shown = each.remedy().commands().get(0);
+      assertThat(shown).startsWith("touch ");
+      await().atMost(TIMEOUT).until(() -> log.getAll().contains(shown));
+      shop.laptop.type(
+          line.replace("/tmp/latchkey-restore-RANDOM", shown.substring("touch ".length())), 0);
+    }
+    await().atMost(TIMEOUT).untilAsserted(() -> assertThat(warningsAgainstRestart()).isEmpty());
+    shop.follow(RECOVER);
+  }
+
+  private static List<Problem> warningsAgainstRestart() {
+    return shop.problems().stream().filter(it -> it.asText().contains("DO NOT RESTART")).toList();
+  }
+
+  private static void deletePaths() {
+    KEYSETS.forEach(each -> shop.vault.delete("secret/metadata/latchkey/shop/" + each));
+    shop.vault.delete("secret/metadata/shop/generated");
+  }
+
+  private static void deleteTransitKey(BackedUpShop of) {
+    of.vault.post("transit/keys/latchkey.shop.customers/config", Map.of("deletion_allowed", true));
+    of.vault.delete("transit/keys/latchkey.shop.customers");
+  }
+
+  /** Leaves only the server's address: no engine, no login, no token and no policy. */
+  private static void replaceServer() throws Exception {
+    List.of("auth/approle", "policies/acl/shop-prod", "mounts/secret", "mounts/transit")
+        .forEach(each -> shop.vault.delete("sys/" + each));
+    shop.follow("Prepare an empty Vault");
+  }
+}
