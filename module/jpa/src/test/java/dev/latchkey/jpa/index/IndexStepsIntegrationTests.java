@@ -29,6 +29,7 @@ import dev.latchkey.reencryption.Tenants;
 import dev.latchkey.test.MutableClock;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,7 +42,10 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.util.FileSystemUtils;
 
 /** The two steps of a unique index with a next column: what they wait for, and their limits. */
 class IndexStepsIntegrationTests {
@@ -422,6 +426,58 @@ class IndexStepsIntegrationTests {
           await().until(() -> problems("index-key-unknown", application).isEmpty());
           assertUniqueAndFound(application);
         });
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void noticesAStoreFromBeforeTheRotationOfAnIndexOnlyIfThatIsUnique(
+      boolean isUnique, @TempDir Path backup) throws IOException {
+    schema.execute("alter table account drop column email_next");
+    if (!isUnique) {
+      schema.execute("drop index account_email_index_idx");
+    }
+    run(alone(OneColumnAccount.class), application -> application.save(oneColumn(1, "1@x")));
+    FileSystemUtils.copyRecursively(directory, backup);
+    run(alone(OneColumnAccount.class), this::rotateAndReencrypt);
+    FileSystemUtils.copyRecursively(backup, directory);
+
+    run(
+        alone(OneColumnAccount.class),
+        application -> {
+          application.save(oneColumn(2, "2@x"));
+          assertThat(application.keyset("index").inspect()).isEmpty();
+          assertThat(search(application)).containsExactly(1L);
+          if (!isUnique) {
+            assertThat(problems("index-rotation-lost", application)).isEmpty();
+            return;
+          }
+          assertThat(problems("index-rotation-lost", application))
+              .singleElement()
+              .asString()
+              .containsSubsequence(
+                  "account.email_index", "Pause", "\"rotate\"", "force", "\"reencrypt\"");
+
+          rotateAndReencrypt(application);
+
+          assertThat(problems("index-rotation-lost", application)).isEmpty();
+          for (String taken : List.of("1@x", "2@x")) {
+            assertThatThrownBy(() -> application.save(oneColumn(99, taken)))
+                .hasStackTraceContaining("duplicate key");
+          }
+        });
+  }
+
+  private void rotateAndReencrypt(Application application) {
+    application.rotate("index");
+    send(KeyAction.REENCRYPT, application);
+    await().until(() -> application.keyset("index").status().reencryption().complete());
+  }
+
+  private static OneColumnAccount oneColumn(long id, String email) {
+    OneColumnAccount account = new OneColumnAccount();
+    account.id = id;
+    account.email = email;
+    return account;
   }
 
   @Test

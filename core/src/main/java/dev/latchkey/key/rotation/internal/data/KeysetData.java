@@ -421,6 +421,7 @@ public final class KeysetData implements DataReencryption.Keyset {
     registered.attention().ifPresent(problems::add);
     registered.sharing().ifPresent(problems::add);
     uniqueness.attention().ifPresent(problems::add);
+    metadata().spare().flatMap(it -> uniqueness.lostRotation(it.id())).ifPresent(problems::add);
     List<String> plain = writtenAsPlaintext();
     if (!plain.isEmpty()) {
       problems.add(

@@ -4,6 +4,7 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemKind;
+import dev.latchkey.internal.problem.Request;
 import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.document.internal.ReferenceNames.Kind;
@@ -14,6 +15,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class Uniqueness {
 
   private static final ProblemKind UNIQUENESS_UNKNOWN = ProblemKind.warning("uniqueness-unknown");
+  private static final ProblemKind ROTATION_LOST = ProblemKind.critical("index-rotation-lost");
 
   private static final String RESUME =
       "resume them only when \"reencrypt\" is complete with the new key and no row has failed."
@@ -49,6 +53,9 @@ final class Uniqueness {
   private final Clock clock;
   private volatile @Nullable Answer answer;
   private volatile Optional<Block> obstacleToStep = Optional.empty();
+
+  /** The names of the columns that are unique, and have no next column. */
+  private final Set<String> unpaired = ConcurrentHashMap.newKeySet();
 
   private record Answer(@Nullable Block block, Validity validity) {}
 
@@ -103,7 +110,12 @@ final class Uniqueness {
           boolean isUnique = database.getAsBoolean();
           registered.isUnique(each.getKey(), isUnique);
           boolean isPaired = each.getValue().pair().get().isPresent();
-          unique = isUnique && !isPaired ? unique(each.getKey()) : unique;
+          if (isUnique && !isPaired) {
+            unique = unique(each.getKey());
+            unpaired.add(each.getKey());
+          } else {
+            unpaired.remove(each.getKey());
+          }
         }
       } catch (RuntimeException ex) {
         unknown = References.failure(unknown(each.getKey()), ex);
@@ -193,6 +205,29 @@ final class Uniqueness {
                 UNIQUENESS_UNKNOWN
                     .of("does not rotate automatically: %s", it.reason())
                     .with(it.remedy()));
+  }
+
+  /**
+   * Returns the problem of a store from before a rotation, whose spare has already indexed rows. A
+   * run leaves those rows alone, so the spare has to become active again.
+   */
+  Optional<Problem> lostRotation(long spare) {
+    return references.listed().entrySet().stream()
+        .filter(it -> unpaired.contains(it.getKey()))
+        .filter(it -> it.getValue().onePass() != null && it.getValue().onePass().hasSeen(spare))
+        .findFirst()
+        .map(
+            it ->
+                ROTATION_LOST
+                    .of(
+                        "the store is older than the %s, which already use key %s, so their unique index accepts duplicates",
+                        it.getKey(), spare)
+                    .act("Pause writes to the indexed columns, rotate again, and re-encrypt.")
+                    .send(
+                        Request.rotate()
+                            .forced(
+                                "Duplicates are accepted until the re-encryption is complete and no row has failed."))
+                    .send(Request.reencrypt()));
   }
 
   /** Returns the advice for rotating without a pause. Only a blind index can have a next column. */

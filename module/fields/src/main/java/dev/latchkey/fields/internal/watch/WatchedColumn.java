@@ -207,6 +207,12 @@ final class WatchedColumn implements OnePassCount {
     return Optional.ofNullable(known).flatMap(this::totals);
   }
 
+  @Override
+  public boolean hasSeen(long key) {
+    Pass.Result last = known;
+    return last != null && last.tally().byKey().getOrDefault(key, 0L) > 0;
+  }
+
   private Optional<OnePassCount.Totals> totals(Pass.Result result) {
     return result.failure() == null
             && result.seesAllRows()
