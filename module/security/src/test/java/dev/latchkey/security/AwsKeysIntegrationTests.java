@@ -228,7 +228,7 @@ class AwsKeysIntegrationTests {
     for (int i = 0; i < 3; i++) {
       issuer.owner.refresh();
     }
-    assertThat(issuer.attention().toString()).contains("is not ready");
+    assertThat(issuer.attention().toString()).contains("KMSInvalidStateException");
     aws.repair();
     issuer.owner.refresh();
 

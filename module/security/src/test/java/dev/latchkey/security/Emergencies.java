@@ -2,6 +2,7 @@ package dev.latchkey.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.nimbusds.jwt.SignedJWT;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.rotation.KeyAction;
@@ -25,6 +26,8 @@ record Emergencies(
   void compromiseTheActiveKey() throws Exception {
     long active = first().active();
     long next = first().spare();
+    String kid = SignedJWT.parse(first().sign()).getHeader().getKeyID();
+    assertThat(first().jwkSet().getKeyByKeyId(kid)).isNotNull();
     refuseNewKeys.run();
 
     Optional<String> note = first().owner.perform(KeyAction.COMPROMISE, active, true, "alice");
@@ -32,7 +35,7 @@ record Emergencies(
     oracle.revoke(active);
     assertThat(note.orElseThrow()).contains(reason);
     assertThat(first().key(active).state()).isEqualTo(KeyState.COMPROMISED);
-    assertThat(first().jwkSet().getKeys()).hasSize(1);
+    assertThat(first().jwkSet().getKeyByKeyId(kid)).isNull();
     assertSignsWithoutASpare(next);
     recover();
   }

@@ -65,9 +65,7 @@ class RemoteKeysIntegrationTests {
   @Test
   void returnsOnlyValidTokensAndShowsEachFailure() throws Exception {
     server.post("sys/mounts/transit", Map.of("type", "transit"));
-    String rules = ConfiguredPolicies.of("application", environment());
-    String policy = server.policy(rules);
-    token = server.token(policy);
+    token = server.token(server.policy(ConfiguredPolicies.of("application", environment())));
     Callable<Issuer> start = this::started;
     for (Future<Issuer> each : threads.invokeAll(Collections.nCopies(3, start))) {
       instances.add(each.get());
@@ -86,11 +84,16 @@ class RemoteKeysIntegrationTests {
     makeExportableAndFollowTheAdvice();
 
     instances.forEach(each -> assertThat(each.attention()).isEmpty());
-    getThroughEmergenciesWithoutTheRightToRotate("sys/policies/acl/" + policy, rules);
   }
 
-  private void getThroughEmergenciesWithoutTheRightToRotate(String policy, String rules)
-      throws Exception {
+  @Test
+  void getsThroughEmergenciesWithoutTheRightToRotate() throws Exception {
+    server.post("sys/mounts/transit", Map.of("type", "transit"));
+    String rules = ConfiguredPolicies.of("application", environment());
+    String name = server.policy(rules);
+    String policy = "sys/policies/acl/" + name;
+    token = server.token(name);
+    instances.add(started());
     String denial = "\npath \"%s/rotate\" { capabilities = [\"deny\"] }".formatted(KEY);
     Emergencies emergencies =
         new Emergencies(
