@@ -54,7 +54,9 @@ final class OperatorPageTests {
     cards.rows.set(0);
     endpoint.perform("orders", "schedule-destroy", key, true);
     latchkey.advance(Duration.ofHours(12));
-    assertThat(page()).contains("can be destroyed from", "(in 6d)").doesNotContain("Destroy key");
+    assertThat(page())
+        .contains("can be destroyed from", "(in 6 days)")
+        .doesNotContain("Destroy key");
 
     latchkey.advance(Duration.ofDays(7));
     assertThat(page())

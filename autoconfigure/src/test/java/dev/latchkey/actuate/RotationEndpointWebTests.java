@@ -12,6 +12,7 @@ import com.google.crypto.tink.jwt.RawJwt;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.ValueTooLargeException;
+import dev.latchkey.internal.TimeText;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.StoredDocument;
@@ -224,7 +225,9 @@ class RotationEndpointWebTests {
         .isEqualTo(
             "Keyset orders: key %s was stored at %s and can be used from %s on, when every instance knows it"
                 .formatted(
-                    spare.at("/id").asString(), published, published.plus(Duration.ofHours(24))));
+                    spare.at("/id").asString(),
+                    TimeText.of(published),
+                    TimeText.of(published.plus(Duration.ofHours(24)))));
     assertThat(Instant.parse(refusal.at("/allowedFrom").asString()))
         .isEqualTo(published.plus(Duration.ofHours(24)));
     assertThat(refusal.at("/fix").asString()).contains("\"force\": true");
@@ -255,7 +258,11 @@ class RotationEndpointWebTests {
     start(UNRESTRICTED, "spring.application.name=shop");
     URI endpoint = uri("/actuator/rotation");
     JsonNode rotation = get(endpoint.getPath(), 200);
-    post("/actuator/rotation/orders", "{\"action\":\"compromise\"}", 200);
+    post(
+        "/actuator/rotation/orders",
+        "{\"action\":\"compromise\",\"force\":true,\"key\":%s}"
+            .formatted(rotation.at("/keysets/orders/keys/0/id")),
+        200);
     HttpRequest browser = HttpRequest.newBuilder(endpoint).header("Accept", "text/html").build();
 
     String page =

@@ -37,7 +37,7 @@ final class StepsPageTests {
               "latchkey.store.type=memory", "management.endpoints.web.exposure.include=rotation");
 
   @Test
-  void showsTheStepOfAnIndexWithANextColumnAndThePauseThatForceNeeds() {
+  void showsTheStepOfAnIndexWithANextColumnWithoutStandingAdvice() {
     ColumnPair pair = mock();
     DataReencryption runs = mock(DataReencryption.class, CALLS_REAL_METHODS);
     application
@@ -65,12 +65,8 @@ final class StepsPageTests {
               endpoint.perform("orders", "rotate", null, null);
               assertThat(page(context))
                   .containsSubsequence(
-                      "Blocked: a run has to fill",
-                      "step 1 of 2",
-                      "A rotation is requested",
-                      "force",
-                      "pause writes")
-                  .doesNotContain("does not rotate");
+                      "Blocked: a run has to fill", "step 1 of 2", "A rotation is requested")
+                  .doesNotContain("force", "does not rotate");
 
               endpoint.perform("orders", "rotate", null, true);
               assertThat(page(context))

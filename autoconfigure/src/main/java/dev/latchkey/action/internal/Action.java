@@ -29,6 +29,7 @@ import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.property.internal.ActionLifecycle;
+import dev.latchkey.secret.rotating.internal.RotatingSecrets;
 import dev.latchkey.store.Backend;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -134,6 +135,7 @@ final class Action {
     logger.info("Counting the encrypted data");
     List<Problem> unknown = owners().flatMap(each -> each.inspect().stream()).toList();
     problems.add(() -> unknown);
+    problems.add(context.getBean(RotatingSecrets.class)::lastRejections);
     context.getBeansOfType(Inspectable.class).values().forEach(Inspectable::inspect);
   }
 

@@ -39,6 +39,7 @@ final class ActionLaunch {
   private final SpringApplication application;
   private final Arguments arguments;
   private final ActionProcess process;
+  private final RejectedCredentials rejected = new RejectedCredentials();
 
   private ActionLaunch(SpringApplication application, Arguments arguments, ActionProcess process) {
     this.application = application;
@@ -97,6 +98,7 @@ final class ActionLaunch {
     application.setRegisterShutdownHook(false);
     SharedResources.protect(context);
     QuartzSchedules.protect(context);
+    context.getBeanFactory().addBeanPostProcessor(rejected);
     process.beforeExit(() -> closeParents(context));
     process.beforeExit(context.getBeanFactory()::destroySingletons);
     context.addBeanFactoryPostProcessor(
@@ -172,6 +174,7 @@ final class ActionLaunch {
             .findFirst()
             .map(it -> Report.of((LatchkeyException) it, UnaryOperator.identity()))
             .map(it -> lacksProfile ? it.withNote(NO_PROFILE) : it)
+            .or(rejected::report)
             .orElseGet(
                 () ->
                     Report.error(

@@ -7,6 +7,7 @@ import dev.latchkey.imports.internal.ImportOutcome;
 import dev.latchkey.imports.internal.ImportRehearsal;
 import dev.latchkey.imports.internal.format.KeyOptions;
 import dev.latchkey.imports.internal.format.SecretEncoding;
+import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.document.internal.KeysetRepository;
@@ -97,7 +98,7 @@ final class ImportedKeys {
               + " those keys, and import them into a new keyset, path or table. If no such data"
               + " is needed, remove the property.");
     }
-    Optional<String> ignored = outcome.get().ignoredSetting();
+    Optional<String> ignored = outcome.get().ignoredSetting().map(Problem::asText);
     if (ignored.isPresent() && hasSampleToken()) {
       throw new LatchkeyException(
           "it was imported with other settings than those that import-sample-token confirms",

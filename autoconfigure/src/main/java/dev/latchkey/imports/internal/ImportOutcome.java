@@ -1,5 +1,6 @@
 package dev.latchkey.imports.internal;
 
+import dev.latchkey.internal.problem.Problem;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -12,4 +13,4 @@ import java.util.Set;
  * @param doubts a warning for each guess that reading the source took
  */
 public record ImportOutcome(
-    Set<Long> missing, Optional<String> ignoredSetting, List<String> doubts) {}
+    Set<Long> missing, Optional<Problem> ignoredSetting, List<String> doubts) {}

@@ -8,6 +8,7 @@ import dev.latchkey.imports.internal.format.ExistingKeys;
 import dev.latchkey.imports.internal.format.ImportedJwtKeys;
 import dev.latchkey.imports.internal.format.KeySource;
 import dev.latchkey.imports.internal.format.TinkKeyset;
+import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetMetadata;
@@ -183,10 +184,14 @@ final class KeysetImport {
         missing, difference.map(it -> ignoredSetting(held.name(), it)), doubts());
   }
 
-  private String ignoredSetting(String keyset, String difference) {
-    return ("Keyset %s imported the key of %s %s: that change is NOT applied to the key. If today's tokens need it, import the key into a keyset with another name."
-            + " If it is only meant for new keys, remove %s.import-from and the other import-* properties")
-        .formatted(keyset, from, difference, from.property());
+  private Problem ignoredSetting(String keyset, String difference) {
+    return ImportProblems.IMPORT_IGNORED
+        .of(
+            "Keyset %s imported the key of %s %s: that change is NOT applied to the key",
+            keyset, from, difference)
+        .act(
+            "If today's tokens need it, import the key into a keyset with another name. If it is only meant for new keys, remove %s.import-from and the other import-* properties",
+            from.property());
   }
 
   /**
@@ -202,13 +207,13 @@ final class KeysetImport {
       reportUnchecked(held.name(), ex, problems);
       return;
     }
-    outcome.doubts().forEach(doubt -> reportDoubt(held.name(), doubt, problems));
-    Optional<String> ignored =
+    outcome.doubts().forEach(doubt -> problems.addDoubt(held.name(), doubt));
+    Optional<Problem> ignored =
         outcome.missing().isEmpty()
             ? outcome.ignoredSetting()
             : Optional.of(problem(held, outcome.missing()));
     if (ignored.isPresent()) {
-      logger.warn("{}", ignored.get());
+
       problems.add(ignored.get());
       return;
     }
@@ -221,14 +226,9 @@ final class KeysetImport {
     }
   }
 
-  private static void reportDoubt(String keyset, String doubt, ImportProblems problems) {
-    logger.warn("Keyset {}: {}", keyset, doubt);
-    problems.addDoubt(keyset, doubt);
-  }
-
   private void reportUnchecked(String keyset, RuntimeException failure, ImportProblems problems) {
     if (from.options().sampleToken() != null && failure instanceof LatchkeyException known) {
-      reportDoubt(keyset, known.getMessage() + ". " + known.action(), problems);
+      problems.addDoubt(keyset, known.getMessage() + ". " + known.action());
       return;
     }
     logger.warn(
@@ -293,12 +293,15 @@ final class KeysetImport {
     }
   }
 
-  private String problem(KeysetMetadata held, Set<Long> missing) {
-    return "Keyset %s exists and does NOT hold key(s) %s of %s: nothing was imported. Keep %s. %s. But first check whether another environment has created the keyset: each needs its own latchkey.owner"
-        .formatted(
+  private Problem problem(KeysetMetadata held, Set<Long> missing) {
+    return ImportProblems.IMPORT_IGNORED
+        .of(
+            "Keyset %s exists and does NOT hold key(s) %s of %s: nothing was imported",
             held.name(),
             missing.stream().map(String::valueOf).collect(Collectors.joining(", ")),
-            from,
+            from)
+        .act(
+            "Keep %s. %s. But first check whether another environment has created the keyset: each needs its own latchkey.owner",
             from,
             from.isStore()
                 ? "Data encrypted with these keys needs them: import them into a new path or table."

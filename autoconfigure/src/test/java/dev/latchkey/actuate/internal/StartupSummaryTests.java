@@ -85,8 +85,8 @@ class StartupSummaryTests {
     try (ConfigurableApplicationContext application = start("--store-fails-once-started=true")) {
       assertThat(application.isRunning()).isTrue();
       assertThat(output)
-          .containsPattern("\\R  attention Keyset")
-          .containsPattern("\\R {2}.{10}Keyset orders: The store is out. Wait.\\R")
+          .containsPattern("\\R  attention 1 warning")
+          .containsOnlyOnce("Keyset orders: The store is out. Wait.")
           .contains("  keysets   orders    AES256_GCM, active key ");
     }
   }

@@ -282,7 +282,7 @@ final class FollowedLookupsTests {
 
     source.put("db", Map.of("user", "user-1", "password", "first-password"));
     awaitValue("app.password", "first-password");
-    assertThat(problems()).singleElement().asString().contains("the old value: late.");
+    assertThat(problems()).singleElement().asString().contains("the old value: late;");
   }
 
   private static void readOnce(Environment environment) {

@@ -15,6 +15,9 @@ import java.util.function.UnaryOperator;
  */
 public final class ProblemList {
 
+  /** The name of its bean. A test slice has none, so a source then logs its own problems. */
+  public static final String BEAN = "latchkeyProblems";
+
   private static final ProblemKind CHECK_FAILED = ProblemKind.warning("check-failed");
 
   private final Set<ProblemSource> sources;

@@ -6,6 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
+import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
+import dev.latchkey.autoconfigure.secret.RotatingSecretAutoConfiguration;
+import dev.latchkey.autoconfigure.status.RotationStatusAutoConfiguration;
 import dev.latchkey.certificates.internal.issuing.X509;
 import dev.latchkey.certificates.internal.renewal.CertificateMetrics;
 import dev.latchkey.test.BaoServer;
@@ -22,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import tools.jackson.databind.JsonNode;
@@ -96,7 +100,7 @@ class AuthoritiesIntegrationTests {
     Map<String, Object> properties = own.properties("web");
     properties.put("latchkey.certificates.partners.trust-mounts", mount);
 
-    try (Application application = Application.start(properties)) {
+    try (Application application = Application.start(properties, WithStatus.class)) {
       for (String name : List.of("web", "partners")) {
         assertThat(application.status(name).problems())
             .singleElement()
@@ -236,7 +240,7 @@ class AuthoritiesIntegrationTests {
   @Test
   void warnsOfARoleThatLeasesCertificates(CapturedOutput output) {
     pki.role("shop", Map.of("key_type", "ec", "no_store", false, "generate_lease", true));
-    try (Application application = Application.start(pki.properties("web"))) {
+    try (Application application = Application.start(pki.properties("web"), WithStatus.class)) {
       String fix = "vault patch %s/roles/shop generate_lease=false".formatted(pki.mount());
       application.rotate("web");
       assertThat(output).containsOnlyOnce(fix);
@@ -348,4 +352,11 @@ class AuthoritiesIntegrationTests {
         .timeGauge()
         .value(TimeUnit.MINUTES);
   }
+
+  @ImportAutoConfiguration({
+    KeysetAutoConfiguration.class,
+    RotatingSecretAutoConfiguration.class,
+    RotationStatusAutoConfiguration.class
+  })
+  static class WithStatus {}
 }

@@ -3,6 +3,7 @@ package dev.latchkey.key.rotation.internal;
 import dev.latchkey.internal.problem.Remedy;
 import dev.latchkey.internal.problem.Request;
 import dev.latchkey.internal.problem.Text;
+import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.KeysetStatus.NextStep;
 import dev.latchkey.key.rotation.KeysetStatus.NextStep.Action;
@@ -81,7 +82,12 @@ record Replacement(boolean mayBeUnique, boolean inSteps, boolean isHeldBack, boo
   /** Replaces the key now. */
   Remedy forced(KeysetStatus keyset) {
     if (mayBeUnique) {
-      return Remedy.act(Text.of("Pause writes to the indexed columns, and replace the key."))
+      return Remedy.act(
+              Text.of(
+                  "Pause writes to the indexed columns, and replace the key.%s",
+                  (inSteps || keyset.template().family() != PrimitiveFamily.PRF)
+                      ? ""
+                      : " If you cannot pause them, add a nextColumn instead."))
           .send(Request.rotate().forced(DUPLICATES));
     }
     return Remedy.act(Text.of("Replace the key."))

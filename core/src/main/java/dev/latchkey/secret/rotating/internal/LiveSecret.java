@@ -2,6 +2,7 @@ package dev.latchkey.secret.rotating.internal;
 
 import dev.latchkey.internal.DurationText;
 import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.Subject;
 import dev.latchkey.secret.RotatingSecret;
 import dev.latchkey.secret.SecretValue;
 import dev.latchkey.secret.StaleSecretException;
@@ -168,6 +169,12 @@ final class LiveSecret implements RotatingSecret, SecretNeeds.Holder, DeniedUser
 
   List<Problem> problems() {
     return SecretProblems.of(name(), loginProblem(), events.problem(), isStale());
+  }
+
+  Optional<Problem> lastRejections() {
+    return Optional.ofNullable(held())
+        .flatMap(value -> logins.lastRejections(definition, value.kind()))
+        .map(it -> it.about(Subject.secret(name())));
   }
 
   /** Which logins continue to be rejected, or null. */

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -81,12 +82,19 @@ final class RejectedLogins {
   /** Which logins continue to be rejected, and the fix. */
   Optional<Problem> problem(RotatingSecretDefinition secret, Kind kind) {
     Instant now = clock.instant();
+    return problem(
+        secret, kind, series -> series.continues && !Durations.isWithin(GRACE, series.first, now));
+  }
+
+  /** Which clients' last login was rejected, even if only once. */
+  Optional<Problem> lastRejections(RotatingSecretDefinition secret, Kind kind) {
+    return problem(secret, kind, series -> true);
+  }
+
+  private Optional<Problem> problem(
+      RotatingSecretDefinition secret, Kind kind, Predicate<Series> counts) {
     String names =
-        recent()
-            .filter(series -> series.continues && !Durations.isWithin(GRACE, series.first, now))
-            .map(Series::client)
-            .sorted()
-            .collect(Collectors.joining(", "));
+        recent().filter(counts).map(Series::client).sorted().collect(Collectors.joining(", "));
     return names.isEmpty()
         ? Optional.empty()
         : Optional.of(

@@ -306,4 +306,13 @@ public final class RotatingSecrets implements ProblemSource, AutoCloseable {
                     ? "Configure it: there are no secrets."
                     : "Configure it, or use one of %s.".formatted(String.join(", ", names))));
   }
+
+  /**
+   * The logins that were rejected last, for a process that ends before a rejection could repeat.
+   */
+  public List<Problem> lastRejections() {
+    return all().stream()
+        .flatMap(each -> each.follower().live().lastRejections().stream())
+        .toList();
+  }
 }

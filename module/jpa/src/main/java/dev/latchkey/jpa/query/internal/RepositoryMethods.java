@@ -9,6 +9,7 @@ import dev.latchkey.fields.internal.mapping.Searchable;
 import dev.latchkey.fields.internal.mapping.Searchable.Use;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemKind;
+import dev.latchkey.internal.problem.ProblemList;
 import dev.latchkey.internal.problem.ProblemSource;
 import dev.latchkey.sql.internal.catalog.SqlName;
 import jakarta.persistence.Entity;
@@ -174,10 +175,9 @@ public final class RepositoryMethods
     }
   }
 
-  /** A test slice has no list of problems, which would log them. */
   @Override
   public void setBeanFactory(BeanFactory beans) {
-    isListed = beans.containsBean("latchkeyProblems");
+    isListed = beans.containsBean(ProblemList.BEAN);
   }
 
   /** The native queries of a method: those of its annotation, or a named query of its entity. */

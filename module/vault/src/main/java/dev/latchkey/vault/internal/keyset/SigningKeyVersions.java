@@ -145,8 +145,8 @@ record SigningKeyVersions(TransitSigningKey key, JsonNode data) {
     return ("The Transit key %s is exportable, or allows plaintext backups, so its private keys can"
             + " leave the server. That cannot be undone. To replace it while signing continues:"
             + " (1) Set the keyset's property 'private-keys' to 'local', and deploy."
-            + " (2) Send {\"action\": \"rotate\"} twice, each time once the next key is ready."
-            + " If keys may have been exported, send {\"action\": \"compromise\"} instead."
+            + " (2) Run the action 'rotate' twice, each time once the next key is ready."
+            + " If keys may have been exported, run 'compromise' instead."
             + " (3) Once the active key is local on every instance, delete the Transit key: %s."
             + " (4) Set the property to 'kms' again, deploy, and rotate.")
         .formatted(key, key.commandsToDelete());
