@@ -84,11 +84,7 @@ record Suggestion(String title, String effect, Request request) {
     if (keyset.data().stream().noneMatch(Data::reencryptable)) {
       return Optional.empty();
     }
-    if (older(keyset)
-        .anyMatch(
-            key ->
-                !isUnused(key, keyset)
-                    && !key.times().keySet().equals(Set.of("pending", "compromised")))) {
+    if (older(keyset).anyMatch(key -> mayHaveRowsToMove(key, keyset))) {
       return Optional.of(
           of(
               Request.reencrypt(),
@@ -134,6 +130,16 @@ record Suggestion(String title, String effect, Request request) {
                     Request.scheduleDestroy(key.id()),
                     "Schedule key %s for destruction".formatted(key.id()),
                     "Latchkey counts its rows again first. Backups may still need the key. You can cancel until it is destroyed."));
+  }
+
+  /** A run cannot move data that is only counted, and a key that was never active has no rows. */
+  private static boolean mayHaveRowsToMove(RotationDescriptor.Key key, Keyset keyset) {
+    References counted = key.references();
+    if (counted != null && counted.complete()) {
+      return keyset.data().stream()
+          .anyMatch(it -> it.reencryptable() && counted.byData().getOrDefault(it.name(), 0L) > 0);
+    }
+    return !isUnused(key, keyset) && !key.times().keySet().equals(Set.of("pending", "compromised"));
   }
 
   private static boolean isUnused(RotationDescriptor.Key key, Keyset keyset) {

@@ -21,12 +21,14 @@ import dev.latchkey.key.rotation.KeysetStatus.References;
 import dev.latchkey.key.rotation.internal.column.ColumnStatus;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Lays out the status for a terminal. Its findings and its advice are those of the page. */
@@ -173,12 +175,22 @@ final class StatusText {
     KeysetNotes notes = operations.notes(name);
     List<String> offered =
         problems.stream().flatMap(it -> it.remedy().commands().stream()).toList();
-    for (ColumnStatus column : notes.columns()) {
-      String command = column.request() == null ? null : commands.request(name, column.request());
-      if (!column.isFinished()
-          && (command == null || !(offered.contains(command) || notes.runProceeds()))) {
-        line("NEXT      %s: the %s are in mode %s".formatted(name, column.data(), column.mode()));
-        line("          Do: " + commands.advice(name, column.nextStep()));
+    Map<Text, List<ColumnStatus>> bySteps =
+        notes.columns().stream()
+            .filter(it -> !it.isFinished())
+            .collect(
+                Collectors.groupingBy(
+                    it -> it.nextStep().plus(it.request()),
+                    LinkedHashMap::new,
+                    Collectors.toList()));
+    for (List<ColumnStatus> columns : bySteps.values()) {
+      ColumnStatus first = columns.get(0);
+      String command = first.request() == null ? null : commands.request(name, first.request());
+      if (command == null || !(offered.contains(command) || notes.runProceeds())) {
+        columns.forEach(
+            it ->
+                line("NEXT      %s: the %s are in mode %s".formatted(name, it.data(), it.mode())));
+        line("          Do: " + commands.advice(name, first.nextStep()));
         if (command != null) {
           line("          Run: " + command);
         }
@@ -191,7 +203,7 @@ final class StatusText {
 
   private void problems(List<Problem> problems) {
     paragraph();
-    problems.forEach(each -> ProblemText.lines(each, page.now()).forEach(this::line));
+    ProblemText.lines(problems, page.now()).forEach(this::line);
   }
 
   private void paragraph() {

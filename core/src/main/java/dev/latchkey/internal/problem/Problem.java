@@ -78,19 +78,4 @@ public record Problem(
         ? start.toString()
         : start + (start.toString().endsWith(".") ? " " : ". ") + end;
   }
-
-  /** This problem with commands. Use {@link #run}. */
-  public Problem withCommands(List<String> commands) {
-    return run(commands);
-  }
-
-  /** This problem with the request to re-encrypt. Use {@link #send}. */
-  public Problem withRequest(String request) {
-    return send(Request.reencrypt());
-  }
-
-  /** This problem in other words. Use {@link #withFinding}. */
-  public Problem withText(String text) {
-    return kind.problem(text);
-  }
 }

@@ -106,9 +106,4 @@ public record ProblemKind(String name, Severity severity) {
       return new Problem(null, kind, text, remedy, null);
     }
   }
-
-  /** A problem whose text includes its fix. Use {@link #of}. */
-  public Problem problem(String text) {
-    return reported(text);
-  }
 }

@@ -1,6 +1,7 @@
 package dev.latchkey.reencryption;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.WriteConflictException;
 import dev.latchkey.follow.internal.Followed;
 import dev.latchkey.follow.internal.Followers;
@@ -384,7 +385,9 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
     } catch (LatchkeyException ex) {
       LatchkeyException before = failure;
       failure = ex;
-      if (before == null || !Objects.equals(before.getMessage(), ex.getMessage())) {
+      boolean isNew = before == null || !Objects.equals(before.getMessage(), ex.getMessage());
+      if (isNew && !(ex instanceof StoreUnavailableException)) { // a refresh reports an outage
+
         logger.warn("{}: its progress is unknown: {}", description(), ex.getMessage());
       }
     }

@@ -36,8 +36,21 @@ public final class ProblemText {
         .orElse("ok");
   }
 
+  /** The lines of problems. Neighbors with the same remedy, such as two columns, show it once. */
+  public static List<String> lines(List<Problem> problems, Instant now) {
+    List<String> lines = new ArrayList<>();
+    for (int i = 0; i < problems.size(); i++) {
+      Problem each = problems.get(i);
+      Problem next = i + 1 < problems.size() ? problems.get(i + 1) : null;
+      boolean isShared = next != null && next.withFinding(each.finding()).equals(each);
+      List<String> own = lines(each, now);
+      lines.addAll(isShared ? own.subList(0, 1) : own);
+    }
+    return lines;
+  }
+
   /** The lines of a problem. A risk precedes its command. */
-  public static List<String> lines(Problem problem, Instant now) {
+  static List<String> lines(Problem problem, Instant now) {
     Remedy remedy = problem.remedy();
     List<String> lines = new ArrayList<>();
     lines.add(

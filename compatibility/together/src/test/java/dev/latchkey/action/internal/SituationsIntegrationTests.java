@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,6 +43,7 @@ final class SituationsIntegrationTests {
   }
 
   @Test
+  @Tag("thorough")
   void midRollout() throws IOException {
     shop.properties.put("latchkey.fields.plaintext.account.email", "write");
     shop.start().close();
@@ -56,6 +58,7 @@ final class SituationsIntegrationTests {
   }
 
   @Test
+  @Tag("thorough")
   void vaultDown() throws IOException {
     try (BaoServer own = BaoServer.start()) {
       Deployment cutOff = new Deployment(own);
@@ -70,6 +73,7 @@ final class SituationsIntegrationTests {
   }
 
   @Test
+  @Tag("thorough")
   void credentialsRejected() throws IOException {
     shop.properties.put("spring.datasource.hikari.connection-timeout", 1000);
     try (ConfigurableApplicationContext instance = shop.start()) {

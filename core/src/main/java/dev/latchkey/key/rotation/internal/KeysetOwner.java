@@ -379,6 +379,9 @@ public final class KeysetOwner implements Rotator {
 
   private void replaced(KeysetSnapshot before, KeysetMetadata next) {
     stranded.followed(before, next);
+    if (next.restores() > before.metadata().restores()) {
+      data.countSoon(); // the restored progress of runs no longer shows which keys have data
+    }
     if (stranded.countAgainIfDestroyed(next)) {
       data.reencrypted();
     }

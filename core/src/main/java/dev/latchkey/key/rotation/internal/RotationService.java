@@ -318,7 +318,8 @@ public final class RotationService implements RotationStatus, ProblemSource {
    */
   public Problem unlessRunProceeds(Problem problem) {
     boolean waits =
-        problem.remedy().equals(Remedy.act(Text.NONE).send(Request.reencrypt()))
+        problem.remedy().text().isEmpty()
+            && problem.remedy().requests().equals(List.of(Request.reencrypt()))
             && Optional.ofNullable(problem.name())
                 .flatMap(this::owned)
                 .filter(this::exists)
@@ -326,7 +327,7 @@ public final class RotationService implements RotationStatus, ProblemSource {
                 .isPresent();
     return waits
         ? problem.with(
-            Remedy.waitFor(Text.of("Latchkey processes these rows now, in the background.")))
+            Remedy.waitFor(Text.of("Latchkey processes these rows now, on a running instance.")))
         : problem;
   }
 }

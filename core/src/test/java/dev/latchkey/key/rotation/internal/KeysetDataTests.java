@@ -438,7 +438,7 @@ class KeysetDataTests {
 
     @Override
     public List<Problem> attention() {
-      return calls.stream().map(ProblemKind.info("call")::problem).toList();
+      return calls.stream().map(ProblemKind.info("call")::reported).toList();
     }
   }
 }

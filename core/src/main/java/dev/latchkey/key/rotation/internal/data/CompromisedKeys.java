@@ -50,7 +50,7 @@ public final class CompromisedKeys {
                 counted.byData().forEach((name, count) -> rows.merge(name, count, Long::sum)));
     rows.values().removeIf(count -> count == 0);
     List<KeyMetadata> used =
-        keys.stream().filter(key -> mayHaveData(key, counts.get(key.id()), active)).toList();
+        keys.stream().filter(key -> mayHaveData(key, counts.get(key.id()), active, data)).toList();
     KeysetStatus.Reencryption run = data.reencryptionStatus();
     boolean hasFailures = run != null && run.complete() && run.failed() > 0;
     boolean isMoved = run != null && run.complete() && !hasFailures;
@@ -74,11 +74,15 @@ public final class CompromisedKeys {
                             ? ""
                             : "at least ",
                         ""));
-    if (!data.isReencrypted()) {
-      return ending(used, found.act("Re-encrypt %s first.", what));
+    boolean needsOwnCode =
+        !rows.isEmpty()
+            && data.status().stream()
+                .noneMatch(it -> it.reencryptable() && rows.containsKey(it.name()));
+    if (!data.isReencrypted() || needsOwnCode) {
+      return ending(used, found.act("Re-encrypt %s with your own code first.", what));
     }
     return data.reencryptionProceeds()
-        ? found.waitFor("Latchkey re-encrypts %s now, in the background.", what)
+        ? found.waitFor("Latchkey re-encrypts %s now, on a running instance.", what)
         : found
             .act(
                 "%s %s to the active key.",
@@ -87,7 +91,10 @@ public final class CompromisedKeys {
   }
 
   private static boolean mayHaveData(
-      KeyMetadata key, KeysetStatus.@Nullable References counted, KeyMetadata active) {
+      KeyMetadata key,
+      KeysetStatus.@Nullable References counted,
+      KeyMetadata active,
+      KeysetData data) {
     if (counted != null && counted.count() > 0) {
       return true;
     }
@@ -97,7 +104,8 @@ public final class CompromisedKeys {
             && counted.complete()
             && replaced != null
             && !counted.countedAt().isBefore(replaced);
-    return !isUnused && !KeyLife.wasOnlySpare(key);
+    // a next column has the key of the spare until a run moves it
+    return !isUnused && (!KeyLife.wasOnlySpare(key) || !data.pairs().isEmpty());
   }
 
   private static Problem kept(List<KeyMetadata> keys, boolean isUnused) {

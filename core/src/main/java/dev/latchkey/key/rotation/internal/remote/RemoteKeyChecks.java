@@ -4,6 +4,7 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.Durations;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemKind;
+import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.SigningAlgorithm;
@@ -142,17 +143,21 @@ final class RemoteKeyChecks {
   List<Problem> problems(KeysetSnapshot held, @Nullable Instant promotion) {
     Inventory found = inventory;
 
+    Optional<Problem> failed = Optional.ofNullable(signer.failure()).map(SIGNING_FAILED::failure);
+    // an operator searches for the message that callers get
+    Text forCallers =
+        failed.map(it -> Text.of("Calls fail with: %s", it.text())).orElse(Text.NONE);
     Optional<Problem> signing =
         lost.ofActive(held.metadata(), promotion)
+            .map(it -> it.withFinding(it.finding().then(forCallers)))
             .findFirst()
-            .or(() -> Optional.ofNullable(signer.failure()).map(SIGNING_FAILED::failure));
+            .or(() -> failed);
     return Stream.of(
             signing.stream(),
             lost.ofSpare(held.metadata()),
             found.failures().stream()
                 .map(KMS_CHECK_FAILED::failureOfStore)
-                .filter(
-                    each -> signing.filter(it -> it.finding().equals(each.finding())).isEmpty()),
+                .filter(each -> failed.filter(it -> it.finding().equals(each.finding())).isEmpty()),
             found.exportable(held).map(KEY_EXPORTABLE::reported))
         .flatMap(problems -> problems)
         .distinct()

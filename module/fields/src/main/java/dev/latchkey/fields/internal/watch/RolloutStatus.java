@@ -62,7 +62,7 @@ final class RolloutStatus {
     }
     return new Next(
         Text.of(
-            "Every row has an index. Run the statements that `latchkey encrypt-column` now prints. Then %s",
+            "Every row has an index. When all instances run in this mode, run the statements that `latchkey encrypt-column` now prints. Then %s",
             accept),
         null);
   }
