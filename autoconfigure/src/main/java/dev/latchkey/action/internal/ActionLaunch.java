@@ -187,6 +187,9 @@ final class ActionLaunch {
 
     private final ConfigurableApplicationContext context;
 
+    /** Spring Boot reports the start of a parent without Latchkey only if it is running. */
+    private volatile boolean running;
+
     InsteadOfStarting(ConfigurableApplicationContext context) {
       this.context = context;
     }
@@ -199,17 +202,20 @@ final class ActionLaunch {
                 ? Report.interrupted()
                 : new Action(arguments, context, process).perform());
       }
+      running = true;
     }
 
     @Override
     public void start() {}
 
     @Override
-    public void stop() {}
+    public void stop() {
+      running = false;
+    }
 
     @Override
     public boolean isRunning() {
-      return false;
+      return running;
     }
   }
 }
