@@ -13,7 +13,7 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * @param fields the fields of its body, beginning with {@code action}
  * @param keyset the keyset to act on, or null for the subject of the problem
- * @param property a setting such as {@code a.b=c} that the acting process needs, or null
+ * @param property a setting that the acting process needs, or null
  * @param needsInstance whether only a running instance can perform it
  * @param risk what can go wrong, as a sentence; or null
  */

@@ -2,6 +2,7 @@ package dev.latchkey.internal.problem;
 
 import com.google.errorprone.annotations.CompileTimeConstant;
 import dev.latchkey.internal.TimeText;
+import java.text.NumberFormat;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -89,7 +90,7 @@ public record Text(List<Object> parts) {
 
   /** Formats a count with separators, such as {@code 20,127}. */
   public static String number(long count) {
-    return String.format(Locale.ROOT, "%,d", count);
+    return NumberFormat.getIntegerInstance(Locale.US).format(count);
   }
 
   public Text plus(@Nullable Object value) {

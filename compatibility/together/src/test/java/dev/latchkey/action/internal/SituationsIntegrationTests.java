@@ -159,8 +159,12 @@ final class SituationsIntegrationTests {
     Map<String, String> keys = new HashMap<>();
     return Pattern.compile("\\b\\d{6,10}\\b")
         .matcher(
-            output.replace(
-                System.getProperty("user.name") + " on " + InstanceName.get(), "ann on host"))
+            output
+                .replace(
+                    System.getProperty("user.name") + " on " + InstanceName.get(), "ann on host")
+                .replace(InstanceName.get(), "host")
+                .replaceAll(
+                    "`[^`]*latchkey-restore-[^`]*`", "`touch /tmp/latchkey-restore-RANDOM`"))
         .replaceAll(
             id ->
                 keys.computeIfAbsent(id.group(), it -> String.valueOf(keys.size() + 1).repeat(10)))

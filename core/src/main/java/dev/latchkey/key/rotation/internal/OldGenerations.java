@@ -52,7 +52,7 @@ final class OldGenerations {
     Instant compromised = lastCompromise();
     if (restores != keyset.metadata().restores()) {
       restores = keyset.metadata().restores();
-      closed = null; // the backup may have brought back versions of the key-encryption key
+      closed = null; // the backup may have restored older versions of the key-encryption key
     }
     if (compromised != null && compromised.equals(closed)) {
       return;

@@ -489,7 +489,7 @@ class IndexStepsIntegrationTests {
           awaitRows(application);
           schema.execute(
               "update account set email_index = overlay(email_index placing '\\x00000007' from 2), email_next = overlay(email_next placing '\\x00000008' from 2) where id > 18");
-          awaitProblem("index-key-unknown", "accepts their values again", application);
+          awaitProblem("index-key-unknown", "unique constraints may miss them", application);
           assertUniqueAndFound(application);
 
           schema.execute("delete from account where id > 18", "drop index twin");

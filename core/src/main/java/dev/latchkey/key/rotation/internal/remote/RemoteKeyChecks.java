@@ -145,8 +145,7 @@ final class RemoteKeyChecks {
 
     Optional<Problem> failed = Optional.ofNullable(signer.failure()).map(SIGNING_FAILED::failure);
     // an operator searches for the message that callers get
-    Text forCallers =
-        failed.map(it -> Text.of("Calls fail with: %s", it.text())).orElse(Text.NONE);
+    Text forCallers = failed.map(it -> Text.of("Calls fail with: %s", it.text())).orElse(Text.NONE);
     Optional<Problem> signing =
         lost.ofActive(held.metadata(), promotion)
             .map(it -> it.withFinding(it.finding().then(forCallers)))
