@@ -9,10 +9,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.awaitility.Awaitility;
 import org.springframework.web.client.RestClient;
 
@@ -26,7 +26,7 @@ final class Machine implements AutoCloseable {
   final Map<String, String> variables = new HashMap<>();
 
   private final Path home;
-  private final List<Process> processes = new ArrayList<>();
+  private final List<Process> processes = new CopyOnWriteArrayList<>();
 
   Machine(Path home) throws IOException {
     this.home = home;
