@@ -128,7 +128,7 @@ class MappingReviewIntegrationTests {
     assertThat(EncryptedAttributes.in(List.of(project(model)), new StandardEnvironment()))
         .flatMap(
             each -> Stream.concat(each.review().lines(), each.refusedMethods().stream()).toList())
-        .contains("NaturalIdTests will stop working where it loads Account by its natural ID.")
+        .contains("NaturalIdTests will stop working where it loads Account by its natural ID")
         .anyMatch(line -> line.startsWith("Not examined: @Formula in WithFormula"));
   }
 

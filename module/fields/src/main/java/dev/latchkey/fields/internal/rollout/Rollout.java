@@ -89,7 +89,7 @@ public final class Rollout {
     Position.settled(positions, runs.keySet(), database)
         .forEach(each -> plan.table(each.attribute().qualifiedTable()).put(each));
     boolean isDone =
-        new Encryption(database, runs, reports(attributes, runs), related(), options.apply, out)
+        new WayForward(database, runs, reports(attributes, runs), related(), options.apply, out)
             .process(attributes, plan);
     return conclude(
         isDone, positions.stream().anyMatch(each -> each.counts().plain() > 0), plan.encrypting());

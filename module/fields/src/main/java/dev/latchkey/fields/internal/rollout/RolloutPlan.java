@@ -68,7 +68,11 @@ final class RolloutPlan {
     if (!faulty.isEmpty()) {
       migration(
           "now",
-          "Run these now, and leave the mode as it is. Their columns are already in use with ciphertexts.",
+          "Run these %s, and leave the mode as it is. Their columns are already in use with ciphertexts."
+              .formatted(
+                  isHeldBack(faulty, Step.values())
+                      ? "once you have done what the report asks"
+                      : "now"),
           faulty,
           Step.values());
     }
@@ -184,13 +188,15 @@ final class RolloutPlan {
   }
 
   private void migration(String id, String heading, Collection<TablePlan> some, Step... parts) {
-    boolean isHeldBack =
-        Stream.of(parts)
-            .anyMatch(
-                step ->
-                    !script(some, step).isEmpty()
-                        && some.stream().anyMatch(each -> each.isHeldBack(step)));
-    steps.migration(new MigrationFile(id, heading, script(some, parts)), isHeldBack);
+    steps.migration(new MigrationFile(id, heading, script(some, parts)), isHeldBack(some, parts));
+  }
+
+  private boolean isHeldBack(Collection<TablePlan> some, Step... parts) {
+    return Stream.of(parts)
+        .anyMatch(
+            step ->
+                !script(some, step).isEmpty()
+                    && some.stream().anyMatch(each -> each.isHeldBack(step)));
   }
 
   private Script script(Collection<TablePlan> some, Step... parts) {

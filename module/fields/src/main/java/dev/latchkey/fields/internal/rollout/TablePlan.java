@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What is left to do in one table and its history, as the catalog and the rows show it. */
+/** The remaining work in one table and its history, as the catalog and the rows show it. */
 final class TablePlan {
 
   private final Map<AttributeDescription, Position> columns = new LinkedHashMap<>();

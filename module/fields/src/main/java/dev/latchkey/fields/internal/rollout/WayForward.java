@@ -16,7 +16,7 @@ import java.util.Set;
 import javax.sql.DataSource;
 
 /** The way to ciphertext: reports each column, and encrypts its rows on request. */
-final class Encryption {
+final class WayForward {
 
   private final DataSource database;
   private final Map<AttributeDescription, RowRewriter> runs;
@@ -28,7 +28,7 @@ final class Encryption {
   /** For each line of the reports, the attributes that have it. */
   private final Map<String, Set<AttributeDescription>> subjects = new LinkedHashMap<>();
 
-  Encryption(
+  WayForward(
       DataSource database,
       Map<AttributeDescription, RowRewriter> runs,
       TableReports reports,
