@@ -6,6 +6,7 @@
 #   benchmarks/run.sh database-work [rows...]
 #   benchmarks/run.sh entities [rounds]
 #   benchmarks/run.sh handshakes [rounds]
+#   benchmarks/run.sh idle-work [rows...]
 #   benchmarks/run.sh many-keysets [keysets]
 #   benchmarks/run.sh next-column [rounds]
 #   benchmarks/run.sh re-encryption [rows [times]]
@@ -36,6 +37,9 @@ case $what in
     module=benchmarks/entities
     main=dev.latchkey.benchmarks.entities.Reading ;;
   handshakes) main=dev.latchkey.benchmarks.Handshakes ;;
+  idle-work)
+    module=benchmarks/entities
+    main=dev.latchkey.benchmarks.rollout.IdleWork ;;
   many-keysets) main=dev.latchkey.benchmarks.ManyKeysets ;;
   next-column)
     module=benchmarks/entities
