@@ -14,8 +14,9 @@ import java.util.stream.Stream;
 
 /**
  * Measures what the starter adds to the startup of a web application with the actuator, compared
- * with Spring Cloud Vault reading the same paths. The arguments are the number of rounds (default:
- * 15), the number of paths (default: 20), and the latency in milliseconds (default: 20).
+ * with reading the same paths by hand and with Spring Cloud Vault. The arguments are the number of
+ * rounds (default: 15), the number of paths (default: 20), and the latency in milliseconds
+ * (default: 20).
  */
 public final class StartUp {
 
@@ -50,6 +51,13 @@ public final class StartUp {
             .toList();
     return List.of(
         new Application("Empty", WITHOUT_BOTH, List.of(), false),
+        new Application(
+            "Latchkey, with nothing configured", WITHOUT_SPRING_CLOUD, List.of(), false),
+        new Application(
+            "By hand",
+            WITHOUT_BOTH,
+            List.of(ReadingByHand.ARGUMENT, uri.toString(), token, String.valueOf(paths)),
+            false),
         new Application("Spring Cloud Vault", WITHOUT_LATCHKEY, imports(uri, token, paths), false),
         new Application("Latchkey", WITHOUT_SPRING_CLOUD, lookups, false),
         new Application("Latchkey with a keyset", WITHOUT_SPRING_CLOUD, keyset, false),

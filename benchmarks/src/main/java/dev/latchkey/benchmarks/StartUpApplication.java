@@ -2,6 +2,7 @@ package dev.latchkey.benchmarks;
 
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryMXBean;
+import java.net.URI;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -17,7 +18,10 @@ public class StartUpApplication {
   static final String READY = "ready after ms, heap, other memory, threads: ";
 
   public static void main(String[] arguments) {
-
+    if (arguments.length > 0 && arguments[0].equals(ReadingByHand.ARGUMENT)) {
+      ReadingByHand.intoSystemProperties(
+          URI.create(arguments[1]), arguments[2], Integer.parseInt(arguments[3]));
+    }
     try (ConfigurableApplicationContext context =
         SpringApplication.run(StartUpApplication.class, arguments)) {
       long time = System.currentTimeMillis() - ManagementFactory.getRuntimeMXBean().getStartTime();

@@ -74,8 +74,8 @@ record StartUpRounds(int rounds, DistantServer distant) {
     }
     command.addAll(List.of("-cp", application.classPath()));
     command.add(StartUpApplication.class.getName());
-    command.addAll(List.of("--server.port=0", "--spring.application.name=shop"));
     command.addAll(application.arguments());
+    command.addAll(List.of("--server.port=0", "--spring.application.name=shop"));
     int before = distant.requests().size();
     Process process =
         new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true).start();
