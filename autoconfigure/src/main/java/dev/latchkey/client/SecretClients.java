@@ -87,6 +87,9 @@ public final class SecretClients
 
   @Override
   public void afterSingletonsInstantiated() {
+    if (connectors().isEmpty()) {
+      return;
+    }
     connectors().forEach(Connector::complete);
     ofClients()
         .collect(Collectors.groupingBy(each -> each.client().prefix()))

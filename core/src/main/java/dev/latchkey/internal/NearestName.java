@@ -5,9 +5,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Finds the name that a mistyped one most resembles. */
 public final class NearestName {
+
+  private static final Pattern SEPARATOR = Pattern.compile("[._-]");
 
   private NearestName() {}
 
@@ -20,15 +23,16 @@ public final class NearestName {
    */
   public static Optional<String> of(String typo, Collection<String> candidates) {
     record Candidate(String name, Difference difference) {}
+    List<String> written = words(typo);
     return candidates.stream()
-        .map(name -> new Candidate(name, Difference.between(words(typo), words(name))))
+        .map(name -> new Candidate(name, Difference.between(written, words(name))))
         .filter(candidate -> candidate.difference.isSmall())
         .min(Comparator.comparingInt(candidate -> candidate.difference.typos()))
         .map(Candidate::name);
   }
 
   private static List<String> words(String name) {
-    return List.of(name.toUpperCase(Locale.ROOT).split("[._-]"));
+    return List.of(SEPARATOR.split(name.toUpperCase(Locale.ROOT)));
   }
 
   /**

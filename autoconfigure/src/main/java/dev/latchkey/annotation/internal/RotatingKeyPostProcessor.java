@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeansException;
@@ -57,6 +58,10 @@ public final class RotatingKeyPostProcessor
 
   private static final String INJECT = "jakarta.inject.Inject";
 
+  /** Most beans of an application. They ask for no key, so inspecting them only delays startup. */
+  private static final Pattern FRAMEWORK =
+      Pattern.compile("org\\.springframework\\.(boot|context|web)\\.|io\\.micrometer\\.");
+
   private final Map<Class<?>, List<MethodParameter>> setters = new ConcurrentHashMap<>();
   private @Nullable ConfigurableListableBeanFactory beanFactory;
 
@@ -91,7 +96,8 @@ public final class RotatingKeyPostProcessor
 
   /** Checks the constructor that Spring calls, if no method or supplier creates the bean. */
   private void checkConstructor(BeanDefinition definition, Class<?> type) {
-    if (definition.getFactoryMethodName() == null
+    if (!isOfFramework(type)
+        && definition.getFactoryMethodName() == null
         && !definition.hasConstructorArgumentValues()
         && !(definition instanceof AbstractBeanDefinition other
             && other.getInstanceSupplier() != null)) {
@@ -128,7 +134,7 @@ public final class RotatingKeyPostProcessor
   }
 
   private List<MethodParameter> inspect(Class<?> type) {
-    if (!AnnotationUtils.isCandidateClass(type, RotatingKey.class)) {
+    if (!AnnotationUtils.isCandidateClass(type, RotatingKey.class) || isOfFramework(type)) {
       return List.of();
     }
     List<MethodParameter> found = new ArrayList<>();
@@ -340,5 +346,9 @@ public final class RotatingKeyPostProcessor
     }
     MergedAnnotations annotations = MergedAnnotations.from(element);
     return annotations.isPresent(Autowired.class) || annotations.isPresent(INJECT);
+  }
+
+  private static boolean isOfFramework(Class<?> type) {
+    return FRAMEWORK.matcher(type.getName()).lookingAt();
   }
 }

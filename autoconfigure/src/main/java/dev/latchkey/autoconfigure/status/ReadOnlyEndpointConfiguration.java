@@ -31,10 +31,10 @@ final class ReadOnlyEndpointConfiguration {
 
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
+  @ConditionalOnBean(RotationEndpointWebExtension.class)
   static final class Servlet {
 
     @Bean
-    @ConditionalOnBean(RotationEndpointWebExtension.class)
     Filter latchkeyReadOnlyEndpointFilter(
         ObjectProvider<PathMappedEndpoints> paths,
         ObjectProvider<EndpointAccessResolver> access,
@@ -59,10 +59,10 @@ final class ReadOnlyEndpointConfiguration {
 
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.REACTIVE)
+  @ConditionalOnBean(RotationEndpointWebExtension.class)
   static final class Reactive {
 
     @Bean
-    @ConditionalOnBean(RotationEndpointWebExtension.class)
     WebFilter latchkeyReadOnlyEndpointFilter(
         ObjectProvider<PathMappedEndpoints> paths,
         ObjectProvider<EndpointAccessResolver> access,

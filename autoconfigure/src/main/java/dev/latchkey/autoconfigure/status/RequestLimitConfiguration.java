@@ -15,10 +15,10 @@ import org.springframework.util.function.SingletonSupplier;
 /** Limits requests to the rotation endpoint, on whichever port the endpoints are served. */
 @ManagementContextConfiguration(proxyBeanMethods = false)
 @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
+@ConditionalOnBean(RotationEndpointWebExtension.class)
 final class RequestLimitConfiguration {
 
   @Bean
-  @ConditionalOnBean(RotationEndpointWebExtension.class)
   RequestLimitFilter latchkeyRequestLimitFilter(ObjectProvider<PathMappedEndpoints> paths) {
     // filters are created before the endpoints may be discovered
     SingletonSupplier<Optional<String>> path =

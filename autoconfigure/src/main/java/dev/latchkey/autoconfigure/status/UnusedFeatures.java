@@ -15,6 +15,9 @@ record UnusedFeatures(IgnoredSettings settings, RotatingSecrets secrets, boolean
 
   @Override
   public void afterSingletonsInstantiated() {
+    if (!EffectiveProperty.existsBelow("latchkey", settings.environment())) {
+      return;
+    }
     if ("memory".equalsIgnoreCase(settings.environment().getProperty("latchkey.store.type"))) {
       ofClients(); // a test has replaced the servers that the other settings are for
       return;

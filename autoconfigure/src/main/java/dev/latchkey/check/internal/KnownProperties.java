@@ -35,8 +35,10 @@ record KnownProperties(List<List<String>> all, List<List<String>> maps) {
   /** Our own modules, and directories of classes while developing. */
   private static final Pattern OURS = Pattern.compile("file:.*|.*/latchkey-[^/]*\\.jar!/.*");
 
+  private static final Pattern PUNCTUATION = Pattern.compile("[^a-z0-9]");
+
   /** What describes a store can also describe the one that a keyset is imported from. */
-  private static final String OF_STORE = "^latchkey\\.(?=(kms|store|vault)\\.)";
+  private static final Pattern OF_STORE = Pattern.compile("^latchkey\\.(?=(kms|store|vault)\\.)");
 
   static KnownProperties in(ClassLoader classLoader) {
     try {
@@ -59,7 +61,8 @@ record KnownProperties(List<List<String>> all, List<List<String>> maps) {
     return properties
         .map(each -> each.path("name").asString(""))
         .filter(name -> name.startsWith("latchkey."))
-        .flatMap(name -> Stream.of(name, name.replaceFirst(OF_STORE, "$0keysets.*.import.")))
+        .flatMap(
+            name -> Stream.of(name, OF_STORE.matcher(name).replaceFirst("$0keysets.*.import.")))
         .distinct()
         .map(name -> List.of(name.split("\\.")))
         .toList();
@@ -141,7 +144,7 @@ record KnownProperties(List<List<String>> all, List<List<String>> maps) {
 
   /** Returns what all spellings of a name have in common. */
   static String letters(String name) {
-    return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
+    return PUNCTUATION.matcher(name.toLowerCase(Locale.ROOT)).replaceAll("");
   }
 
   private static boolean starts(List<String> property, List<String> name) {
@@ -149,6 +152,7 @@ record KnownProperties(List<List<String>> all, List<List<String>> maps) {
         .allMatch(
             i ->
                 property.get(i).equals(ANY)
+                    || property.get(i).equals(name.get(i))
                     || letters(property.get(i)).equals(letters(name.get(i))));
   }
 }

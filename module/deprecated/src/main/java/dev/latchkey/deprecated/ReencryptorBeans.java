@@ -26,14 +26,18 @@ final class ReencryptorBeans implements BeanFactoryPostProcessor, PriorityOrdere
   @Override
   public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
     this.beans = beans;
+    boolean changed = false;
     for (String name : beans.getBeanDefinitionNames()) {
       BeanDefinition definition = beans.getBeanDefinition(name);
       if (REGISTRY.equals(definition.getFactoryBeanName())
           && "reencryptor".equals(definition.getFactoryMethodName())) {
         definition.setFactoryBeanName(NAME);
+        changed = true;
       }
     }
-    beans.clearMetadataCache();
+    if (changed) {
+      beans.clearMetadataCache(); // Spring then determines the type of every bean again
+    }
   }
 
   /** Creates the bean. The method has the same name as the registry's factory method. */

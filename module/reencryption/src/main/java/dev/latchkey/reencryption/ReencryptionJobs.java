@@ -78,6 +78,9 @@ final class ReencryptionJobs implements SmartInitializingSingleton, SmartLifecyc
   public void afterSingletonsInstantiated() {
     List<Reencryption<?>> more = found.get().toList();
     Map<String, Reencryption<?>> declared = beans.get();
+    if (more.isEmpty() && declared.isEmpty()) {
+      return;
+    }
     declared.forEach((name, each) -> count(each, name));
     more.forEach(each -> count(each, null));
     List<Reencryption<?>> all = Stream.concat(declared.values().stream(), more.stream()).toList();
