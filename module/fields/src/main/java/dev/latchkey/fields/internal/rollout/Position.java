@@ -73,7 +73,8 @@ record Position(
         .map(
             each ->
                 empty.contains(each)
-                        && (!encrypted.isEmpty() || withKeys.contains(each.attribute))
+                        && (!encrypted.isEmpty()
+                            || (each.mode == Plaintext.REFUSE && withKeys.contains(each.attribute)))
                         && !awaiting.contains(each.attribute.qualifiedTable())
                     ? each.encrypting(each.counts)
                     : each)
@@ -93,8 +94,7 @@ record Position(
 
   /** Whether the column is in use as an encrypted one. Stray plaintext does not begin a rollout. */
   boolean isEstablished() {
-    return isEncrypting
-        && (mode == Plaintext.REFUSE || (counts.plain() == 0 && counts.total() > 0));
+    return isEncrypting && (mode == Plaintext.REFUSE || counts.plain() == 0);
   }
 
   boolean isFinished() {

@@ -83,13 +83,13 @@ final class RolloutPlan {
               before(Stage.ENCRYPT).map(each -> "Set %s=accept".formatted(each.property())),
               before(Stage.ENCRYPT)
                   .map(each -> afterwards("encrypt the rows", each.attribute().keyset()))));
+    } else if (steps.hasMigration()) {
+      return steps; // every row is encrypted, so the last steps can wait for the next report
     }
     if (isLeft(Stage.REFUSE)) {
       steps.step(Stage.REFUSE.heading(), before(Stage.REFUSE).map(RolloutPlan::toRefuse));
     }
-    if (isLeft(Stage.ENCRYPT) || !steps.hasMigration()) {
-      cleanUp();
-    }
+    cleanUp();
     return steps;
   }
 

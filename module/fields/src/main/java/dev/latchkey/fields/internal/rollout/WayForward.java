@@ -87,9 +87,9 @@ final class WayForward {
     }
     out.counts(attribute, counts);
     print(report);
-    if (counts.total() == 0 && position.isEstablished()) {
+    if (counts.total() == 0 && position.isEstablished() && position.mode() == Plaintext.REFUSE) {
       out.line(
-          "  %s has no values, and is taken for encrypted. If you are only now annotating it, give it the mode of step 2, and run the command again.",
+          "  %s has no values, and is taken for encrypted. If its annotation is new, give it the mode of step 2, and run the command again.",
           attribute.name());
     }
     Indexes indexes = related.reportIndexes(stored, run);
