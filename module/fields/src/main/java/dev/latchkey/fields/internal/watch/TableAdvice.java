@@ -10,6 +10,8 @@ import dev.latchkey.internal.problem.ProblemKind;
 import dev.latchkey.internal.problem.ProblemLog;
 import dev.latchkey.sql.internal.ddl.Script;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -94,7 +96,7 @@ final class TableAdvice {
           DEFINITION.of(
               "%s%s%s",
               tenant,
-              scripted.findings().get(0).summary(),
+              heaviest(scripted).summary(),
               more == 0 ? "" : " (and %s more in this table)".formatted(more));
       problems.add(
           isKnownToCommand
@@ -111,8 +113,10 @@ final class TableAdvice {
     Script script = verdict.script();
     String details =
         Stream.concat(
-                Stream.of(verdict.findings().get(0).details()),
-                verdict.texts().stream().skip(1).map(each -> each + "."))
+                Stream.of(heaviest(verdict).details()),
+                verdict.texts().stream()
+                    .filter(each -> !each.equals(heaviest(verdict).text()))
+                    .map(each -> each + "."))
             .collect(joining(" "));
     Problem problem =
         found
@@ -121,6 +125,10 @@ final class TableAdvice {
     return script.effects().isEmpty()
         ? problem
         : problem.risking(String.join(" ", script.effects()));
+  }
+
+  private static Finding heaviest(Verdict verdict) {
+    return Collections.max(verdict.findings(), Comparator.comparing(Finding::weight));
   }
 
   static Problem unchecked(String table, String tenant, String cause) {
