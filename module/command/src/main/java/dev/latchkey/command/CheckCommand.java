@@ -25,6 +25,7 @@ import dev.latchkey.store.StoreContext;
 import dev.latchkey.store.StorePolicies.Access;
 import dev.latchkey.store.StorePolicies.Keyset;
 import dev.latchkey.store.StorePolicies.Secret;
+import dev.latchkey.store.internal.MissingModuleException;
 import dev.latchkey.vault.internal.login.MissingCredentialException;
 import java.io.IOException;
 import java.time.Clock;
@@ -136,11 +137,24 @@ final class CheckCommand implements Callable<Integer> {
         || EffectiveProperty.existsBelow("latchkey.keysets", environment);
   }
 
+  /** A dependency of the application does not add a module to the command. */
+  private Backend open(ConfigurableEnvironment environment) {
+    try {
+      return project.open(environment);
+    } catch (MissingModuleException ex) {
+      throw new LatchkeyException(
+          "The command cannot check these keysets, because it does not contain " + ex.module(),
+          "Let the application check them, with the profiles and the environment of its deployment:"
+              + " `java -jar app.jar --latchkey.action=status`. For a new keyset, start the"
+              + " application instead, which fails if it cannot create the keys.");
+    }
+  }
+
   private void checkStore(
       ConfigurableEnvironment environment,
       ConfiguredReferences references,
       List<ModuleChecks.Check> ofModules) {
-    try (Backend backend = project.open(environment)) {
+    try (Backend backend = open(environment)) {
       console.line("Store: %s", project.describeOpen(backend, environment));
       backend.startupIsOver();
       List<Connection> connections = backend.connections().all();
