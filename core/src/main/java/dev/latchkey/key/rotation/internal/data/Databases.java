@@ -136,14 +136,15 @@ public final class Databases {
     return expectsOthers && !own().isEmpty() && stored.data().keySet().containsAll(own());
   }
 
+  /** Each request stays in one sentence with its condition: it may name production's database. */
   private static Remedy remedy(List<String> others) {
-    Remedy remedy =
-        Remedy.act(
-            Text.of(
-                "Check that this process has the right database. If another environment shares the keys, give it its own `latchkey.owner`, but never change that of production. Only if that database no longer uses the keys, forget it."));
+    Text text =
+        Text.of(
+            "Check that this process has the right database. If another environment shares the keys, give it its own `latchkey.owner`, but never change that of production.");
     for (String name : others) {
-      remedy = remedy.send(Request.forget(name));
+      text =
+          text.then(Text.of("Only if %s no longer uses the keys, %s.", name, Request.forget(name)));
     }
-    return remedy;
+    return Remedy.act(text);
   }
 }
