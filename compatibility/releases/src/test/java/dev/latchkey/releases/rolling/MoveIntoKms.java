@@ -77,6 +77,40 @@ class MoveIntoKms {
     }
   }
 
+  /** The release in {@code -Dcheckout} knows keys in a KMS. */
+  @Test
+  void lastReleaseCompletesACompromiseThatWasStoredWithoutANewKey() throws Exception {
+    String release = ReleaseClassPath.of(Path.of(System.getProperty("checkout")));
+    try (BaoServer server = BaoServer.start();
+        Instance owner = instance("released-signer", release);
+        Instance current = instance("current-signer", System.getProperty("java.class.path"))) {
+      server.post("sys/mounts/transit", Map.of("type", "transit"));
+      List<String> arguments = on(server, "--latchkey.keysets.tokens.private-keys=kms");
+      String all = "path \"*\" { policy = \"write\" }\n";
+      String policy = server.policy(all);
+      String token = "--latchkey.vault.token=";
+      current.start(
+          arguments.stream()
+              .map(each -> each.startsWith(token) ? token + server.token(policy) : each)
+              .toList());
+      String leaked = current.ask("sign").asString();
+      server.post(
+          "sys/policies/acl/" + policy,
+          Map.of("policy", all + "path \"transit/keys/+/rotate\" { policy = \"deny\" }"));
+
+      assertThat(current.ask("compromise").toString())
+          .contains("still active", "a new key is missing");
+
+      owner.start(arguments);
+      assertThat(owner.ask("status").get("keys").findValuesAsString("compromised"))
+          .startsWith("true", "true");
+      SOON.untilAsserted(() -> assertThat(location(owner, "PENDING")).startsWith("transit/"));
+      owner.ask("rotate");
+      assertThatThrownBy(() -> owner.ask("subject", leaked)).hasMessageContaining("Exception");
+      SOON.untilAsserted(() -> assertAccepts(current, List.of(owner.ask("sign").asString())));
+    }
+  }
+
   private static JsonNode document(BaoServer server) {
     return server.get("secret/data/latchkey/shop/tokens").requiredAt("/data/data");
   }

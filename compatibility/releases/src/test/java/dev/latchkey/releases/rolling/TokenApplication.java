@@ -31,6 +31,8 @@ public class TokenApplication {
       case "status" -> KeysetApplication.status(context, "tokens");
       case "rotate" ->
           context.getBean(RotationEndpoint.class).perform("tokens", "rotate", null, true);
+      case "compromise" ->
+          context.getBean(RotationEndpoint.class).perform("tokens", "compromise", null, true);
       case "sign" ->
           context
               .getBean("tokensJwtPublicKeySign", JwtPublicKeySign.class)
