@@ -355,6 +355,7 @@ class RotationEndpointWebTests {
     get("/actuator/rotation", 200);
     JsonNode refusal = post("/actuator/rotation/orders", "{\"action\":\"rotate\"}", 405);
     assertThat(refusal.at("/fix").asString())
+        .contains("latchkey-restore-")
         .endsWith("set management.endpoint.rotation.access=unrestricted.");
     assertThat(get("/actuator/rotation/orders", 200).at("/generation").asLong()).isEqualTo(1);
   }

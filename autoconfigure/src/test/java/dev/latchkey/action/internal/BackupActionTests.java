@@ -2,17 +2,27 @@ package dev.latchkey.action.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.AdditionalAnswers.delegatesTo;
+import static org.mockito.Mockito.doReturn;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.never;
+import static org.mockito.Mockito.verify;
 
 import dev.latchkey.action.internal.Shop.Result;
 import dev.latchkey.backup.internal.Recovery;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.internal.Backup;
 import dev.latchkey.key.document.internal.BackupKey;
+import dev.latchkey.secret.Lease;
+import dev.latchkey.secret.SecretSource;
+import dev.latchkey.secret.SecretValue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -60,6 +70,25 @@ final class BackupActionTests {
     assertThat(shop.written)
         .extracting(KeysetId::name)
         .containsOnly("orders.backup", "tokens.backup");
+  }
+
+  @Test
+  void savesAnUnversionedSecretAndTakesNoFurtherLease() {
+    shop.deploy();
+    String role = "database/creds/shop";
+    SecretValue leased =
+        SecretValue.leased(
+            role, Map.of("password", "canary"), new Lease("id", Duration.ofHours(1), true));
+    shop.secrets.write("kv1/shop", Map.of("value", "canary"), 0);
+    shop.source = mock(SecretSource.class, delegatesTo(shop.secrets));
+    doReturn(Optional.of(leased)).when(shop.source).read(role, null);
+    List.of(role, "kv1/shop").forEach(path -> doReturn(false).when(shop.source).mayWrite(path));
+    shop.properties.addAll(
+        List.of("a=${vault@database/creds/shop#password}", "b=${vault@kv1/shop#value}"));
+
+    assertThat(backUp().out()).contains("Secrets: kv1/shop\n", "Left out: vault@" + role);
+    verify(shop.source).read(role, null);
+    verify(shop.source, never()).readNewest(role);
   }
 
   @Test

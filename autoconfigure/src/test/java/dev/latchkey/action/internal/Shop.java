@@ -16,6 +16,7 @@ import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
 import dev.latchkey.memory.internal.MemoryKeysetStore;
 import dev.latchkey.memory.internal.MemorySecretSource;
+import dev.latchkey.secret.SecretSource;
 import dev.latchkey.store.Backend;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -61,6 +62,7 @@ final class Shop {
   private final KeysetStore documents = new MemoryKeysetStore(Clock.systemUTC());
   private final MemoryKeyEncryptionKeys kms = new MemoryKeyEncryptionKeys();
   final MemorySecretSource secrets = new MemorySecretSource();
+  SecretSource source = secrets;
 
   @Configuration(proxyBeanMethods = false)
   @ImportAutoConfiguration({
@@ -126,7 +128,7 @@ final class Shop {
   }
 
   SpringApplicationBuilder configure(SpringApplicationBuilder builder) {
-    Backend backend = new Backend("test", usesChangeMarks, new RecordingStore(), kms, secrets);
+    Backend backend = new Backend("test", usesChangeMarks, new RecordingStore(), kms, source);
     return builder
         .sources(sources.toArray(Class<?>[]::new))
         .web(WebApplicationType.NONE)

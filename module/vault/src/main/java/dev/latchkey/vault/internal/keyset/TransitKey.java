@@ -201,8 +201,8 @@ final class TransitKey {
   LatchkeyException missing() {
     return new LatchkeyException(
         "The Transit key %s does not exist in %s".formatted(this, connection),
-        "If it existed before, a new key decrypts nothing, but a running instance can still save the keys: do not restart it, and follow its status."
-            + " Without one, use `latchkey backup recover`, or restore a backup of the server."
+        "If it existed before, a running instance can still save the keys: do not restart it, and follow its status."
+            + " Without one, use `latchkey backup recover`, or restore a backup of the server: a new key decrypts nothing."
             + " If it is new, create it: `%s`.".formatted(commandToCreate()));
   }
 
