@@ -66,6 +66,18 @@ record ArchitectureRules(String root) {
     house =
         room(
             house,
+            "check",
+            "annotation",
+            "env",
+            "imports",
+            "key",
+            "secret",
+            "store",
+            "internal",
+            "property");
+    house =
+        room(
+            house,
             "backup",
             "actuate",
             "check",
@@ -76,18 +88,6 @@ record ArchitectureRules(String root) {
             "internal",
             "property");
     house = room(house, "action", "actuate", "backup", "key", "store", "internal", "property");
-    house =
-        room(
-            house,
-            "check",
-            "annotation",
-            "env",
-            "imports",
-            "key",
-            "secret",
-            "store",
-            "internal",
-            "property");
     house =
         room(
             house,

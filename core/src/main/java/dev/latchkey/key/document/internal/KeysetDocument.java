@@ -122,6 +122,7 @@ final class KeysetDocument {
   }
 
   /** The keys in the clear: {@link MixedKeys} if any is in a KMS, otherwise a Tink keyset. */
+  @AccessesKeyMaterial
   static byte[] serialize(KeysetDraft draft) throws GeneralSecurityException {
     return draft.hasRemoteKeys()
         ? MixedKeys.serialize(draft)
