@@ -102,8 +102,9 @@ class MoveIntoKms {
           .contains("still active", "a new key is missing");
 
       owner.start(arguments);
-      assertThat(owner.ask("status").get("keys").findValuesAsString("compromised"))
-          .startsWith("true", "true");
+      assertThat(owner.ask("status").get("keys"))
+          .map(key -> key.get("compromised").asBoolean())
+          .startsWith(true, true);
       SOON.untilAsserted(() -> assertThat(location(owner, "PENDING")).startsWith("transit/"));
       owner.ask("rotate");
       assertThatThrownBy(() -> owner.ask("subject", leaked)).hasMessageContaining("Exception");
