@@ -26,6 +26,15 @@ public final class IdleWork {
 
   private static final Duration INTERVAL = Duration.ofSeconds(6);
 
+  /** A kind of table, with SQL for the ID of row {@code n}, and for whether it has a value. */
+  private record Shape(String name, String id, String hasValue) {}
+
+  private static final List<Shape> SHAPES =
+      List.of(
+          new Shape("Sequential IDs", "n::bigint", "true"),
+          new Shape("Random UUIDs", "md5(n::text)::uuid", "true"),
+          new Shape("A tenth is null", "n::bigint", "n % 10 > 0"));
+
   private final String url = PostgresServer.shared().url() + "?user=postgres";
   private final JdbcTemplate jdbc = new JdbcTemplate(new DriverManagerDataSource(url));
   private final Path keys;
@@ -39,40 +48,44 @@ public final class IdleWork {
     LoggingSystem.get(IdleWork.class.getClassLoader()).setLogLevel(null, LogLevel.ERROR);
     Path keys = Files.createTempDirectory("keys-");
     try {
-      for (String rows : args.length > 0 ? List.of(args) : List.of("200000", "2000000")) {
-        new IdleWork(keys).measure(Integer.parseInt(rows));
+      for (Shape shape : SHAPES) {
+        for (String rows : args.length > 0 ? List.of(args) : List.of("200000", "2000000")) {
+          new IdleWork(keys).measure(shape, Integer.parseInt(rows));
+        }
       }
     } finally {
       FileSystemUtils.deleteRecursively(keys);
     }
   }
 
-  private void measure(int rows) throws InterruptedException {
-    fill(rows);
+  private void measure(Shape shape, int rows) throws InterruptedException {
+    fill(shape, rows);
     long before = pages();
     try (ConfigurableApplicationContext application = start()) {
       Thread.sleep(INTERVAL.toMillis() / 2);
       long started = pages(application);
       Thread.sleep(INTERVAL.toMillis());
       System.out.printf(
-          "%s rows: a start reads %s pages, an idle interval %s%n",
-          rows, started - before, pages(application) - started);
+          "%s, %s rows: a start reads %s pages, an idle interval %s%n",
+          shape.name, rows, started - before, pages(application) - started);
     }
   }
 
   /** Copies one encrypted row, since only its size and its keys matter. */
-  private void fill(int rows) {
-    jdbc.execute("drop table if exists customer");
-    jdbc.execute(
-        "create unlogged table customer (id bigint, email text, email_index bytea) with (autovacuum_enabled = false)");
+  private void fill(Shape shape, int rows) {
+    jdbc.execute("drop table if exists customer, saved");
+    jdbc.execute("create table customer (id bigint, email text, email_index bytea)");
     try (ConfigurableApplicationContext application = start()) {
       application
           .getBean(EntityManagerFactory.class)
           .runInTransaction(entities -> entities.persist(new DatabaseWork.Customer()));
     }
-    jdbc.update(
-        "insert into customer select n, email, email_index from customer, generate_series(1, ?) n",
-        rows - 1);
+    jdbc.execute("alter table customer rename to saved");
+    jdbc.execute(
+        """
+        create unlogged table customer with (autovacuum_enabled = false) as
+        select %s as id, email, email_index from generate_series(1, %s) n left join saved on %s"""
+            .formatted(shape.id, rows, shape.hasValue));
     jdbc.execute("alter table customer add primary key (id)");
     jdbc.execute("create index on customer (email_index)");
     jdbc.execute("vacuum analyze customer");

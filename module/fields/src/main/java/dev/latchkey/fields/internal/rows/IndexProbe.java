@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -25,24 +26,47 @@ import java.util.stream.Stream;
  */
 public record IndexProbe(RowGroups<?> rows, Set<Long> keys, int timeoutSeconds) {
 
+  /** How many rows one look reads through a database index, each perhaps from its own page. */
+  private static final int LOOKUPS = 1_000;
+
   /**
    * The values without a usable index that one look has found.
    *
    * @param ids those of the first ciphertexts
    * @param isWhole whether there are no others
    */
-  public record Unindexed(long ciphertexts, List<String> ids, long plaintexts, boolean isWhole) {}
+  public record Unindexed(long ciphertexts, List<String> ids, long plaintexts, boolean isWhole) {
+
+    /** Takes a further look unless this one has seen all, and returns the better one. */
+    private Unindexed orElse(Supplier<Unindexed> look) {
+      if (isWhole) {
+        return this;
+      }
+      Unindexed next = look.get();
+      return next.isWhole
+          ? next
+          : new Unindexed(
+              Math.max(ciphertexts, next.ciphertexts),
+              ciphertexts < next.ciphertexts ? next.ids : ids,
+              Math.max(plaintexts, next.plaintexts),
+              false);
+    }
+  }
 
   /**
-   * Reads at most so many of the rows without an index. If no database index leads to them, or if
-   * there are more, reads that many rows at the ends of the table.
+   * Follows a database index to the rows without a blind index. If there is none, or if it leads to
+   * many rows, as it does for an optional attribute, reads both ends of the table.
+   *
+   * @param most how many rows to read at its beginning
    */
   public Unindexed unindexed(int most, int named) {
     JdbcColumnSql<?> sql = rows.column().sql();
-    Unindexed first = look(rows, hasDatabaseIndex() ? unusable() : Filter.ALL, "", most, named);
-    return first.isWhole || first.ciphertexts + first.plaintexts > 0 || !sql.hasKey()
-        ? first
-        : look(rows, Filter.ALL, sql.id().descending(), most, named);
+    Supplier<Unindexed> first = () -> look(rows, Filter.ALL, "", most, named);
+    Unindexed seen =
+        hasDatabaseIndex() ? look(rows, unusable(), "", LOOKUPS, named).orElse(first) : first.get();
+    return sql.hasKey()
+        ? seen.orElse(() -> look(rows, Filter.ALL, sql.id().descending(), LOOKUPS, named))
+        : seen;
   }
 
   /** Whether a database index leads to all rows with a key, and to those without one. */
@@ -75,7 +99,9 @@ public record IndexProbe(RowGroups<?> rows, Set<Long> keys, int timeoutSeconds) 
                     sql.table(),
                     sql.id().missing(),
                     among.appended(),
-                    order.isEmpty() ? "" : "order by " + order + " " + syntax.limit(most)),
+                    order.isEmpty()
+                        ? syntax.limitUnordered(most)
+                        : "order by " + order + " " + syntax.limit(most)),
         ciphertext.and(plaintext).and(among),
         most,
         row -> {

@@ -8,6 +8,7 @@ import dev.latchkey.fields.internal.value.StoredForm;
 import dev.latchkey.key.internal.KeyIds;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.reencryption.internal.Route;
+import dev.latchkey.sql.internal.catalog.Syntax;
 import dev.latchkey.sql.internal.dialect.Dialects;
 import dev.latchkey.sql.internal.dialect.RowErrors;
 import dev.latchkey.sql.internal.syntax.Filter;
@@ -54,13 +55,10 @@ public record KeySample(AttributeColumn column, String name, List<String> keyset
 
   /** The keys of some rows. Of a table that is too large to search, the first and last are read. */
   public Set<Long> sampledKeys(Route route) throws SQLException {
-    String all = "select %s from %s".formatted(name, column.table());
+    Syntax syntax = route.read(Dialects::of);
+    String all = "select %s from %s".formatted(head(syntax), column.table());
     Filter condition =
-        isText()
-            ? route.read(
-                connection ->
-                    CiphertextCondition.of(name, StoredForm.TEXT, Dialects.of(connection)))
-            : Filter.ALL;
+        isText() ? CiphertextCondition.of(name, StoredForm.TEXT, syntax) : Filter.ALL;
     try {
       return keys("%s where %s is not null".formatted(all, name), condition, route);
     } catch (SQLException ex) {
@@ -70,14 +68,20 @@ public record KeySample(AttributeColumn column, String name, List<String> keyset
     }
     Set<Long> keys = keys(all, Filter.ALL, route);
     if (!column.id().isEmpty()) {
-      String limit = route.read(connection -> Dialects.of(connection).limit(SAMPLED));
       keys.addAll(
           keys(
-              "%s order by %s desc %s".formatted(all, column.id().get(0), limit),
+              "%s order by %s desc %s".formatted(all, column.id().get(0), syntax.limit(SAMPLED)),
               Filter.ALL,
               route));
     }
     return keys;
+  }
+
+  /** Selects only as much of a value as shows its key, since values can be large. */
+  private String head(Syntax syntax) {
+    return syntax.comparesBytes() && !isIndex()
+        ? "substring(%s, 1, %s)".formatted(name, StoredForm.LEAST_OVERHEAD)
+        : name;
   }
 
   private Set<Long> keys(String query, Filter among, Route route) throws SQLException {

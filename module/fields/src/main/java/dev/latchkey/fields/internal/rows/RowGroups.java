@@ -39,7 +39,7 @@ public final class RowGroups<I> {
   /** The characters of Base64 that contain the key prefix. */
   private static final int ENCODED_PREFIX = 7;
 
-  private static final int PAGE = 500;
+  private static final int PAGE = 100;
   private static final int FEW = 10;
 
   /** What a row stores. */

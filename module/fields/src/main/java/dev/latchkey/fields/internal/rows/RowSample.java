@@ -31,11 +31,15 @@ public final class RowSample {
   /** How many rows are read if none of the first few opens. */
   private static final int MORE = 200;
 
+  /** Makes them fewer if values are large, since a driver holds them all at once. */
+  private static final int MOST_BYTES = 8 << 20;
+
   /** The timeout of the query. */
   private static final int TIMEOUT_SECONDS = 2;
 
   private final AttributeColumn column;
   private int read;
+  private int longest = 1;
   private int opened;
   private int unopened;
   private int unreadable;
@@ -65,7 +69,7 @@ public final class RowSample {
           of(
               column,
               column.form() == StoredForm.TEXT ? ciphertexts : Filter.ALL,
-              MORE,
+              Math.max(FEW, Math.min(MORE, MOST_BYTES / first.longest)),
               among,
               connection);
     }
@@ -175,6 +179,7 @@ public final class RowSample {
 
   private void take(byte[] stored, ValueCipher<Object> cipher) {
     read++;
+    longest = Math.max(longest, stored.length);
     if (cipher.hasEnabledKey(stored, column.form())) {
       if (cipher.opens(stored, column.form())) {
         opened++;

@@ -19,7 +19,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param readBack Whether saved rows are read back before the commit if the database may have
  *     changed their ciphertexts, for example in a trigger that Latchkey cannot see.
  * @param countInterval Least time between two counts of a column's rows in the background, which
- *     find plaintext, unusable keys and missing indexes. Each count reads the next 25,000 rows. Set
+ *     find plaintext, unusable keys and missing indexes. Each count reads at most 25,000 rows. Set
  *     to 0 to turn these counts off on this instance.
  */
 @ConfigurationProperties("latchkey.fields")

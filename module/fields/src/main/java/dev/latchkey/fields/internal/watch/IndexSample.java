@@ -57,10 +57,14 @@ final class IndexSample {
       return last;
     }
 
-    /** Samples one part of a large table afresh. The next pass begins at a row that is wrong. */
-    SomeRows staleInPart(Filter range) {
+    /** Each part of a large table has a sample of its own. */
+    void beginPart() {
       left = ROWS;
       last = null;
+    }
+
+    /** Samples a range of such a part. The next pass begins at a row that is wrong. */
+    SomeRows staleInPart(Filter range) {
       SomeRows stale = staleIn(range);
       last = null;
       if (beforeStale != null) {

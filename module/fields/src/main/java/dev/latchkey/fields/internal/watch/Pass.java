@@ -26,6 +26,9 @@ final class Pass {
   /** How many rows one step reads. */
   static final int RANGE = 25_000;
 
+  /** For how many rows of a step a row counts if it has a page of its own. */
+  private static final int SCATTERED = 5;
+
   /**
    * What a pass has found so far.
    *
@@ -183,11 +186,15 @@ final class Pass {
         hasSkipped = true;
         return new Share(rows, tally, false);
       }
+      if (isInParts && draw != null) {
+        draw.beginPart();
+      }
+      int weight = ranges.areScattered() ? SCATTERED : 1;
       while (left > 0 && !ranges.hasEnded()) {
         long passed = ranges.passed();
         long counted = tally.rows();
-        tally = ranges.next((int) left, this::with).orElse(tally);
-        left -= Math.max(ranges.passed() - passed, tally.rows() - counted);
+        tally = ranges.next((int) Math.max(1, left / weight), this::with).orElse(tally);
+        left -= weight * Math.max(ranges.passed() - passed, tally.rows() - counted);
       }
       if (!ranges.hasEnded()) {
         waiting.add(() -> this);

@@ -4,6 +4,7 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.internal.rows.IndexProbe;
 import dev.latchkey.fields.internal.rows.RowGroups.Content;
 import dev.latchkey.reencryption.internal.jdbc.RegisteredColumn;
+import dev.latchkey.sql.internal.dialect.RowErrors;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -11,7 +12,7 @@ import java.util.Set;
 /**
  * The one rule for refusing the searches of an index: they would miss more rows than they can find,
  * or they did so when an unfinished run began to fill the index. It depends on the rows and on the
- * stored run, so a restart does not change it. Its counts are exact, and stop once they decide.
+ * stored run, so a restart does not change it. Its counts stop once they decide.
  *
  * @param excused how many rows a run had to leave. They are reported as failed, and block no search
  */
@@ -66,9 +67,7 @@ record SearchRule(IndexProbe probe, UsableKeys keys, IndexCoverage.Index index, 
       return wasRefused; // the job reports that the store fails
     }
     return run.filter(
-            it ->
-                wasRefused
-                    || (2 * it.changed() > it.read() && probe.countIndexed(older, open) < open))
+            it -> wasRefused || (2 * it.changed() > it.read() && foundInTime(older, open) < open))
         .isPresent();
   }
 
@@ -77,15 +76,31 @@ record SearchRule(IndexProbe probe, UsableKeys keys, IndexCoverage.Index index, 
     if (isWhole) {
       return probe.countIndexed(keys.enabled(), seen) < seen;
     }
+    boolean areFew = seen < Pass.RANGE / 100;
     for (long limit = Pass.RANGE; ; limit *= 4) {
-      long found = probe.countIndexed(keys.enabled(), limit);
-      if (found == limit && seen < Pass.RANGE / 100) {
+      long found =
+          areFew || limit > Pass.RANGE
+              ? probe.countIndexed(keys.enabled(), limit)
+              : foundInTime(keys.enabled(), limit);
+      if (found == limit && areFew) {
         return false; // the search for further rows could read the table
       }
       boolean areMore = probe.countUnindexed(content, found + ignored + 1) > found + ignored;
       if (found < limit || !areMore) {
         return areMore;
       }
+    }
+  }
+
+  /** Indexed rows turn up at once, but a large table cannot show in time that it has none. */
+  private long foundInTime(Set<Long> with, long most) {
+    try {
+      return probe.countIndexed(with, most);
+    } catch (LatchkeyException ex) {
+      if (!RowErrors.isTimeout(ex)) {
+        throw ex;
+      }
+      return 0;
     }
   }
 }

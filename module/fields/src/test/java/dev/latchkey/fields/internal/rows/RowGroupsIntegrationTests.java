@@ -134,6 +134,7 @@ class RowGroupsIntegrationTests {
     POSTGRESQL | uuid          | md5(n::text)::uuid
     POSTGRESQL | text          | concat('user-', md5(n::text))
     POSTGRESQL | numeric       | n
+    POSTGRESQL | varchar(36)   | md5(n::text)::uuid::text
     MARIADB    | binary(16)    | unhex(md5(n))
     MARIADB    | char(32)      | md5(n)
     """)

@@ -25,7 +25,11 @@ final class RandomIds {
     if (first instanceof UUID low && last instanceof UUID high) {
       return new UUID(
           atUnsigned(share, low.getMostSignificantBits(), high.getMostSignificantBits()),
-          low.getLeastSignificantBits());
+          low.getLeastSignificantBits() ^ random.nextLong(1L << 48)); // some servers sort by these
+    }
+    if (isUuid(first) && isUuid(last)) { // SQL Server returns text, but accepts only UUIDs
+      return between(UUID.fromString((String) first), UUID.fromString((String) last), random)
+          .toString();
     }
     if (first instanceof byte[] low && last instanceof byte[] high) {
       return ByteBuffer.allocate(Long.BYTES)
@@ -47,6 +51,11 @@ final class RandomIds {
           .orElse(low);
     }
     return share < 0.5 ? first : last;
+  }
+
+  private static boolean isUuid(Object id) {
+    return id instanceof String text
+        && text.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
   }
 
   private static long at(double share, long low, long high) {

@@ -25,6 +25,9 @@ public final class Ranges<I> {
 
   private static final int FEWEST_ROWS = 10;
 
+  /** Keeps a statement short if each row is a read from the disk. */
+  private static final int SCATTERED_ROWS = 1_000;
+
   private final Column<I> column;
 
   private final IdColumns<I> id;
@@ -90,6 +93,12 @@ public final class Ranges<I> {
   public void startAfter(@Nullable I place) {
     start = place != null ? place : column.counted(this::randomPlace).orElse(null);
     done = start;
+    size = areScattered() ? Math.min(size, SCATTERED_ROWS) : size;
+  }
+
+  /** Whether the IDs may be random, as UUIDs are, so that each row of a range has its own page. */
+  public boolean areScattered() {
+    return start != null && !(id.values(start).get(0) instanceof Number);
   }
 
   private Optional<I> randomPlace(Connection connection) throws SQLException {
