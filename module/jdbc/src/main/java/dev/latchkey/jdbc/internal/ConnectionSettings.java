@@ -3,26 +3,31 @@ package dev.latchkey.jdbc.internal;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Settings of a connection that are restored when it is returned: not every pool does so. The
  * isolation level is not among them. It belongs to the server's session, and a pooler such as
  * PgBouncer would restore it in another session than the one in which it was changed.
  *
- * @param autoCommit its former setting
+ * @param autoCommit its former setting; null if it is left alone
  * @param queryTimeout its former value, in seconds: H2 has one for all statements of a connection
  * @param networkTimeout its former value, in milliseconds
  */
 record ConnectionSettings(
-    Connection connection, boolean autoCommit, int queryTimeout, int networkTimeout)
+    Connection connection, @Nullable Boolean autoCommit, int queryTimeout, int networkTimeout)
     implements AutoCloseable {
 
   /** Sets the timeout of responses first, since all other settings may need one. */
-  static ConnectionSettings apply(Connection connection, int networkTimeout) throws SQLException {
+  static ConnectionSettings apply(
+      Connection connection, int networkTimeout, boolean keepsTransaction) throws SQLException {
     int formerTimeout = connection.getNetworkTimeout();
     connection.setNetworkTimeout(Runnable::run, networkTimeout);
-    boolean autoCommit = connection.getAutoCommit();
-    setAutoCommit(connection, true); // ends an open transaction, whose snapshot would be old
+    Boolean autoCommit = null;
+    if (!keepsTransaction) {
+      autoCommit = connection.getAutoCommit();
+      setAutoCommit(connection, true); // ends an open transaction, whose snapshot would be old
+    }
     try (Statement statement = connection.createStatement()) {
       return new ConnectionSettings(
           connection, autoCommit, statement.getQueryTimeout(), formerTimeout);
@@ -34,7 +39,9 @@ record ConnectionSettings(
     try (Statement statement = connection.createStatement()) {
       statement.setQueryTimeout(queryTimeout);
     }
-    setAutoCommit(connection, autoCommit);
+    if (autoCommit != null) {
+      setAutoCommit(connection, autoCommit);
+    }
     connection.setNetworkTimeout(Runnable::run, networkTimeout);
   }
 

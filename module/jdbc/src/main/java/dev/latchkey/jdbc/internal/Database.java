@@ -10,6 +10,7 @@ import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.BeanCurrentlyInCreationException;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.sql.init.DatabaseInitializationMode;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /**
  * The connection of an application to the database that stores its keysets. It is open once there
@@ -80,9 +81,18 @@ public final class Database implements dev.latchkey.store.Connection {
       boolean inProcess =
           dialect == Dialect.H2
               && !String.valueOf(database.getURL()).matches("jdbc:h2:(tcp|ssl):.*");
+      boolean isShared =
+          dataSource instanceof SingleConnectionDataSource && connection.getAutoCommit();
       statements =
           new Statements(
-              dataSource, connections, dialect, inProcess, table, statementSeconds, neededFirstBy);
+              dataSource,
+              isShared,
+              connections,
+              dialect,
+              inProcess,
+              table,
+              statementSeconds,
+              neededFirstBy);
     } catch (SQLException ex) {
       throw DatabaseErrors.unavailable(ex);
     }

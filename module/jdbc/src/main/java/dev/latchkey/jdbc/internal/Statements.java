@@ -1,20 +1,26 @@
 package dev.latchkey.jdbc.internal;
 
+import static org.springframework.transaction.support.TransactionSynchronizationManager.isActualTransactionActive;
+
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Runs statements on the table of the keysets, in transactions of their own and with timeouts.
  *
+ * @param isShared whether all threads use one connection, which has auto-commit between
+ *     transactions
  * @param inProcess whether the database runs in this process, and has no clock of its own
  * @param neededFirstBy the beans for which keysets open before migrations have run, or null
  */
 record Statements(
     DataSource dataSource,
+    boolean isShared,
     BoundedConnections connections,
     Dialect dialect,
     boolean inProcess,
@@ -46,12 +52,35 @@ record Statements(
     return statement;
   }
 
-  /** Runs one statement in a transaction of its own, so that it sees the newest rows. */
-  @SuppressWarnings("try") // closing the settings restores them
+  /**
+   * Runs one statement in a transaction of its own, so that it sees the newest rows. On a shared
+   * connection, it leaves the application's transaction open.
+   */
   <T> T read(Work<T> work) {
-    try (Connection connection = connections.take(dataSource);
-        ConnectionSettings ignored = ConnectionSettings.apply(connection, NETWORK_MILLIS)) {
-      return work.with(connection);
+    return inTurn(work, /* writes= */ false);
+  }
+
+  /** Counts and runs lock a shared data source too. */
+  private <T> T inTurn(Work<T> work, boolean writes) {
+    if (!isShared) {
+      return connected(work, writes);
+    }
+    synchronized (dataSource) {
+      return connected(work, writes);
+    }
+  }
+
+  @SuppressWarnings("try") // closing the settings restores them
+  private <T> T connected(Work<T> work, boolean writes) {
+    try (Connection connection = connections.take(dataSource)) {
+      if (isShared && writes && !connection.getAutoCommit() && !isActualTransactionActive()) {
+        throw new SQLTransientConnectionException(
+            "the DataSource shares one connection, which is in a transaction");
+      }
+      try (ConnectionSettings ignored =
+          ConnectionSettings.apply(connection, NETWORK_MILLIS, isShared && !writes)) {
+        return work.with(connection);
+      }
     } catch (SQLException ex) {
       throw errors().of(ex);
     }
@@ -59,7 +88,7 @@ record Statements(
 
   /** Runs statements in a transaction of their own, which an exception rolls back. */
   <T> T write(Work<T> work) {
-    return read(
+    return inTurn(
         connection -> {
           connection.setAutoCommit(false);
           try {
@@ -71,7 +100,8 @@ record Statements(
             rollBack(connection, ex);
             throw ex;
           }
-        });
+        },
+        /* writes= */ true);
   }
 
   private void isolate(Connection connection) throws SQLException {

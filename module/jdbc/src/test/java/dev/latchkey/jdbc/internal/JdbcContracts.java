@@ -63,6 +63,35 @@ abstract class JdbcContracts {
     }
   }
 
+  @Test
+  void leavesTheTransactionOnASharedConnectionAlone() throws SQLException {
+    KeysetId keyset = new KeysetId("shared" + System.nanoTime(), "orders");
+    store().save(keyset, "first", 0);
+    try (Connection connection = dataSource().getConnection();
+        Statement application = connection.createStatement()) {
+      KeysetStore shared =
+          new JdbcKeysetStore(
+              Databases.database(
+                  new SingleConnectionDataSource(connection, true), "latchkey_keysets"));
+      application.execute("create table %s (id int)".formatted(keyset.owner()));
+      connection.setAutoCommit(false);
+      application.execute("insert into %s values (1)".formatted(keyset.owner()));
+
+      assertThat(shared.load(keyset)).get().returns(1L, StoredDocument::generation);
+      assertThat(shared.versions(keyset.owner()).orElseThrow().newest()).hasSize(1);
+      assertThatThrownBy(() -> shared.save(keyset, "second", 1))
+          .isInstanceOf(StoreUnavailableException.class)
+          .hasMessageContaining("shares one connection");
+
+      assertThat(application.executeQuery("select id from " + keyset.owner()).next()).isTrue();
+      connection.rollback();
+      connection.setAutoCommit(true);
+      assertThat(application.executeQuery("select id from " + keyset.owner()).next()).isFalse();
+      assertThat(shared.save(keyset, "second", 1).generation()).isEqualTo(2);
+      application.execute("drop table " + keyset.owner());
+    }
+  }
+
   /** The snapshot of a transaction that is already open would be old. */
   @Test
   void seesTheNewestRowWhateverThePoolSetAndRestoresThat() throws SQLException {

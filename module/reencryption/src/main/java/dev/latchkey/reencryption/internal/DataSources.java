@@ -101,6 +101,18 @@ public final class DataSources {
     return HAS_SPRING_JDBC && SpringJdbc.single(dataSource) != null;
   }
 
+  /** Lets counts, runs and the JDBC store take turns if they share one connection. */
+  static void inTurn(DataSource dataSource, Runnable work) {
+    Object shared = HAS_SPRING_JDBC ? SpringJdbc.single(dataSource) : null;
+    if (shared == null) {
+      work.run();
+      return;
+    }
+    synchronized (shared) {
+      work.run();
+    }
+  }
+
   /** Whether all threads share one connection, and one of them has a transaction on it. */
   public static boolean isBusy(DataSource dataSource) {
     return HAS_SPRING_JDBC && SpringJdbc.isBusy(dataSource);

@@ -69,8 +69,8 @@ public record Route(
     return connected(
         connection -> {
           if (setup == null && DataSources.sharesConnection(dataSource)) {
-            return work.with(
-                connection); // a rollback could undo what the application begins meanwhile
+            // a rollback could undo what the application begins meanwhile
+            return work.with(connection);
           }
           if (connection.getTransactionIsolation() != Connection.TRANSACTION_READ_UNCOMMITTED
               || !Dialects.of(connection).hasDirtyReads()) {
@@ -131,7 +131,7 @@ public record Route(
   private <T> T connected(Work<T> work) throws SQLException {
     AtomicReference<@Nullable T> result = new AtomicReference<>();
     AtomicReference<@Nullable Exception> failure = new AtomicReference<>();
-    runAs.accept(
+    Runnable task =
         () -> {
           try (Connection connection = connect()) {
             DataSources.requireOwnTransaction(dataSource, connection);
@@ -139,7 +139,8 @@ public record Route(
           } catch (SQLException | RuntimeException ex) {
             failure.set(ex);
           }
-        });
+        };
+    runAs.accept(() -> DataSources.inTurn(dataSource, task));
     if (failure.get() instanceof SQLException ex) {
       throw ex;
     }

@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -98,6 +99,39 @@ class UnaskedCountTests {
           }
           assertThat(firstRows).hasSizeGreaterThan(1);
         });
+  }
+
+  @Test
+  void takesSmallerPartsIfTheIdsAreRandom() {
+    jdbc.execute("alter table customer alter id set data type uuid");
+    jdbc.execute("insert into customer select random_uuid(), 'plain' from system_range(1, 26000)");
+    application.run(
+        context -> {
+          WatchedColumn column = watched(context);
+          for (long rows : List.of(5_000, 10_000, 15_000, 20_000, 25_000, 26_000)) {
+            column.countPart();
+            assertThat(column.known().tally().rows()).isEqualTo(rows);
+            assertThat(column.known().isComplete()).isEqualTo(rows == 26_000);
+          }
+        });
+  }
+
+  @Test
+  void waitsForTheBatchOfARunOnASharedConnection() throws Exception {
+    FutureTask<Long> count = new FutureTask<>(column()::total);
+    Thread counter = new Thread(count);
+
+    Route.to(database)
+        .write(
+            connection -> {
+              jdbc.execute("insert into customer values (1, 'plain')");
+              counter.start();
+              await().until(() -> count.isDone() || counter.getState() == Thread.State.BLOCKED);
+              connection.commit();
+              return true;
+            });
+
+    assertThat(count.get()).isOne();
   }
 
   @Test
@@ -179,11 +213,11 @@ class UnaskedCountTests {
     jdbc.execute("insert into customer select x, 'lk:' from system_range(1, 500)");
     AtomicInteger held = new AtomicInteger();
 
-    Iterator<StoredRow<Long>> rows =
+    Iterator<StoredRow<Object>> rows =
         RowGroups.of(column())
             .ciphertexts(Filter.ALL, null, row -> new byte[held.incrementAndGet()]);
 
-    assertThat(rows.next().id()).isOne();
+    assertThat(rows.next().id()).isEqualTo(1L);
     assertThat(held).hasValueLessThan(20);
     assertThat(rows).toIterable().hasSize(499);
   }
@@ -207,9 +241,9 @@ class UnaskedCountTests {
                 .reencryptText(JdbcColumn.of(database, "customer", "id", Long.class, "iban")));
   }
 
-  private Column<Long> column() {
+  private Column<Object> column() {
     return new Column<>(
-        JdbcColumnSql.of("customer", IdColumns.of("id", Long.class), "iban"),
+        JdbcColumnSql.of("customer", IdColumns.of("id", Object.class), "iban"),
         CiphertextEncoding.marked("lk:"),
         Route.to(database));
   }
