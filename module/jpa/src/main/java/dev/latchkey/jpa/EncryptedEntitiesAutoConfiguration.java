@@ -26,6 +26,7 @@ import org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfigur
 import org.springframework.boot.hibernate.autoconfigure.HibernatePropertiesCustomizer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.event.EventListener;
 import org.springframework.data.jpa.repository.support.JpaRepositoryFactoryBean;
 import org.springframework.orm.jpa.AbstractEntityManagerFactoryBean;
@@ -59,8 +60,12 @@ public final class EncryptedEntitiesAutoConfiguration {
             new EncryptedColumns(beans));
   }
 
-  /** Each session factory gets its own, since it has its own entities. */
+  /**
+   * Each session factory gets its own, since it has its own entities. Hibernate may start in the
+   * background, where it could not create the beans of the checks.
+   */
   @Bean
+  @DependsOn({"latchkeyWriteChecks", "latchkeyKnownRows"})
   HibernatePropertiesCustomizer latchkeyEncryptedTypes(
       ColumnCiphers ciphers, BlindIndexes indexes) {
     return settings -> {

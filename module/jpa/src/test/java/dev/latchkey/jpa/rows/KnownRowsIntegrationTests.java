@@ -46,6 +46,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.jpa.autoconfigure.EntityManagerFactoryBuilderCustomizer;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 /** What is wrong with rows is found outside of requests, and our advice mends it. */
@@ -304,6 +305,7 @@ class KnownRowsIntegrationTests {
           """
     true  | email_index = null where id between 40001 and 40011 | false | index-missing
     false | email_index = null where id < 30000                 | false | index-missing
+    true  | email_index = null, email = case when id % 8000 < 2 then email end where id % 8 < 7 | false | index-missing
     true  | email_index = null where id < 50000                 | true  | index-missing
     false | email_index = null                                  | true  | index-missing
     true  | email_index = null, email = 'plain'                 | true  | plaintext-refused
@@ -314,6 +316,31 @@ class KnownRowsIntegrationTests {
       schema.execute("create index on account (email_index)");
     }
     decidesAlikeBeforeAndAfterARestart(80_000, damage, isRefused, kind);
+  }
+
+  /** The view cancels each statement that reads many rows, as a timeout does, without a clock. */
+  @Test
+  void refusesANewIndexOfATableThatIsTooLargeToSearch() {
+    run(version(), application -> fill(26_000, application));
+    schema.execute(
+        "alter table account drop email_index, add email_index bytea",
+        "alter table account rename to large",
+        "analyze large",
+        """
+        create function in_time() returns boolean language plpgsql cost 0.01 as $$
+        declare seen int := coalesce(nullif(current_setting('test.seen', true), ''), '0')::int + 1;
+        begin
+          if seen > 25500 then raise query_canceled; end if;
+          return set_config('test.seen', seen::text, true) is not null;
+        end $$""",
+        "create view account as select * from large where in_time()");
+
+    run(
+        version("latchkey.fields.count-interval=0"),
+        application -> {
+          assertThat(awaitOnly("index-missing", application).text()).contains("are refused");
+          assertThat(refuses(application)).isTrue();
+        });
   }
 
   private void fill(int rows, Application application) {
@@ -329,6 +356,27 @@ class KnownRowsIntegrationTests {
       assertThat(failure).hasStackTraceContaining("cannot be searched");
     }
     return failure != null;
+  }
+
+  /** The main thread holds the lock of the beans while it waits for Hibernate. */
+  @Test
+  void startsWhenHibernateIsBootstrappedInTheBackground() {
+    EntityManagerFactoryBuilderCustomizer background =
+        builder ->
+            builder.setBootstrapExecutor(
+                task -> {
+                  Thread hibernate = new Thread(task);
+                  hibernate.start();
+                  await().atMost(Duration.ofMinutes(1)).until(() -> !hibernate.isAlive());
+                });
+
+    run(
+        version("spring.jpa.hibernate.ddl-auto=validate")
+            .withBean(EntityManagerFactoryBuilderCustomizer.class, () -> background),
+        application -> {
+          save(application, 1);
+          assertThat(search("1@x", application)).containsExactly(1L);
+        });
   }
 
   static class Seeding {
