@@ -86,7 +86,8 @@ class StartupSummaryTests {
       assertThat(application.isRunning()).isTrue();
       assertThat(output)
           .containsPattern("\\R  attention 1 warning")
-          .containsOnlyOnce("Keyset orders: The store is out. Wait.")
+          .containsOnlyOnce("The store is out. Wait.")
+          .containsPattern("not refreshed: .*orders")
           .contains("  keysets   orders    AES256_GCM, active key ");
     }
   }
