@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -18,6 +19,9 @@ class ProblemsPageTests {
   private static final Path PAGE = Page.DOCS.resolve("reference/problems.md");
   private static final Pattern DECLARATION =
       Pattern.compile("ProblemKind(?:\\.| \\w+ =\\s+)(critical|warning|info)\\(\\s*\"([^\"]+)\"");
+
+  /** A line does not break within a link or within code. */
+  private static final Pattern WORD = Pattern.compile("(?:\\[[^]]*]|`[^`]*`|\\S)+");
 
   @Test
   void committedPageHasEachKindWithTheSeverityOfTheCode() throws IOException {
@@ -31,11 +35,14 @@ class ProblemsPageTests {
     StringBuilder page =
         new StringBuilder(committed.substring(0, committed.indexOf("-->")) + "-->\n");
     for (String heading : List.of("Critical", "Warning", "Info")) {
-      page.append("\n## %s\n\n| Kind | Meaning | Remedy |\n|---|---|---|\n".formatted(heading));
+      page.append("\n## %s\n".formatted(heading));
       severities.forEach(
           (kind, severity) -> {
             if (heading.equalsIgnoreCase(severity)) {
-              page.append("| `%s` | %s |\n".formatted(kind, descriptions.get(kind)));
+              page.append(
+                  "\n### %s\n\n%s\n"
+                      .formatted(
+                          kind, wrapped(descriptions.get(kind).replace(" | ", " **Remedy:** "))));
             }
           });
     }
@@ -71,5 +78,14 @@ class ProblemsPageTests {
         .stream()
         .map(line -> line.split(" \\| ", 2))
         .collect(Collectors.toMap(cells -> cells[0], cells -> cells[1]));
+  }
+
+  private static String wrapped(String text) {
+    StringBuilder lines = new StringBuilder();
+    for (Matcher word = WORD.matcher(text); word.find(); ) {
+      boolean fits = lines.length() - lines.lastIndexOf("\n") + word.group().length() <= 120;
+      lines.append(fits ? " " : "\n").append(word.group());
+    }
+    return lines.toString().strip();
   }
 }
