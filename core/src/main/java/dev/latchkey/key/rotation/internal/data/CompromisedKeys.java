@@ -58,10 +58,12 @@ public final class CompromisedKeys {
       return kept(keys, used.isEmpty() || isMoved);
     }
     // counts come and go during a run, and the log would repeat a finding that has them
+    List<KeyMetadata> onceActive = used.stream().filter(key -> !KeyLife.wasOnlySpare(key)).toList();
     ProblemKind.Finding found =
         DATA.of(
             "data %s the compromised %s",
-            data.isReencrypted() ? "may still use" : "still uses", names(used));
+            data.isReencrypted() ? "may still use" : "still uses",
+            names(onceActive.isEmpty() ? used : onceActive));
     String what =
         rows.isEmpty()
             ? "the data"
