@@ -1,5 +1,6 @@
 package dev.latchkey.internal.problem;
 
+import dev.latchkey.StoreUnavailableException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -59,7 +60,7 @@ final class Outages {
             : Text.of("What is in memory stays in use, but these are not refreshed: %s.", names);
     return first
         .kind()
-        .of("%s", outage.text())
+        .failure(new StoreUnavailableException(outage.text(), ""))
         .with(first.remedy().withText(it -> it.then(effect)));
   }
 }

@@ -27,6 +27,11 @@ public final class ProblemLog {
   private record Topic(@Nullable Subject subject, ProblemKind kind, String words) {
 
     static Topic of(Problem problem) {
+      Outage outage = problem.outage();
+      if (outage != null && problem.severity() == Severity.WARNING) {
+        // keysets and secrets notice an outage, and its end, one at a time
+        return new Topic(null, problem.kind(), outage.text());
+      }
       Text timeless = problem.finding().replace(Instant.class, time -> Text.NONE);
       return new Topic(
           problem.subject(), problem.kind(), FIGURES.matcher(timeless.toString()).replaceAll(""));

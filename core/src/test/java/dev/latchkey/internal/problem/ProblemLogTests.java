@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.slf4j.event.SubstituteLoggingEvent;
 import org.slf4j.helpers.SubstituteLogger;
@@ -45,6 +46,21 @@ class ProblemLogTests {
         List.of(
             FULL.of("%s files since %s", Text.number(1000), Instant.parse("2027-03-03T00:00:00Z"))
                 .waitFor("It is cleaned.")));
+
+    assertThat(events).hasSize(1);
+  }
+
+  @Test
+  void logsAnOutageOnceWhileItsSubjectsChange() {
+    Problem failed =
+        ProblemKind.warning("refresh-failed")
+            .failure(Outage.unavailable("Vault", "sealed").failureOf("Cannot read", "Unseal it."));
+    Problem first = failed.about(Subject.keyset("a"));
+    Problem second = failed.about(Subject.secret("b"));
+
+    Stream.of(List.of(first), List.of(first, second), List.of(second))
+        .map(Outages::merged)
+        .forEach(log::update);
 
     assertThat(events).hasSize(1);
   }
