@@ -12,10 +12,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.util.StringUtils;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -24,6 +26,29 @@ class StoredTokenKeysIntegrationTests {
 
   static List<Recording> recordings() throws IOException {
     return Recording.of("tokens-embedded|tokens-vault|tokens-aws");
+  }
+
+  /** RS256 is deterministic, so the same header gives the same token. */
+  @Test
+  void signsAsTheImportingReleaseDidOnceTheTemplateIsRaw(@TempDir Path work) throws Exception {
+    Recording recording = new Recording("858679b6", "tokens-embedded");
+    String recorded =
+        JsonMapper.shared().readTree(recording.file("tokens.json")).get("unnamed").asString();
+    try (Store store = recording.load(work)) {
+      String meanwhile;
+      try (ConfigurableApplicationContext application =
+          TokenKeysApplication.start(Map.of(), store.arguments())) {
+        meanwhile = sign(application, "unnamed");
+      }
+      String[] raw =
+          StringUtils.addStringToArray(
+              store.arguments(), "--latchkey.keysets.unnamed.template=JWT_RS256_2048_F4_RAW");
+
+      try (ConfigurableApplicationContext application = TokenKeysApplication.start(Map.of(), raw)) {
+        assertThat(sign(application, "unnamed")).isEqualTo(recorded).isNotEqualTo(meanwhile);
+        assertThat(verify(application, "unnamed", meanwhile)).isEqualTo("unnamed");
+      }
+    }
   }
 
   @ParameterizedTest
