@@ -612,7 +612,7 @@ class MigrateCommandTests {
           application.name: shop
           config:
             import:
-              - vault://secret/shop
+              - vault://
           cloud:
             vault:
               # the server
@@ -625,6 +625,11 @@ class MigrateCommandTests {
 
         shop.name: Shop\
         """);
+
+    assertThat(migrate("--apply").out())
+        .contains("application.yml:5 spring.config.import[0]: not translated")
+        .contains("import: \"optional:latchkey:secret/application,optional:latchkey:secret/shop\"");
+    write("application.yml", read("application.yml").replace("vault://", "vault://secret/shop"));
 
     assertThat(migrate("--apply").out())
         .contains("application.yml:5 spring.config.import[0]: as before, the application starts")

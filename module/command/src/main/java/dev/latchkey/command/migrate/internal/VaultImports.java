@@ -87,7 +87,7 @@ final class VaultImports {
     return obstacle(configuration)
         .map(
             why ->
-                "%s:%s %s: not translated, since %s. Remove the vault: imports, add these lines after their document, and migrate again:\n%s"
+                "%s:%s %s: not translated, since %s. Remove the vault: imports, add these lines after their document, without the paths that the policy denies, and migrate again:\n%s"
                     .formatted(
                         file.file(),
                         first.line(),
