@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,6 +83,21 @@ class HiddenReferencesTests {
             "SHOP_API_KEY", CANARY, "HOST", "shop", "SHOP_OTHER", "${vault@secret/shop#api-key}"));
 
     assertThat(output).doesNotContain("does not use");
+  }
+
+  @Test
+  void namesAFileOutsideTheJar(CapturedOutput output) throws IOException {
+    Path file = Files.writeString(directory.resolve("left.properties"), "shop.api-key=" + CANARY);
+
+    new LookupApplication(new RecordingSecretSource(), Object.class)
+        .with("latchkey.store.type", "vault")
+        .run(
+            "--spring.config.location=classpath:dev/latchkey/env/hidden.properties," + file.toUri())
+        .close();
+
+    assertThat(output)
+        .containsPattern("shop.api-key does not use vault@.*left.properties")
+        .doesNotContain(CANARY);
   }
 
   private void run(String lines, Map<String, Object> variables, String... arguments)

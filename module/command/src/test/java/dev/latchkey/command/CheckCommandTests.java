@@ -81,6 +81,11 @@ class CheckCommandTests {
             "imported.key does not use dir@shop#key",
             "Warnings: 2")
         .doesNotContain("c4nary", "No problems");
+
+    Files.writeString(project.resolve("application.properties"), "hidden.key=c4nary");
+    assertThat(Run.in(project, "check").out())
+        .containsPattern("hidden.key does not use .*application.properties")
+        .doesNotContain("c4nary");
   }
 
   @ParameterizedTest

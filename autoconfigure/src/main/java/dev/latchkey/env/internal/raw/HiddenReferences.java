@@ -33,7 +33,7 @@ import org.springframework.core.env.PropertySource;
 
 /**
  * Finds the references that have no effect, because the deployment supplies a value that Spring
- * prefers. A value in a configuration file is a visible decision, and does not count.
+ * prefers. A value in one of the application's own files is a visible decision, and does not count.
  */
 public final class HiddenReferences {
 
@@ -41,7 +41,12 @@ public final class HiddenReferences {
 
   private static final Pattern OF_DEPLOYMENT =
       Pattern.compile(
-          "systemProperties|systemEnvironment|commandLineArgs|spring\\.application\\.json|Config tree .*");
+          "systemProperties|systemEnvironment|commandLineArgs|spring\\.application\\.json"
+              + "|(?:Config tree |configserver:|bootstrapProperties-).*");
+
+  /** A file of the application, in its jar or in its project. */
+  private static final Pattern PACKAGED =
+      Pattern.compile("Config resource .*(?:class ?path|src.main.resources).*");
 
   private final ConfigurableEnvironment environment;
   private final RawProperties properties;
@@ -85,7 +90,7 @@ public final class HiddenReferences {
                   references.putIfAbsent(name, of.field(name).toString());
                   importOf.putIfAbsent(name, source);
                 });
-      } else if (source instanceof EnumerablePropertySource<?> file && !isOfDeployment(source)) {
+      } else if (source instanceof EnumerablePropertySource<?> file && !is(OF_DEPLOYMENT, source)) {
         for (String name : file.getPropertyNames()) {
           if (file.getProperty(name) instanceof String text
               && text.contains("${")
@@ -97,9 +102,8 @@ public final class HiddenReferences {
     }
     if (!environment.containsProperty("latchkey.vault.uri")
         && !environment.containsProperty("latchkey.store.type")) {
-      references
-          .values()
-          .removeIf(each -> each.startsWith("vault@")); // a developer's embedded store
+      // a developer's embedded store
+      references.values().removeIf(each -> each.startsWith("vault@"));
     }
     List<String> findings = new ArrayList<>();
     references.forEach(
@@ -116,11 +120,14 @@ public final class HiddenReferences {
   }
 
   private Optional<Value> hiding(Value effective) {
-    boolean refers = properties.mayLeadToSecret(effective.text());
-    if (isOfDeployment(effective.source())) {
-      return refers ? Optional.empty() : Optional.of(effective);
-    }
-    return variables(effective.text(), refers).findFirst();
+    return hides(effective)
+        ? Optional.of(effective)
+        : variables(effective.text(), properties.mayLeadToSecret(effective.text())).findFirst();
+  }
+
+  private boolean hides(Value value) {
+    return (is(OF_DEPLOYMENT, value.source()) || isExternalFile(value.source()))
+        && !properties.mayLeadToSecret(value.text());
   }
 
   /**
@@ -140,7 +147,7 @@ public final class HiddenReferences {
               Optional<Value> value = find(placeholder.name());
               return value.isEmpty()
                   ? variables(fallback, refers)
-                  : value.filter(it -> isOfDeployment(it.source())).flatMap(this::hiding).stream();
+                  : value.filter(this::hides).stream();
             });
   }
 
@@ -169,8 +176,14 @@ public final class HiddenReferences {
     return Optional.empty();
   }
 
-  private static boolean isOfDeployment(PropertySource<?> source) {
-    return OF_DEPLOYMENT.matcher(source.getName()).matches();
+  private boolean isExternalFile(PropertySource<?> source) {
+    return source.getName().startsWith("Config resource ")
+        && !is(PACKAGED, source)
+        && environment.getPropertySources().stream().anyMatch(each -> is(PACKAGED, each));
+  }
+
+  private static boolean is(Pattern names, PropertySource<?> source) {
+    return names.matcher(source.getName()).matches();
   }
 
   private record Value(PropertySource<?> source, String text, @Nullable Origin origin) {
