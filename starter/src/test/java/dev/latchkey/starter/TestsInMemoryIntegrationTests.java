@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
+import ch.qos.logback.classic.LoggerContext;
+import dev.latchkey.LatchkeyException;
 import dev.latchkey.store.Backend;
 import dev.latchkey.test.BaoServer;
 import dev.latchkey.test.LatchkeyTest;
@@ -20,14 +22,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
+import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.boot.test.autoconfigure.json.JsonTest;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
 import org.springframework.test.context.ContextConfiguration;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
@@ -46,7 +52,7 @@ class TestsInMemoryIntegrationTests {
   @TempDir private Path directory;
 
   @ParameterizedTest
-  @ValueSource(classes = {Annotated.class, Slice.class, WithProperty.class})
+  @ValueSource(classes = {Annotated.class, Slice.class, WithProperty.class, WithMainMethod.class})
   void sendsNoRequest(Class<?> test) throws Exception {
     try (RecordingProxy proxy = RecordingProxy.before(server)) {
       run(
@@ -54,6 +60,17 @@ class TestsInMemoryIntegrationTests {
           proxy,
           context -> {
             assertIsInMemory(context);
+            Environment environment = context.getEnvironment();
+            assertThat(((LoggerContext) LoggerFactory.getILoggerFactory()).getProperty("token"))
+                .isEqualTo(environment.getProperty("log.token"));
+            if (test == Slice.class) {
+              assertThat(environment.getProperty("vault@secret/other#key")).hasSize(32);
+            } else {
+              assertThatThrownBy(() -> environment.getProperty("vault@secret/other#key"))
+                  .isInstanceOf(LatchkeyException.class)
+                  .hasMessageContaining("secret/other");
+            }
+            assertThat(environment.getProperty("optional")).isEqualTo("fallback");
             context
                 .getBeanProvider(LatchkeyTester.class)
                 .ifAvailable(
@@ -102,7 +119,8 @@ class TestsInMemoryIntegrationTests {
             directory.resolve("shop.properties"),
             """
             spring.application.name=shop
-            spring.banner.location=classpath:${log.token}.txt
+            logging.config=classpath:dev/latchkey/starter/logback-with-secret.xml
+            optional=${vault@%1$s/db#user:fallback}
             log.token=${vault@%1$s/log#token}
             spring.datasource.password=${vault@%1$s/db#password}
             mounted=${dir@db#password}
@@ -119,13 +137,10 @@ class TestsInMemoryIntegrationTests {
                     server.rootToken(),
                     directory.toString().replace('\\', '/')));
     TestContext context = new TestContextManager(test).getTestContext();
+    // Logback reads a configuration only once, unless it is reset.
+    LoggingSystem.get(getClass().getClassLoader()).cleanUp();
     try {
-      TestPropertyValues.of(
-              Map.of(
-                  "spring.config.location",
-                  file.toUri().toString(),
-                  "spring.main.banner-mode",
-                  "log"))
+      TestPropertyValues.of(Map.of("spring.config.location", file.toUri().toString()))
           .applyToSystemProperties(() -> check.accept(context.getApplicationContext()));
     } finally {
       context.markApplicationContextDirty(null);
@@ -137,6 +152,13 @@ class TestsInMemoryIntegrationTests {
 
   @LatchkeyTest
   static class Annotated extends Whole {}
+
+  @LatchkeyTest
+  @SpringBootTest(
+      classes = Shop.class,
+      webEnvironment = SpringBootTest.WebEnvironment.NONE,
+      useMainMethod = SpringBootTest.UseMainMethod.ALWAYS)
+  static class WithMainMethod {}
 
   @TestPropertySource(properties = MEMORY)
   static class WithProperty extends Whole {}
@@ -161,9 +183,13 @@ class TestsInMemoryIntegrationTests {
     }
   }
 
-  @Configuration(proxyBeanMethods = false)
+  @SpringBootConfiguration(proxyBeanMethods = false)
   @EnableAutoConfiguration
   static class Shop {
+
+    public static void main(String[] arguments) {
+      SpringApplication.run(Shop.class, arguments);
+    }
 
     @Bean
     JdbcConnectionDetails database() {

@@ -59,7 +59,7 @@ record TestEnvironment(boolean isSlice, @Nullable MemoryOnly memoryOnly) {
   private static void preferMemory(ConfigurableEnvironment environment) {
     MutablePropertySources sources = environment.getPropertySources();
     Map<String, Object> properties = new HashMap<>(Map.of(MemoryOnly.STORE, MemoryOnly.MEMORY));
-    MapPropertySource memory = new MapPropertySource(InMemory.TEST_SOURCE + "Slice", properties);
+    MapPropertySource memory = new MapPropertySource(InMemory.SLICE_SOURCE, properties);
     if (sources.contains(StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME)) {
       sources.addBefore(StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME, memory);
     } else {

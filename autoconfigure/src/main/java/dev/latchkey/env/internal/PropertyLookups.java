@@ -188,8 +188,8 @@ public final class PropertyLookups implements ImportedFields {
       }
       return quote(
           reader.get(
-              properties
-                  .insteadOf(SecretReference.parse(name))
+              reader
+                  .insteadOf(SecretReference.parse(name), all)
                   .orElseThrow(() -> failureOf(name, uses, absent))));
     } catch (SecretLookupException failure) {
       throw failure;

@@ -4,6 +4,8 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.env.internal.imports.SecretConfigDataResource;
 import dev.latchkey.env.internal.imports.SecretImport;
 import dev.latchkey.env.internal.raw.RawProperties;
+import dev.latchkey.env.internal.raw.ReferenceUse;
+import dev.latchkey.property.internal.InMemory;
 import dev.latchkey.secret.AbsentSecretException;
 import dev.latchkey.secret.LookupStatus;
 import dev.latchkey.secret.SecretReference;
@@ -113,6 +115,22 @@ final class StartupReader {
       reading().readReferences(reference.generating(null)::equals);
       return lookups.get(reference);
     }
+  }
+
+  /**
+   * Returns what a test looks up in place of a missing secret that its application needs. Other
+   * lookups after startup fail, so that a test can expect that, except in a slice.
+   */
+  Optional<SecretReference> insteadOf(SecretReference absent, List<ReferenceUse> uses) {
+    return properties()
+        .insteadOf(absent)
+        .filter(
+            invented ->
+                phase != Phase.RUNNING
+                    || resolved.contains(invented)
+                    || uses.stream()
+                        .anyMatch(use -> !use.hasFallback() && absent.equals(use.parsed()))
+                    || InMemory.isSlice(environment));
   }
 
   /** Returns the properties of an import, which has none while it cannot be read yet. */

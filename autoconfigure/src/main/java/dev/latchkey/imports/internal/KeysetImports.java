@@ -146,17 +146,17 @@ public final class KeysetImports implements AutoCloseable {
 
     @Override
     public KeysetEditor start(KeysetId id, KeysetTemplate template, Duration propagation) {
-
       KeysetImport starting = open();
       try {
         KeysetEditor imported = starting.start(id, template, propagation);
         started = starting;
         return imported;
       } catch (LatchkeyException ex) {
-        if (from.kind() != ImportFrom.Kind.PROPERTY || !InMemory.isTest(context.environment())) {
+        boolean mayBeMadeUp =
+            InMemory.isTest(context.environment()) || InMemory.isSlice(context.environment());
+        if (from.kind() != ImportFrom.Kind.PROPERTY || !mayBeMadeUp) {
           throw ex;
         }
-        // the secret may be missing or made up
         logger.info("Keyset {} starts with new keys in this test: {}", id.name(), ex.getMessage());
         skipped = true;
         return KeysetEditor.create(id, template, propagation);

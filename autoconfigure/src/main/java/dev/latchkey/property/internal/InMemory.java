@@ -12,6 +12,8 @@ public final class InMemory {
   /** The start of the name of each property source that Latchkey adds to a test. */
   public static final String TEST_SOURCE = "latchkeyTest";
 
+  public static final String SLICE_SOURCE = TEST_SOURCE + "Slice";
+
   private InMemory() {}
 
   public static boolean isSelected(Environment environment) {
@@ -26,6 +28,11 @@ public final class InMemory {
   public static boolean isTestWithAnyStore(ConfigurableEnvironment environment) {
     return environment.getPropertySources().stream()
         .anyMatch(source -> source.getName().startsWith(TEST_SOURCE));
+  }
+
+  /** Whether this is a test slice, with any store. */
+  public static boolean isSlice(ConfigurableEnvironment environment) {
+    return environment.getPropertySources().contains(SLICE_SOURCE);
   }
 
   /** Whether a test's choice of memory takes precedence over the configuration that names a KMS. */
