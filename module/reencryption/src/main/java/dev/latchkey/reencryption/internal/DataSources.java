@@ -96,7 +96,7 @@ public final class DataSources {
     return HAS_SPRING_JDBC ? SpringJdbc.outsideTransactions(dataSource) : dataSource;
   }
 
-  /** Whether a data source hands the same connection to all threads at once. */
+  /** Whether a data source hands the same connection to all threads. */
   static boolean sharesConnection(DataSource dataSource) {
     return HAS_SPRING_JDBC && SpringJdbc.single(dataSource) != null;
   }

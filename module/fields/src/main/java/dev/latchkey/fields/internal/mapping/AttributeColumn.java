@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The column of one {@code @Encrypted} attribute: where its ciphertexts are, how their rows are
  * identified, and which blind index belongs to them. An adapter creates it from its framework's
- * mapping. All checks and jobs work with this description, and know no framework.
+ * mapping. All checks and jobs work with this description, without the framework.
  *
  * @param table with its schema and quotes, where it has them
  * @param id columns that identify a row

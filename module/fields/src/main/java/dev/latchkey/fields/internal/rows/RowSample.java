@@ -31,7 +31,7 @@ public final class RowSample {
   /** How many rows are read if none of the first few opens. */
   private static final int MORE = 200;
 
-  /** Makes them fewer if values are large, since a driver holds them all at once. */
+  /** Limits a sample of large values, since a driver keeps the whole result in memory. */
   private static final int MOST_BYTES = 8 << 20;
 
   /** The timeout of the query. */

@@ -111,7 +111,7 @@ public final class EncryptedColumns {
       }
     }
 
-    /** Judges the tables, and fails once with the statements for all that cannot be written. */
+    /** Judges the tables, and fails once with the statements for all unwritable tables. */
     public void checkDefinitions() {
       if (!guards.isEmpty()) {
         StartupChecks.checkDefinitions(guards, database, beans.getBean(TableProblems.class));

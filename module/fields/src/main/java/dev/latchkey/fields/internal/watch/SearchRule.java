@@ -92,7 +92,7 @@ record SearchRule(IndexProbe probe, UsableKeys keys, IndexCoverage.Index index, 
     }
   }
 
-  /** Indexed rows turn up at once, but a large table cannot show in time that it has none. */
+  /** Indexed rows are found quickly, but a large table cannot show in time that it has none. */
   private long foundInTime(Set<Long> with, long most) {
     try {
       return probe.countIndexed(with, most);
