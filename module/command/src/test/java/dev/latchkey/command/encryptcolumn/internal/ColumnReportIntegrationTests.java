@@ -169,6 +169,27 @@ class ColumnReportIntegrationTests {
   }
 
   @Test
+  void movesTheKeyOfAnEncryptedColumnOnlyOnceItsNewIndexIsFilled() throws IOException {
+    createIndexedMembers();
+    for (int id = 4; id <= 110; id++) {
+      jdbc.update(
+          "insert into club_member values (?, ?, ?)", id, id + "@a", index.toStore(id + "@a"));
+    }
+    assertThat(Run.in(project, "encrypt-column", "--apply").out()).contains("Encrypted 110");
+    setMode("refuse");
+    jdbc.execute("alter table club_member drop email_index, add unique (email)");
+
+    assertThat(save("V1__index.sql").out())
+        .contains("Saved to", "--latchkey.keyset=index")
+        .doesNotContain("Plaintext.");
+    migrate();
+
+    assertThat(save("V2__unique.sql").out())
+        .contains("Some rows have no blind index", "No statement can run now")
+        .doesNotContain("Plaintext.");
+  }
+
+  @Test
   void keepsTheTimeOfTheLastChangeWithTheTriggerOfTheManual() throws IOException {
     createIndexedMembers();
     jdbc.execute("alter table club_member add name text, add city text, add last_update timestamp");

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.latchkey.fields.annotation.Plaintext;
 import dev.latchkey.fields.internal.schema.Step;
+import dev.latchkey.internal.Shell;
 import dev.latchkey.sql.internal.ddl.Change;
 import dev.latchkey.sql.internal.ddl.Ddl;
 import dev.latchkey.sql.internal.ddl.Script;
@@ -34,7 +35,9 @@ final class RolloutPlan {
   String request(String keyset, boolean decrypts) {
     return "java -jar app.jar%s --latchkey.action=%s --latchkey.keyset=%s%s"
         .formatted(
-            profiles.isEmpty() ? "" : " --spring.profiles.active=" + String.join(",", profiles),
+            profiles.isEmpty()
+                ? ""
+                : Shell.command(" --spring.profiles.active=%s", String.join(",", profiles)),
             decrypts ? "decrypt" : "reencrypt",
             keyset,
             decrypts ? " --latchkey.force=true" : "");
@@ -66,15 +69,7 @@ final class RolloutPlan {
             .filter(each -> !each.isInSteps() && !script(List.of(each), Step.values()).isEmpty())
             .toList();
     if (!faulty.isEmpty()) {
-      migration(
-          "now",
-          "Run these %s, and leave the mode as it is. Their columns are already in use with ciphertexts."
-              .formatted(
-                  isHeldBack(faulty, Step.values())
-                      ? "once you have done what the report asks"
-                      : "now"),
-          faulty,
-          Step.values());
+      correct(faulty);
     }
     if (isLeft(Stage.ENCRYPT)) {
       steps.step(
@@ -91,6 +86,26 @@ final class RolloutPlan {
     }
     cleanUp();
     return steps;
+  }
+
+  /** The one script for tables with ciphertexts. A key can move only to an index that is filled. */
+  private void correct(List<TablePlan> faulty) {
+    List<String> runs =
+        faulty.stream()
+            .flatMap(TablePlan::gettingIndex)
+            .map(each -> afterwards("fill the index", requireNonNull(each.index()).keyset()))
+            .toList();
+    Step[] due = runs.isEmpty() ? Step.values() : new Step[] {Step.PREPARE};
+    migration(
+        "now",
+        "Run these %s, and leave the mode as it is. Their columns are already in use with ciphertexts."
+            .formatted(isHeldBack(faulty, due) ? "once you have done what the report asks" : "now"),
+        faulty,
+        due);
+    if (!runs.isEmpty()) {
+      steps.step(
+          "Then deploy with the blind index, fill it, and run the command again.", runs.stream());
+    }
   }
 
   private Stream<String> toWriteIndexes() {

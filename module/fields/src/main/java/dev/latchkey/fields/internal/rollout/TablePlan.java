@@ -2,6 +2,7 @@ package dev.latchkey.fields.internal.rollout;
 
 import dev.latchkey.fields.annotation.Plaintext;
 import dev.latchkey.fields.internal.mapping.AttributeDescription;
+import dev.latchkey.fields.internal.schema.ColumnNeeds;
 import dev.latchkey.fields.internal.schema.Finding;
 import dev.latchkey.fields.internal.schema.Step;
 import dev.latchkey.fields.internal.schema.Verdict;
@@ -105,6 +106,13 @@ final class TablePlan {
   /** The columns that have yet to complete a step. */
   Stream<Position> before(Stage stage) {
     return columns().stream().filter(each -> !due(each).isAfter(stage));
+  }
+
+  /** The encrypted columns whose rows get a blind index, which has no column yet. */
+  Stream<ColumnNeeds> gettingIndex() {
+    return verdicts.stream()
+        .flatMap(each -> each.withoutIndex().stream())
+        .filter(each -> columns().stream().anyMatch(it -> it.counts().total() > 0));
   }
 
   /** The columns that need a deployment only for their next column. */
