@@ -107,7 +107,7 @@ final class ReencryptionWork implements Runnable {
       List<String> names = rows.triggers();
       if (!names.isEmpty()) {
         logger.warn(
-            "Updates of the {} fire these triggers: {}. If a trigger copies rows, the copies keep"
+            "Updates of the {} fire these triggers: {}. If a trigger keeps the time of the last change, the run overwrites that time. If a trigger copies rows, the copies keep"
                 + " plaintext or older keys, and are not counted",
             rows.what(),
             String.join(", ", names));
