@@ -10,17 +10,33 @@ import org.jspecify.annotations.Nullable;
  * @param subject what it concerns, or null for the application as a whole
  * @param finding what is wrong, in one sentence without its period. Never contains a secret
  * @param outage the outage that causes it, or null
+ * @param inLog what the log says instead of a long remedy, or null
  */
 public record Problem(
     @Nullable Subject subject,
     ProblemKind kind,
     Text finding,
     Remedy remedy,
-    @Nullable Outage outage) {
+    @Nullable Outage outage,
+    @Nullable Text inLog) {
+
+  public Problem(
+      @Nullable Subject subject,
+      ProblemKind kind,
+      Text finding,
+      Remedy remedy,
+      @Nullable Outage outage) {
+    this(subject, kind, finding, remedy, outage, null);
+  }
+
+  /** This problem with a sentence for the log, which says where to find its statements. */
+  public Problem loggedWith(Text inLog) {
+    return new Problem(subject, kind, finding, remedy, outage, inLog);
+  }
 
   /** This problem with a subject, which {@link #message()} puts before the finding. */
   public Problem about(Subject subject) {
-    return new Problem(subject, kind, finding, remedy, outage);
+    return new Problem(subject, kind, finding, remedy, outage, inLog);
   }
 
   /** This problem with shell commands or statements that follow its instruction. */
@@ -39,11 +55,11 @@ public record Problem(
   }
 
   public Problem with(Remedy remedy) {
-    return new Problem(subject, kind, finding, remedy, outage);
+    return new Problem(subject, kind, finding, remedy, outage, inLog);
   }
 
   public Problem withFinding(Text finding) {
-    return new Problem(subject, kind, finding, remedy, outage);
+    return new Problem(subject, kind, finding, remedy, outage, inLog);
   }
 
   public Severity severity() {
@@ -70,6 +86,10 @@ public record Problem(
   /** The whole problem in one text, as {@code attention} has it. */
   public String asText() {
     return withRemedy(message());
+  }
+
+  String asLogLine() {
+    return inLog == null ? asText() : with(Remedy.act(inLog)).asText();
   }
 
   private String withRemedy(Text start) {

@@ -92,7 +92,7 @@ public final class ProblemLog {
             "Requires attention ({}, {}): {}",
             problem.severity().text(),
             problem.kind().name(),
-            Printable.text(problem.asText()));
+            Printable.text(problem.asLogLine()));
   }
 
   private void left(Problem problem) {

@@ -5,8 +5,6 @@ import static dev.latchkey.jpa.Application.version;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
 import dev.latchkey.fields.annotation.BlindIndex;
 import dev.latchkey.fields.annotation.Encrypted;
 import dev.latchkey.fields.internal.watch.TableProblems;
@@ -26,14 +24,10 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
@@ -41,21 +35,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 @ExtendWith(OutputCaptureExtension.class)
 class TableProblemsIntegrationTests {
 
-  private static final Logger TABLES = (Logger) LoggerFactory.getLogger("dev.latchkey.tables");
-
   @TempDir Path keys;
-  private CapturedOutput log;
-
-  @BeforeEach
-  void logStatements(CapturedOutput output) {
-    log = output;
-    TABLES.setLevel(Level.DEBUG);
-  }
-
-  @AfterEach
-  void resetLog() {
-    TABLES.setLevel(null);
-  }
 
   @Entity(name = "account")
   static class Account {
@@ -100,7 +80,7 @@ class TableProblemsIntegrationTests {
 
     run(
         version(schema, keys, Account.class),
-        application -> followProblem("still has the unique key", application, schema));
+        application -> followProblem("deadlock", application, schema));
 
     saveDuringAPurchase(schema);
   }
@@ -128,18 +108,20 @@ class TableProblemsIntegrationTests {
   }
 
   @Test
-  void asksForRoomOnlyIfADeclaredLengthDoesNotFit() {
+  void asksForRoomOnlyIfADeclaredLengthDoesNotFit(CapturedOutput log) {
     Schema schema =
         Database.POSTGRESQL
             .create()
             .execute(
-                "create table card (id bigint primary key, holder varchar(255), digits varchar(200), note varchar(255))");
+                "create table card (id bigint primary key, holder varchar(255), digits varchar(200), note varchar(255) constraint brief check (length(note) < 80))");
 
     run(
         version(schema, keys, Card.class),
         application -> followProblem("card.holder", application, schema));
 
-    assertThat(log).doesNotContain("card.digits", "card.note");
+    assertThat(log)
+        .doesNotContain("card.digits", "card.note", "more in this table")
+        .containsOnlyOnce("constraint brief of card");
   }
 
   @Entity(name = "subscriber")
@@ -192,18 +174,14 @@ class TableProblemsIntegrationTests {
     }
   }
 
-  private void followProblem(String text, Application application, Schema schema) {
+  private static void followProblem(String text, Application application, Schema schema) {
     TableProblems problems = application.context().getBean(TableProblems.class);
     assertThat(problems.problems())
         .singleElement()
         .extracting(Problem::text)
         .asString()
         .contains(text);
-    List<String> commands = problems.problems().get(0).remedy().commands();
-    if (commands.equals(List.of("latchkey encrypt-column"))) {
-      commands = log.getAll().lines().filter(line -> line.matches(" {4}.*;")).toList();
-    }
-    schema.execute(String.join("\n", commands));
+    schema.execute(String.join("\n", problems.problems().get(0).remedy().commands()));
     problems.judgeAgain();
     assertThat(problems.problems()).isEmpty();
   }

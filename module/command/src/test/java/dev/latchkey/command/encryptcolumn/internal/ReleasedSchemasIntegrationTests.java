@@ -101,26 +101,27 @@ class ReleasedSchemasIntegrationTests {
   void whatFailsNeedsAttentionUntilOneScriptHasRun(CapturedOutput log) throws IOException {
     create("milestone-5");
     jdbc.execute("create table purchase (member bigint references club_member)");
-    try (ConfigurableApplicationContext shop = application().run()) {
+    try (ConfigurableApplicationContext shop = application().profiles("prod").run()) {
       Upgraded.Member member = new Upgraded.Member();
       save(member, shop);
       ProblemList attention = shop.getBean(ProblemList.class);
       assertThat(log)
           .containsOnlyOnce("still has the unique key")
+          .containsPattern(
+              "still has the unique key.{0,100}`latchkey encrypt-column --profiles prod` prints.\\R")
           .doesNotContain("drop constraint");
       assertThat(attention.current())
           .singleElement()
           .extracting(Problem::asText)
           .asString()
-          .contains("latchkey encrypt-column")
-          .hasSizeLessThan(300);
+          .contains("deadlock", "drop constraint");
 
       Run report = Run.in(project, "encrypt-column", "--migration", "V9__more.sql");
       assertThat(report.out())
           .contains("deadlock", "Run these now")
           .doesNotContain("Plaintext.", "set data type")
           .doesNotContainPattern("-- \\d");
-      assertThat(report.code()).isOne();
+      assertThat(report.code()).as("as in Milestone 5").isZero();
       follow(Files.readString(project.resolve("V9__more.sql")), shop);
       assertThat(Run.in(project, "encrypt-column").code()).isZero();
 

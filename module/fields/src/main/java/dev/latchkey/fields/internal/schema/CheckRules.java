@@ -77,7 +77,7 @@ final class CheckRules {
     }
   }
 
-  private void keep(Column column, Check check, Answer answer) {
+  private void keep(Column column, Check check, Answer answer) throws SQLException {
     if (check.drop().isEmpty()) {
       keptInType.add(check.condition());
     }
@@ -87,11 +87,16 @@ final class CheckRules {
       return;
     }
     if (column.needs().isEncrypting() && column.value().stores(column.needs().form())) {
+      boolean rejectsShortValues =
+          answer == Answer.ACCEPTS
+              && column.needs().mapping().certainBytes() == 0
+              && test(column, check, ColumnDefinition.sizeFor(0, column.needs().form()))
+                  == Answer.REJECTS_ALL;
       table.add(
           column,
-          Weight.NOTE,
-          "The check constraint %s sees ciphertexts, which are longer than the values, so it no longer checks the values. Validate them in the application"
-              .formatted(check.name()));
+          rejectsShortValues ? Weight.CAVEAT : Weight.NOTE,
+          "The check constraint %s of %s sees ciphertexts, which are longer than the values, so it may reject a valid value. Validate the values in the application instead"
+              .formatted(check.name(), column.needs().table()));
     } else if (answer == Answer.UNKNOWN) {
       Step step = column.value().stores(column.needs().form()) ? Step.CONSTRAIN : Step.PREPARE;
       table.add(

@@ -27,7 +27,9 @@ public record Finding(
     NOTE,
     /** The table differs from a plain one, perhaps on purpose. Startup logs it. */
     CAVEAT,
-    /** Something fails or is unknown. It needs attention, and the command exits with 1. */
+    /** Concurrent requests can fail, but nothing is lost. It needs attention. */
+    HAZARD,
+    /** Something fails or is unknown, so the command exits with 1. */
     PROBLEM,
     /** Encrypting the rows would lose data or meaning, so the command does not. */
     BLOCKS,

@@ -225,7 +225,7 @@ final class KeyRules {
     table.add(
         Finding.of(
                 column.needs(),
-                Weight.PROBLEM,
+                isTooShort || !column.needs().isEncrypting() ? Weight.PROBLEM : Weight.HAZARD,
                 "%s. Without it, %s rejects duplicates under its own name%s"
                     .formatted(text, twin.name(), fillFirst(values)))
             .correctedIn(Step.CONSTRAIN, changes));

@@ -5,9 +5,11 @@ import static java.util.stream.Collectors.joining;
 import dev.latchkey.fields.internal.schema.Finding;
 import dev.latchkey.fields.internal.schema.Finding.Weight;
 import dev.latchkey.fields.internal.schema.Verdict;
+import dev.latchkey.internal.Shell;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemKind;
 import dev.latchkey.internal.problem.ProblemLog;
+import dev.latchkey.internal.problem.Text;
 import dev.latchkey.sql.internal.ddl.Script;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -30,6 +32,15 @@ final class TableAdvice {
   private static final ProblemKind DEFINITION = ProblemKind.warning("table-definition");
 
   private final Set<String> logged = ConcurrentHashMap.newKeySet();
+  private final String command;
+
+  TableAdvice(List<String> profiles) {
+    command =
+        "latchkey encrypt-column"
+            + (profiles.isEmpty()
+                ? ""
+                : Shell.command(" --profiles %s", String.join(",", profiles)));
+  }
 
   /**
    * Logs what is not a problem. The level DEBUG replaces the command, for a table that it cannot
@@ -46,8 +57,7 @@ final class TableAdvice {
     }
     if (!later.findings().isEmpty() && logged.add(inFull(later))) {
       logger.info(
-          "Step 3 for table {} is due before Plaintext.ACCEPT. `latchkey encrypt-column` prints it",
-          table);
+          "Step 3 for table {} is due before Plaintext.ACCEPT. `{}` prints it", table, command);
       logger.debug(
           "Due for table {} once all instances are in Plaintext.WRITE, and reencrypt is complete: {}",
           table,
@@ -73,18 +83,17 @@ final class TableAdvice {
   static Verdict urgent(Verdict verdict) {
     return verdict.only(
         each ->
-            each.weight().isAtLeast(Weight.PROBLEM) && (each.isDue() || !each.belongsToScript()));
+            each.weight().isAtLeast(Weight.HAZARD) && (each.isDue() || !each.belongsToScript()));
   }
 
   /**
    * The problems for urgent findings. The statements of a table depend on each other, so they form
-   * one problem.
+   * one problem. It keeps them, since the command cannot examine every mapping and database.
    *
    * @param tenant the start of each text
-   * @param isKnownToCommand whether the command comes to the same verdict, and so prints the
-   *     statements
+   * @param isKnownToCommand false if the command certainly comes to another verdict
    */
-  static List<Problem> problems(Verdict urgent, String tenant, boolean isKnownToCommand) {
+  List<Problem> problems(Verdict urgent, String tenant, boolean isKnownToCommand) {
     List<Problem> problems = new ArrayList<>();
     for (Finding each : urgent.only(it -> it.changes().isEmpty()).findings()) {
       problems.add(DEFINITION.of("%s%s", tenant, each.summary()).act("%s", each.details()));
@@ -99,12 +108,11 @@ final class TableAdvice {
               heaviest(scripted).summary(),
               more == 0 ? "" : " (and %s more in this table)".formatted(more));
       problems.add(
-          isKnownToCommand
-              ? found
-                  .act(
-                      "Get the statements from the command, in your project and with the `--profiles` of this environment.")
-                  .run(List.of("latchkey encrypt-column"))
-              : withStatements(found, scripted));
+          withStatements(found, scripted)
+              .loggedWith(
+                  isKnownToCommand
+                      ? Text.of("Run the statements that the status or `%s` prints.", command)
+                      : Text.of("Run the statements that the status of this instance shows.")));
     }
     return problems;
   }

@@ -52,12 +52,13 @@ public final class TableProblems implements ProblemSource, Inspectable, AutoClos
   private final Set<Place> queued = ConcurrentHashMap.newKeySet();
   private final Consumer<List<Problem>> atStartup;
   private final Object judging = new Object();
-  private final TableAdvice advice = new TableAdvice();
+  private final TableAdvice advice;
   private @Nullable ScheduledThreadPoolExecutor timer;
   private boolean isClosed;
 
   /** Takes what receives the problems that startup finds. */
-  TableProblems(Consumer<List<Problem>> atStartup) {
+  TableProblems(TableAdvice advice, Consumer<List<Problem>> atStartup) {
+    this.advice = advice;
     this.atStartup = atStartup;
   }
 
@@ -187,7 +188,7 @@ public final class TableProblems implements ProblemSource, Inspectable, AutoClos
   private void keep(WatchedTable table, Verdict verdict, Route route) {
     Verdict urgent = TableAdvice.urgent(verdict);
     List<Problem> problems =
-        TableAdvice.problems(
+        advice.problems(
             urgent, tenantOf(route), route.tenant() == null && table.isKnownToCommand());
     Place place = new Place(table, route.tenant());
     if (problems.isEmpty()) {

@@ -9,19 +9,23 @@ import dev.latchkey.internal.problem.ProblemList;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.key.rotation.internal.Rotator;
 import java.time.Clock;
+import java.util.List;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
 
 /** The beans that check tables, rows and writes, with or without a mapping framework. */
 @Configuration(proxyBeanMethods = false)
 class WatchConfiguration {
 
   @Bean
-  TableProblems latchkeyTableProblems(ListableBeanFactory beans) {
+  TableProblems latchkeyTableProblems(ListableBeanFactory beans, Environment environment) {
     boolean hasList = beans.getBeanNamesForType(ProblemList.class, false, false).length > 0;
-    return new TableProblems(hasList ? problems -> {} : TableAdvice.ownLog()::update);
+    return new TableProblems(
+        new TableAdvice(List.of(environment.getActiveProfiles())),
+        hasList ? problems -> {} : TableAdvice.ownLog()::update);
   }
 
   @Bean

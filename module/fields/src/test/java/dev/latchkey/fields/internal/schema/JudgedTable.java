@@ -62,7 +62,7 @@ abstract class JudgedTable {
 
   void follow(Verdict verdict) throws SQLException {
     run(verdict);
-    assertThat(judge().only(it -> it.weight().isAtLeast(Weight.PROBLEM)).texts()).isEmpty();
+    assertThat(judge().only(it -> it.weight().isAtLeast(Weight.HAZARD)).texts()).isEmpty();
   }
 
   void goBack() throws SQLException {

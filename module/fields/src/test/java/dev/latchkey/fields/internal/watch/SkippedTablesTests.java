@@ -13,7 +13,7 @@ class SkippedTablesTests {
   @Test
   void listsATableUntilItCanBeJudged() {
     DriverManagerDataSource database = new DriverManagerDataSource("jdbc:absent:canary");
-    try (TableProblems tables = new TableProblems(problems -> {})) {
+    try (TableProblems tables = new TableProblems(new TableAdvice(List.of()), problems -> {})) {
       tables.add(new GuardedTable("customer", List.of()), database);
 
       tables.judgeSkippedTables(List.of());
