@@ -299,7 +299,7 @@ public final class KeysetOwner implements Rotator {
    * @return what could not be examined; {@link #problems()} has the findings
    */
   public List<Problem> inspect() {
-    List<Problem> unknown = data.inspect();
+    List<Problem> unknown = data.inspect(steps.awaitsCount());
     usage.shareLast();
     synchronized (this) {
       Inquiry inquiry = data.ask().waiting();

@@ -3,6 +3,7 @@ package dev.latchkey.key.rotation.internal;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.WriteConflictException;
 import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.rotation.KeysetStatus.NextStep;
@@ -107,6 +108,14 @@ record KeysetSteps(
         Verdict ignored = inquiry.mayRotate(); // the status shows whether the obstacle is gone
       }
     }
+  }
+
+  /** Whether a key should no longer decrypt, because its time is over or it is compromised. */
+  boolean awaitsCount() {
+    Instant now = keyset.storeTime();
+    Step next = next(now);
+    return (next.endsUse() && next.isDue(now))
+        || keyset.metadata().keys().stream().anyMatch(key -> key.state() == KeyState.COMPROMISED);
   }
 
   boolean isDue(Instant storeNow) {

@@ -247,8 +247,12 @@ public final class KeysetData implements DataReencryption.Keyset {
     count(source -> true);
   }
 
-  /** Reads the progress of the last run, and counts all data. Returns what stays unknown. */
-  public List<Problem> inspect() {
+  /**
+   * Reads the progress of the last run, and counts all data. Returns what stays unknown.
+   *
+   * @param awaitsCount whether a step waits for a count. Until then, hidden rows are not a problem
+   */
+  public List<Problem> inspect(boolean awaitsCount) {
     List<Block> unknown = new ArrayList<>();
     try {
       attendedRun().ifPresent(AttendedRun::look);
@@ -256,7 +260,7 @@ public final class KeysetData implements DataReencryption.Keyset {
       unknown.add(References.failure("the progress of its re-encryption is unknown", ex));
     }
     countAll();
-    unknown.addAll(references.uncounted());
+    unknown.addAll(references.uncounted(awaitsCount));
     return unknown.stream()
         .map(it -> COUNT_FAILED.of("%s", it.reason()).with(it.remedy()))
         .toList();

@@ -6,6 +6,7 @@ import dev.latchkey.internal.Durations;
 import dev.latchkey.internal.problem.Remedy;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.rotation.KeysetStatus;
+import dev.latchkey.key.rotation.internal.column.HiddenRowsException;
 import dev.latchkey.key.rotation.internal.column.OnePassCount;
 import dev.latchkey.key.rotation.internal.plan.Step.Block;
 import java.time.Clock;
@@ -47,7 +48,7 @@ final class References {
   private final List<ReferenceSource> sources = new CopyOnWriteArrayList<>();
   private final Map<Long, Found> found = new ConcurrentHashMap<>();
   private final Map<Long, KeysetStatus.References> counts = new ConcurrentHashMap<>();
-  private final Map<String, Block> uncounted = new ConcurrentHashMap<>();
+  private final Map<String, RuntimeException> uncounted = new ConcurrentHashMap<>();
   private volatile Map<String, ReferenceSource> listed = Map.of();
   private volatile Instant movedAt = Instant.MIN;
 
@@ -165,8 +166,11 @@ final class References {
   }
 
   /** Why the last count for the status has left out some sources. */
-  List<Block> uncounted() {
-    return List.copyOf(uncounted.values());
+  List<Block> uncounted(boolean withHiddenRows) {
+    return uncounted.entrySet().stream()
+        .filter(each -> withHiddenRows || !(each.getValue() instanceof HiddenRowsException))
+        .map(each -> failure(each.getKey() + " cannot be counted", each.getValue()))
+        .toList();
   }
 
   private static Map<ReferenceSource, OnePassCount.Totals> passes(
@@ -202,7 +206,7 @@ final class References {
             Long::sum);
       } catch (RuntimeException ex) {
         logger.debug("Keyset {}: {}", keyset.name(), failure(source.name(), ex).reason());
-        uncounted.put(source.name(), failure(source.name() + " cannot be counted", ex));
+        uncounted.put(source.name(), ex);
         isComplete = false;
       }
     }

@@ -12,12 +12,17 @@ import dev.latchkey.command.Run;
 import dev.latchkey.fields.internal.watch.TableProblems;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemList;
+import dev.latchkey.key.rotation.KeyAction;
+import dev.latchkey.key.rotation.internal.RotationService;
+import dev.latchkey.key.rotation.internal.Rotator;
 import dev.latchkey.test.internal.database.PostgresServer;
 import jakarta.persistence.EntityManagerFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.UUID;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,12 +33,17 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
  * What {@code status} and the command say about the tables that the guides of earlier releases
@@ -131,6 +141,35 @@ class ReleasedSchemasIntegrationTests {
       assertThat(overflow.asText()).contains("club_member.iban").doesNotContain("nickname", "xxx");
       follow(String.join("", overflow.remedy().commands()), shop);
       save(member, shop);
+    }
+  }
+
+  @Test
+  void aDataSourceThatRoutesToReplicasIsOkUntilAStepNeedsACount() throws IOException {
+    create("milestone-5");
+    AbstractRoutingDataSource routing =
+        new AbstractRoutingDataSource() {
+          @Override
+          protected Object determineCurrentLookupKey() {
+            return TransactionSynchronizationManager.isCurrentTransactionReadOnly();
+          }
+        };
+    routing.setTargetDataSources(
+        Map.of(false, jdbc.getDataSource(), true, new DelegatingDataSource(jdbc.getDataSource())));
+    routing.afterPropertiesSet();
+    ApplicationContextInitializer<GenericApplicationContext> replicas =
+        it -> it.registerBean(DataSource.class, () -> routing);
+    try (ConfigurableApplicationContext shop = application().initializers(replicas).run()) {
+      save(new Upgraded.Member(), shop);
+      assertThat(JarStatus.of(application().initializers(replicas)).out()).startsWith("shop: ok");
+
+      Rotator keyset = shop.getBean(RotationService.class).find("customers").orElseThrow();
+      long first = keyset.status().metadata().active().id();
+      keyset.perform(KeyAction.ROTATE, null, true, "operator");
+      keyset.perform(KeyAction.COMPROMISE, first, false, "operator");
+
+      assertThat(shop.getBean(RotationService.class).owned("customers").orElseThrow().inspect())
+          .anyMatch(each -> each.text().contains("Tenants.sameRows()"));
     }
   }
 

@@ -2,6 +2,7 @@ package dev.latchkey.reencryption.internal.jdbc;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.Printable;
+import dev.latchkey.key.rotation.internal.column.HiddenRowsException;
 import dev.latchkey.reencryption.internal.Route;
 import dev.latchkey.sql.internal.catalog.BlindSpot;
 import dev.latchkey.sql.internal.catalog.CatalogEntry;
@@ -143,7 +144,7 @@ public record Column<I>(JdbcColumnSql<I> sql, CiphertextEncoding encoding, Route
   }
 
   LatchkeyException hidden(BlindSpot spot) {
-    return new LatchkeyException(
+    return new HiddenRowsException(
         "Not all %s are visible: %s".formatted(what(), spot.cause()), spot.fix());
   }
 
