@@ -577,7 +577,7 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
       if (skipped.isEmpty()) {
         logger.info("{}: {}{}", description(), progress.complete() ? "done: " : "", progress);
       } else {
-        logger.warn("{}: {}, but {}", description(), progress, JobState.lacks(skipped));
+        logger.info("{}: {}, but {}", description(), progress, JobState.lacks(skipped));
       }
     }
   }
@@ -617,6 +617,11 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
   private @Nullable Stored load() {
     Stored found = documents.load().orElse(null);
     if (found == null) {
+      if (work == null && stored != null) { // the store was restored to a time before the first run
+        stored = null;
+        keys.reencrypted();
+        keys.countSoon();
+      }
       looked = true;
       return null;
     }
@@ -636,6 +641,9 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
       if (looked) {
         keys.rowsRead();
         afterRun.accept(visited(next.state()));
+        if (triggers.precedesRotation(next.state())) {
+          keys.countSoon(); // a restored run does not show which keys have data
+        }
       }
     }
     stored = next;
@@ -652,10 +660,14 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
         columns.isEmpty() ? data.names() : columns.stream().map(DataProgress::name).toList());
   }
 
+  /** After a restore of the store, another run can end with the same generation. */
   private boolean isNewEnd(Stored next) {
     Stored before = stored;
     return next.state().progress().complete()
-        && (before == null || before.generation() != next.generation());
+        && (before == null
+            || before.generation() != next.generation()
+            || !before.state().progress().complete()
+            || !before.state().startedAt().equals(next.state().startedAt()));
   }
 
   private void save(JobState state, long generation) {

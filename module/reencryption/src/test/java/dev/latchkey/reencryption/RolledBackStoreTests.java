@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -61,16 +62,19 @@ class RolledBackStoreTests {
     backup = store.load(ORDERS).orElseThrow();
     orders.perform(KeyAction.ROTATE, null, true, "alice");
     orders.perform(KeyAction.ROTATE, null, true, "alice");
-    job =
-        new ReencryptionJob(
-            ORDERS,
-            orders.data(),
-            new RunPlanner(orders.data(), true, false),
-            List.of(Reencryption.of(keys.reencryptor("orders"), jars.ciphertexts()).withBatch(1)),
-            store,
-            Duration.ofMinutes(1),
-            clock);
+    job = job(/* automatic= */ true);
     orders.data().reencryptWith(job);
+  }
+
+  private ReencryptionJob job(boolean automatic) {
+    return new ReencryptionJob(
+        ORDERS,
+        orders.data(),
+        new RunPlanner(orders.data(), automatic, false),
+        List.of(Reencryption.of(keys.reencryptor("orders"), jars.ciphertexts()).withBatch(1)),
+        store,
+        Duration.ofMinutes(1),
+        clock);
   }
 
   @Test
@@ -120,6 +124,82 @@ class RolledBackStoreTests {
     assertThat(reencrypted()).isOne();
   }
 
+  @Test
+  void noticesARunThatEndsWithTheGenerationOfALostRun() {
+    manualJobAfterACompleteRun();
+    compromise();
+    store.loseRuns();
+    AtomicInteger ends = new AtomicInteger();
+    job.onEnd(names -> ends.incrementAndGet());
+
+    complete(job(/* automatic= */ false));
+    job.step();
+    job.step();
+
+    assertThat(ends).hasValue(1);
+    assertThat(kinds()).containsExactly("compromised-key-kept");
+  }
+
+  @Test
+  void doesNotWaitForARunThatTheStoreHasLost() {
+    manualJobAfterACompleteRun();
+    compromise();
+    ReencryptionJob other = job(/* automatic= */ false);
+    other.start("bob");
+    job.step();
+    other.leave();
+    assertThat(orders.problems()).singleElement().matches(it -> it.remedy().waits());
+
+    store.loseRuns();
+    job.step();
+
+    assertThat(job.status()).isNull();
+    assertThat(orders.problems()).singleElement().matches(it -> !it.remedy().waits());
+  }
+
+  @Test
+  void countsAgainWhenARunFromBeforeACompromiseIsRestored() {
+    manualJobAfterACompleteRun();
+    KeysetStore before = store.companions;
+    store.loseRuns();
+    compromise();
+    complete(job);
+    AtomicInteger counts = new AtomicInteger();
+    orders.data().countWith(counts::incrementAndGet);
+
+    store.companions = before;
+    job.step();
+    job.step();
+
+    assertThat(kinds()).as("until the count ends").containsExactly("compromised-data");
+    assertThat(counts).hasValue(1);
+  }
+
+  private void manualJobAfterACompleteRun() {
+    job = job(/* automatic= */ false);
+    orders.data().reencryptWith(job);
+    complete(job);
+  }
+
+  /** Writes two generations: the claim and the end. */
+  private static void complete(ReencryptionJob run) {
+    run.start("alice");
+    await()
+        .until(
+            () -> {
+              run.advance();
+              return run.status().complete();
+            });
+  }
+
+  private void compromise() {
+    orders.perform(KeyAction.COMPROMISE, orders.status().metadata().active().id(), true, "alice");
+  }
+
+  private List<String> kinds() {
+    return orders.problems().stream().map(it -> it.kind().name()).toList();
+  }
+
   private long reencrypted() {
     return jars.contents.values().stream()
         .filter(keys.reencryptor("orders")::usesPrimaryKey)
@@ -131,17 +211,26 @@ class RolledBackStoreTests {
 
     private final KeysetStore newest = new MemoryKeysetStore(Clock.systemUTC());
 
+    private volatile KeysetStore companions = new MemoryKeysetStore(Clock.systemUTC());
     volatile @Nullable StoredDocument restored;
+
+    void loseRuns() {
+      companions = new MemoryKeysetStore(Clock.systemUTC());
+    }
+
+    private KeysetStore of(KeysetId keyset) {
+      return keyset.equals(ORDERS) ? newest : companions;
+    }
 
     @Override
     public Optional<StoredDocument> load(KeysetId keyset) {
       return Optional.ofNullable(keyset.equals(ORDERS) ? restored : null)
-          .or(() -> newest.load(keyset));
+          .or(() -> of(keyset).load(keyset));
     }
 
     @Override
     public StoredDocument save(KeysetId keyset, String content, long expectedGeneration) {
-      return newest.save(keyset, content, expectedGeneration);
+      return of(keyset).save(keyset, content, expectedGeneration);
     }
 
     @Override
