@@ -46,7 +46,9 @@ final class Attention {
                     null,
                     each.problem() == null
                         ? null
-                        : SecretProblems.REFRESH_FAILED.failureOfStore(each.problem()),
+                        : SecretProblems.REFRESH_FAILED
+                            .unlessWarnedBy(each.problem())
+                            .reported(each.problem()),
                     each.stale())));
     certificates.forEach(
         (name, each) ->

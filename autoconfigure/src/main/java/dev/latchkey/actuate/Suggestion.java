@@ -20,22 +20,23 @@ import java.util.stream.Stream;
  *
  * @param effect what it does, in whole sentences
  */
-record Suggestion(String title, String effect, Request request) {
+record Suggestion(Request request, String title, String effect) {
 
   static final Suggestion READ_SECRET =
-      of(Request.rotate(), "Read it now", "A leased secret gets a new lease.");
+      new Suggestion(Request.rotate(), "Read it now", "A leased secret gets a new lease.");
 
   static final Suggestion RENEW_CERTIFICATE =
-      of(Request.rotate(), "Renew it now", "Only this instance gets a new certificate.");
+      new Suggestion(
+          Request.rotate(), "Renew it now", "Only this instance gets a new certificate.");
 
   static final Suggestion COUNT =
-      of(
+      new Suggestion(
           Request.count(),
           "To count the rows of each key",
           "This reads the tables, and changes nothing.");
 
   static final Suggestion ENCRYPT_ROWS =
-      of(
+      new Suggestion(
           Request.reencrypt(),
           "Encrypt existing rows",
           "Replaces the plaintext that is left, in the background.");
@@ -86,7 +87,7 @@ record Suggestion(String title, String effect, Request request) {
     }
     if (older(keyset).anyMatch(key -> mayHaveRowsToMove(key, keyset))) {
       return Optional.of(
-          of(
+          new Suggestion(
               Request.reencrypt(),
               "Re-encrypt",
               "Moves all rows to the active key in the background, so that older keys can be destroyed."));
@@ -109,7 +110,7 @@ record Suggestion(String title, String effect, Request request) {
         .findFirst()
         .map(
             key ->
-                of(
+                new Suggestion(
                     Request.destroy(key.id()),
                     "Destroy key " + key.id(),
                     "Its waiting time is over. You can still keep the key with the action \"cancel-destroy\". Destroying it cannot be undone."));
@@ -126,7 +127,7 @@ record Suggestion(String title, String effect, Request request) {
         .findFirst()
         .map(
             key ->
-                of(
+                new Suggestion(
                     Request.scheduleDestroy(key.id()),
                     "Schedule key %s for destruction".formatted(key.id()),
                     "Latchkey counts its rows again first. Backups may still need the key. You can cancel until it is destroyed."));
@@ -163,9 +164,5 @@ record Suggestion(String title, String effect, Request request) {
 
   private static Stream<RotationDescriptor.Key> keys(Keyset keyset, KeyState state) {
     return keyset.keys().stream().filter(key -> key.state() == state);
-  }
-
-  private static Suggestion of(Request request, String title, String effect) {
-    return new Suggestion(title, effect, request);
   }
 }

@@ -133,7 +133,8 @@ public interface SecretSource {
 
   /**
    * What an operator has to do soon so that the source stays available, for example replace a token
-   * that cannot be renewed; empty if nothing.
+   * that cannot be renewed; empty if nothing. The status shows the first line as what is wrong, and
+   * further lines as the fix.
    */
   default Optional<String> problem() {
     return Optional.empty();

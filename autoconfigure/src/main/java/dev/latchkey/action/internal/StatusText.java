@@ -11,6 +11,7 @@ import dev.latchkey.actuate.internal.text.PageText;
 import dev.latchkey.actuate.internal.text.ProblemText;
 import dev.latchkey.internal.TimeText;
 import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.Remedy;
 import dev.latchkey.internal.problem.Severity;
 import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.KeyDestruction;
@@ -19,6 +20,7 @@ import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus.Reencryption;
 import dev.latchkey.key.rotation.KeysetStatus.References;
 import dev.latchkey.key.rotation.internal.column.ColumnStatus;
+import dev.latchkey.key.rotation.internal.data.KeysetData;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -56,8 +58,7 @@ final class StatusText {
         Objects.requireNonNullElse(status.application(), "application")
             + ": "
             + ProblemText.summary(problems));
-    problems(problems);
-    keysets.forEach((name, keyset) -> steps(name, keyset, problems));
+    entries(problems, keysets);
     table(keysets);
     keysets.forEach(only == null ? this::progress : this::details);
     paragraph();
@@ -75,11 +76,10 @@ final class StatusText {
     if (performed.risk() != null) {
       line("Risk: " + performed.risk());
     }
-    problems(problems);
-    if (performed.keyset().keys().stream()
-        .anyMatch(it -> it.state() == KeyState.ACTIVE && it.references() != null)) {
-      steps(name, performed.keyset(), problems);
-    }
+    boolean isCounted =
+        performed.keyset().keys().stream()
+            .anyMatch(it -> it.state() == KeyState.ACTIVE && it.references() != null);
+    entries(problems, isCounted ? Map.of(name, performed.keyset()) : Map.of());
     table(Map.of(name, performed.keyset()));
     details(name, performed.keyset());
     return text.toString();
@@ -165,12 +165,57 @@ final class StatusText {
     }
   }
 
-  /** Shows the routine steps of a keyset, unless it has something more urgent. */
-  private void steps(String name, Keyset keyset, List<Problem> problems) {
-    if (problems.stream()
-        .anyMatch(it -> name.equals(it.name()) && it.severity() != Severity.INFO)) {
-      return;
+  /**
+   * Shows the problems, and then the routine steps of the keysets that have nothing more urgent.
+   */
+  private void entries(List<Problem> problems, Map<String, Keyset> keysets) {
+    List<Problem> own = new ArrayList<>(problems);
+    List<String> routine = new ArrayList<>();
+    keysets.forEach(
+        (name, keyset) -> {
+          if (problems.stream()
+              .anyMatch(it -> name.equals(it.name()) && it.severity() != Severity.INFO)) {
+            return;
+          }
+          List<Step> steps = new ArrayList<>(steps(name, problems));
+          List<Step> writing = steps.stream().filter(Step::isOfWriting).toList();
+          for (Problem each : problems) {
+            if (name.equals(each.name())
+                && each.kind().equals(KeysetData.PLAINTEXT_WRITTEN)
+                && steps.removeAll(writing)) {
+              own.remove(each); // the steps are its remedy
+              routine.addAll(
+                  ProblemText.lines(List.of(each.with(Remedy.act(Text.NONE))), page.now()));
+              writing.forEach(it -> routine.addAll(it.lines()));
+            }
+          }
+          for (Step step : steps) {
+            step.columns()
+                .forEach(
+                    it ->
+                        routine.add(
+                            "NEXT      %s: the %s are in mode %s"
+                                .formatted(name, it.data(), it.mode())));
+            routine.addAll(step.lines());
+          }
+          operations
+              .tasks(name, keyset, page)
+              .forEach(it -> routine.add("OPTIONAL  %s: %s".formatted(name, it)));
+        });
+    paragraph();
+    ProblemText.lines(own, page.now()).forEach(this::line);
+    routine.forEach(this::line);
+  }
+
+  /** The next step that some columns share. */
+  private record Step(List<ColumnStatus> columns, List<String> lines) {
+
+    boolean isOfWriting() {
+      return columns.get(0).mode() == ColumnStatus.Mode.WRITE;
     }
+  }
+
+  private List<Step> steps(String name, List<Problem> problems) {
     Commands commands = page.commands();
     KeysetNotes notes = operations.notes(name);
     List<String> offered =
@@ -183,27 +228,19 @@ final class StatusText {
                     it -> it.nextStep().plus(it.request()),
                     LinkedHashMap::new,
                     Collectors.toList()));
+    List<Step> steps = new ArrayList<>();
     for (List<ColumnStatus> columns : bySteps.values()) {
       ColumnStatus first = columns.get(0);
       String command = first.request() == null ? null : commands.request(name, first.request());
       if (command == null || !(offered.contains(command) || notes.runProceeds())) {
-        columns.forEach(
-            it ->
-                line("NEXT      %s: the %s are in mode %s".formatted(name, it.data(), it.mode())));
-        line("          Do: " + commands.advice(name, first.nextStep()));
-        if (command != null) {
-          line("          Run: " + command);
-        }
+        String advice = "          Do: " + commands.advice(name, first.nextStep());
+        steps.add(
+            new Step(
+                columns,
+                command == null ? List.of(advice) : List.of(advice, "          Run: " + command)));
       }
     }
-    operations
-        .tasks(name, keyset, page)
-        .forEach(it -> line("OPTIONAL  %s: %s".formatted(name, it)));
-  }
-
-  private void problems(List<Problem> problems) {
-    paragraph();
-    ProblemText.lines(problems, page.now()).forEach(this::line);
+    return steps;
   }
 
   private void paragraph() {

@@ -2,11 +2,13 @@ package dev.latchkey.autoconfigure.key;
 
 import dev.latchkey.autoconfigure.internal.BackendHolder;
 import dev.latchkey.autoconfigure.internal.SharedConfiguration;
+import dev.latchkey.internal.problem.ProblemList;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.store.Backend;
 import java.util.List;
 import java.util.Map;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
@@ -38,7 +40,9 @@ public final class KeysetAutoConfiguration {
   }
 
   @Bean
-  KeysetRegistry latchkeyKeysetRegistry(RotationService latchkeyRotationService) {
+  KeysetRegistry latchkeyKeysetRegistry(
+      RotationService latchkeyRotationService, BeanFactory beans) {
+    latchkeyRotationService.registry().problemsAreListed(beans.containsBean(ProblemList.BEAN));
     return latchkeyRotationService.registry();
   }
 }

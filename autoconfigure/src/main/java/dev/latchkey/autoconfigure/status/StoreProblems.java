@@ -33,7 +33,7 @@ record StoreProblems(
     Set<SecretSource> sources = new LinkedHashSet<>();
     if (rotation.store().isPresent() || !certificates.status().isEmpty()) {
       Backend opened = backend.getObject();
-      opened.connections().problem().map(CALL_OVERDUE::reported).ifPresent(problems::add);
+      opened.connections().problem().map(CALL_OVERDUE::described).ifPresent(problems::add);
       sources.add(opened.secrets());
     }
     secrets

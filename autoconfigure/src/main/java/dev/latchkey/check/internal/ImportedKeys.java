@@ -57,7 +57,7 @@ final class ImportedKeys {
   String origin(Backend store) {
     Optional<ImportRehearsal> rehearsal = rehearsal();
     if (text("import-from").isPresent()) {
-      List<String> doubts = new ArrayList<>();
+      List<Problem> doubts = new ArrayList<>();
       Optional<String> obstacle =
           rehearsal
               .map(it -> it.start(keyset.id(), template(), doubts::add))
@@ -108,9 +108,12 @@ final class ImportedKeys {
         + remarks(outcome.get().doubts());
   }
 
-  private String remarks(List<String> doubts) {
+  private String remarks(List<Problem> doubts) {
     return (hasSampleToken() ? "; the key verifies import-sample-token" : "")
-        + doubts.stream().map("; WARNING: "::concat).collect(Collectors.joining());
+        + doubts.stream()
+            .map(Problem::text)
+            .map("; WARNING: "::concat)
+            .collect(Collectors.joining());
   }
 
   private boolean hasSampleToken() {

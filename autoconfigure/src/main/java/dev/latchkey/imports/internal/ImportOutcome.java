@@ -13,4 +13,4 @@ import java.util.Set;
  * @param doubts a warning for each guess that reading the source took
  */
 public record ImportOutcome(
-    Set<Long> missing, Optional<Problem> ignoredSetting, List<String> doubts) {}
+    Set<Long> missing, Optional<Problem> ignoredSetting, List<Problem> doubts) {}

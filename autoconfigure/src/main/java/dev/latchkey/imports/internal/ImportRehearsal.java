@@ -1,6 +1,7 @@
 package dev.latchkey.imports.internal;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.internal.KeysetEditor;
@@ -38,7 +39,8 @@ public final class ImportRehearsal {
    * @return why that is not possible here, though startup may succeed; empty if it is
    * @throws LatchkeyException if startup would fail on this machine
    */
-  public Optional<String> start(KeysetId keyset, KeysetTemplate template, Consumer<String> doubts) {
+  public Optional<String> start(
+      KeysetId keyset, KeysetTemplate template, Consumer<Problem> doubts) {
     if (from.hasPath() && !from.exists(context.environment())) {
       throw new LatchkeyException(
           "%s.import-from: '%s' does not exist".formatted(from.property(), from),

@@ -9,6 +9,7 @@ import dev.latchkey.imports.internal.format.ImportedJwtKeys;
 import dev.latchkey.imports.internal.format.KeySource;
 import dev.latchkey.imports.internal.format.TinkKeyset;
 import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.Subject;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetMetadata;
@@ -47,7 +48,7 @@ final class KeysetImport {
   private final @Nullable Supplier<Aead> key;
   private final PropertyResolver properties;
 
-  private final Set<String> doubts = new CopyOnWriteArraySet<>();
+  private final Set<Problem> doubts = new CopyOnWriteArraySet<>();
 
   /** IDs of the keys that the keyset was to start with; null if the keyset existed. */
   private volatile @Nullable Set<Long> keyIds;
@@ -146,7 +147,7 @@ final class KeysetImport {
   }
 
   /** The guesses that reading the source has taken so far. */
-  List<String> doubts() {
+  List<Problem> doubts() {
     return List.copyOf(doubts);
   }
 
@@ -207,7 +208,7 @@ final class KeysetImport {
       reportUnchecked(held.name(), ex, problems);
       return;
     }
-    outcome.doubts().forEach(doubt -> problems.addDoubt(held.name(), doubt));
+    outcome.doubts().forEach(doubt -> problems.add(doubt.about(Subject.keyset(held.name()))));
     Optional<Problem> ignored =
         outcome.missing().isEmpty()
             ? outcome.ignoredSetting()
@@ -228,7 +229,7 @@ final class KeysetImport {
 
   private void reportUnchecked(String keyset, RuntimeException failure, ImportProblems problems) {
     if (from.options().sampleToken() != null && failure instanceof LatchkeyException known) {
-      problems.addDoubt(keyset, known.getMessage() + ". " + known.action());
+      problems.add(KeySource.UNCERTAIN.failure(known).about(Subject.keyset(keyset)));
       return;
     }
     logger.warn(

@@ -4,7 +4,6 @@ import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemKind;
 import dev.latchkey.internal.problem.ProblemList;
 import dev.latchkey.internal.problem.ProblemSource;
-import dev.latchkey.internal.problem.Subject;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.slf4j.LoggerFactory;
@@ -15,7 +14,6 @@ import org.springframework.beans.factory.BeanFactoryAware;
 public final class ImportProblems implements ProblemSource, BeanFactoryAware {
 
   public static final ProblemKind IMPORT_IGNORED = ProblemKind.warning("import-ignored");
-  private static final ProblemKind IMPORT_UNCERTAIN = ProblemKind.warning("import-uncertain");
 
   private final List<Problem> found = new CopyOnWriteArrayList<>();
   private volatile boolean isListed;
@@ -25,17 +23,12 @@ public final class ImportProblems implements ProblemSource, BeanFactoryAware {
     isListed = beans.containsBean(ProblemList.BEAN);
   }
 
-  /** Adds an import, or a setting of one, that startup had to leave out. */
+  /** Adds what startup had to leave out of an import, or had to guess. */
   public void add(Problem problem) {
     found.add(problem);
     if (!isListed) {
       LoggerFactory.getLogger(ImportProblems.class).warn("{}", problem.asText());
     }
-  }
-
-  /** Adds a reason why a keyset may have imported the wrong key. */
-  public void addDoubt(String keyset, String doubt) {
-    add(IMPORT_UNCERTAIN.reported(doubt).about(Subject.keyset(keyset)));
   }
 
   @Override

@@ -44,9 +44,8 @@ public final class PendingCalls {
         .filter(call -> now - call.since() > OVERDUE.toNanos())
         .map(
             call ->
-                ("The call '%s' to '%s' has not returned for %s, and holds up refreshes. A thread"
-                        + " dump shows where %s waits. Give that client a timeout, and restart this"
-                        + " instance.")
+                ("The call '%s' to '%s' has not returned for %s, and holds up refreshes.\n"
+                        + "Give that client a timeout, and restart this instance. A thread dump shows where %s waits.")
                     .formatted(
                         call.operation(),
                         call.type(),

@@ -33,12 +33,16 @@ final class Outages {
 
   /** A source reports the state of its login only as text, which may quote a known outage. */
   private static @Nullable Outage outageOf(Problem problem, List<Problem> all) {
-    if (!problem.remedy().toString().isEmpty()) {
+    if (problem.outage() != null) {
       return problem.outage();
     }
     return all.stream()
         .flatMap(each -> Stream.ofNullable(each.outage()))
-        .filter(each -> problem.text().contains(each.text()))
+        .filter(
+            each ->
+                problem.remedy().toString().isEmpty()
+                    ? problem.text().contains(each.text())
+                    : problem.finding().toString().equals(each.text()))
         .findFirst()
         .orElse(null);
   }

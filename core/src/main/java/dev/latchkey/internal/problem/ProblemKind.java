@@ -50,6 +50,12 @@ public record ProblemKind(String name, Severity severity) {
     return of("%s", text).act("");
   }
 
+  /** The problem for a text of a source or KMS, whose lines after the first are the fix. */
+  public Problem described(String text) {
+    String[] parts = text.split("\\.?\n", 2);
+    return of("%s", parts[0]).act("%s", parts.length > 1 ? parts[1] : "");
+  }
+
   /**
    * The problem for a failure of a store or KMS. It has this kind, unless it warns against a
    * restart. Not for a failure that quotes a row or a tenant.
@@ -60,7 +66,7 @@ public record ProblemKind(String name, Severity severity) {
 
   /** The problem for a failure that a store or KMS reports as text. */
   public Problem failureOfStore(String text) {
-    return unlessWarnedBy(text).reported(text);
+    return unlessWarnedBy(text).described(text);
   }
 
   /**

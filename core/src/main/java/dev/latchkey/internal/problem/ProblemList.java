@@ -57,9 +57,8 @@ public final class ProblemList {
 
   /** Returns the current problems without calling the listeners. */
   public List<Problem> peek() {
-    return Outages.merged(
-            sources.stream().flatMap(source -> problemsOf(source).stream()).distinct().toList())
-        .stream()
+    List<Problem> all = sources.stream().flatMap(source -> problemsOf(source).stream()).toList();
+    return Outages.merged(Repetitions.removedFrom(all)).stream()
         .map(wording)
         .sorted(Comparator.comparing(Problem::severity).thenComparing(it -> it.remedy().waits()))
         .toList();

@@ -118,8 +118,10 @@ public interface SigningKeys {
    *
    * @param publicKey null if the KMS does not show it while the key is disabled
    * @param createdAt null if it is unknown
-   * @param disabled why the key does not sign, and how to undo that; null if it signs
-   * @param exportable why its private half can leave the KMS, and the fix; null if it cannot
+   * @param disabled why the key does not sign, and on a second line how to undo that; null if it
+   *     signs
+   * @param exportable why its private half can leave the KMS, and on a second line the fix; null if
+   *     it cannot
    */
   record Listed(
       String reference,

@@ -1,6 +1,6 @@
 package dev.latchkey.fields;
 
-import dev.latchkey.fields.internal.value.PlaintextPolicy;
+import dev.latchkey.fields.internal.value.ColumnCiphers;
 import dev.latchkey.property.internal.ActionLifecycle;
 
 /**
@@ -9,15 +9,19 @@ import dev.latchkey.property.internal.ActionLifecycle;
  */
 final class ConfiguredModesCheck implements ActionLifecycle {
 
-  private final PlaintextPolicy policy;
+  private final ColumnCiphers ciphers;
 
-  ConfiguredModesCheck(PlaintextPolicy policy) {
-    this.policy = policy;
+  ConfiguredModesCheck(ColumnCiphers ciphers) {
+    this.ciphers = ciphers;
   }
 
   @Override
   public void start() {
-    policy.requireKnownColumns();
+    ciphers.plaintext().requireKnownColumns();
+    ciphers
+        .plaintext()
+        .warnOfWrites(
+            column -> ciphers.keysets().problemsAreListed() && ciphers.uses().isCounted(column));
   }
 
   @Override

@@ -51,7 +51,7 @@ public final class FieldCipherAutoConfiguration {
 
   @Bean
   ConfiguredModesCheck latchkeyConfiguredModesCheck(ColumnCiphers ciphers) {
-    return new ConfiguredModesCheck(ciphers.plaintext());
+    return new ConfiguredModesCheck(ciphers);
   }
 
   @Bean

@@ -221,6 +221,21 @@ class PlaintextTests {
   }
 
   @Test
+  void warnsOfAColumnInModeWriteThatNoProblemNames(CapturedOutput output) {
+    application.run(
+        context -> {
+          var unused =
+              context
+                  .getBean(FieldCiphers.class)
+                  .of("customers")
+                  .column("customer", "note", String.class)
+                  .with(Plaintext.WRITE);
+
+          assertThat(output).containsOnlyOnce("Column customer.note is in Plaintext.WRITE");
+        });
+  }
+
+  @Test
   void acceptsSeedDataInATestWithoutAWarning(CapturedOutput output) {
     application
         .withInitializer(

@@ -115,6 +115,7 @@ final class OpenFailures {
 
   private static String name(FailedRow row, DataProgress column) {
     String rows = row.place().data();
-    return "ID " + row.id() + (rows.equals(column.name()) ? "" : " (" + rows + ")");
+    String id = row.id().contains(" ") ? "'" + row.id() + "'" : row.id();
+    return "ID " + id + (rows.equals(column.name()) ? "" : " (" + rows + ")");
   }
 }

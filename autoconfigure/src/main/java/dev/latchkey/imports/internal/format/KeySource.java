@@ -1,6 +1,8 @@
 package dev.latchkey.imports.internal.format;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.ProblemKind;
 import java.util.Collection;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +18,9 @@ import org.slf4j.LoggerFactory;
  * @param doubts receives a warning for each guess that may have led to the wrong key
  */
 public record KeySource(
-    String name, String property, KeyOptions options, boolean exact, Consumer<String> doubts) {
+    String name, String property, KeyOptions options, boolean exact, Consumer<Problem> doubts) {
+
+  public static final ProblemKind UNCERTAIN = ProblemKind.warning("import-uncertain");
 
   private static final Logger logger = LoggerFactory.getLogger(KeySource.class);
 
@@ -39,7 +43,7 @@ public record KeySource(
 
   /** Reports a risk that no sample token rules out. */
   void warn(String problem, String action) {
-    doubts.accept("%s %s. %s".formatted(name, problem, action.replace("%1$s", property)));
+    doubts.accept(UNCERTAIN.of("%s %s", name, problem).act("%s", action.replace("%1$s", property)));
   }
 
   /** Warns of an option that is set, although the format of the source has no use for it. */

@@ -20,8 +20,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
@@ -44,9 +47,11 @@ final class SituationsIntegrationTests {
 
   @Test
   @Tag("thorough")
-  void midRollout() throws IOException {
+  @ExtendWith(OutputCaptureExtension.class)
+  void midRollout(CapturedOutput log) throws IOException {
     shop.properties.put("latchkey.fields.plaintext.account.email", "write");
     shop.start().close();
+    assertThat(log).containsOnlyOnce("Plaintext.WRITE");
     String writing = shop.jar(STATUS);
     shop.properties.put("latchkey.fields.plaintext.account.email", "accept");
 

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -37,6 +38,7 @@ final class EndedKeys {
 
   private final String keyset;
   private final LongSupplier nanoTime;
+  private final BooleanSupplier hasList;
   private final Map<Long, Long> reported = new ConcurrentHashMap<>();
   private final Map<Long, Failure> failures = new ConcurrentHashMap<>();
 
@@ -48,12 +50,13 @@ final class EndedKeys {
   /** The last failure with a key, as the key was then. */
   private record Failure(KeyMetadata key, long at) {}
 
-  EndedKeys(String keyset, LongSupplier nanoTime) {
+  EndedKeys(String keyset, LongSupplier nanoTime, BooleanSupplier hasList) {
+    this.hasList = hasList;
     this.keyset = keyset;
     this.nanoTime = nanoTime;
   }
 
-  /** Reports a failure once a minute for each key. */
+  /** Logs a failure once a minute for each key, unless the list of problems has it. */
   void failed(KeysetMetadata metadata, long keyId) {
     String reason = reason(metadata, keyId).orElse(null);
     if (reason == null) {
@@ -63,7 +66,7 @@ final class EndedKeys {
         .find(keyId)
         .filter(key -> key.state() == DISABLED || key.state() == DESTROY_SCHEDULED || isKept(key))
         .ifPresent(key -> failures.put(keyId, new Failure(key, nanoTime.getAsLong())));
-    if (isDue(keyId)) {
+    if (isDue(keyId) && !(hasList.getAsBoolean() && recent(metadata).containsKey(keyId))) {
       logger.warn("Keyset {}: {}", keyset, text(keyId, reason));
     }
   }

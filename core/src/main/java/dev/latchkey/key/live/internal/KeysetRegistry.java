@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
 public final class KeysetRegistry {
 
   private final Map<String, Entry> entries;
+
+  private volatile boolean problemsAreListed;
   private final AbsentKeysets absent = new AbsentKeysets();
 
   private volatile Predicate<String> unknownKey = name -> false;
@@ -52,7 +54,7 @@ public final class KeysetRegistry {
                         access.getOrDefault(name, KeysetAccess.OWN).interfaces(family),
                         () -> absent.create(name) || unknownKey.test(name),
                         keyId -> failed(name, keyId)),
-                    new EndedKeys(name, System::nanoTime))));
+                    new EndedKeys(name, System::nanoTime, this::problemsAreListed))));
     this.entries = Collections.unmodifiableMap(named);
   }
 
@@ -229,6 +231,15 @@ public final class KeysetRegistry {
         ? Optional.empty()
         : EndedKeys.reason(snapshot.metadata(), id)
             .map(reason -> "key %s of keyset %s is %s".formatted(id, name, reason));
+  }
+
+  /** Whether a list of problems logs what it shows. A test slice and the command have none. */
+  public boolean problemsAreListed() {
+    return problemsAreListed;
+  }
+
+  public void problemsAreListed(boolean listed) {
+    problemsAreListed = listed;
   }
 
   private void failed(String name, long keyId) {

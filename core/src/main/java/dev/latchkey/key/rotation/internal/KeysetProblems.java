@@ -162,10 +162,14 @@ public final class KeysetProblems {
             .act(
                 "%s",
                 keyset.closingCommands().size() > 1
-                    ? "Run one command at a time, and check this status before each."
+                    ? "Run the first command now, and the second only when the status shows it alone."
                     : "")
             .run(keyset.closingCommands())
-            .risking("Earlier copies of the keyset no longer open, including those in backups."));
+            .risking(
+                "Earlier copies of the keyset no longer open, including those in backups."
+                    + (keyset.closingCommands().size() > 1
+                        ? " If you run the second command too early, no instance can start."
+                        : "")));
   }
 
   private static Problem waiting(long key, OpenDestruction open) {

@@ -17,13 +17,9 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The lease of a value that stays the same: renewed while the store allows it, never replaced. */
 final class PinnedLease implements Followed {
-
-  private static final Logger logger = LoggerFactory.getLogger(PinnedSecretSource.class);
 
   private final String path;
   private final Leases leases;
@@ -93,15 +89,15 @@ final class PinnedLease implements Followed {
   }
 
   /** Only the first new login concerns the lease: it was taken with the one before. */
-  private void endsWithLogin(Instant end) {
+  private void endsWithLogin(Instant loginEnd) {
     if (leases.term().filter(term -> term.loginEndsAt().equals(Instant.MAX)).isPresent()) {
-      leases.endWith(end);
-      warn("expires with the token that obtained it, at " + TimeText.of(end) + " or earlier");
+      leases.endWith(loginEnd);
+      end = "expires with the token that obtained it, at " + TimeText.of(loginEnd) + " or earlier";
     }
   }
 
   private Step expires(String how) {
-    warn(how);
+    end = how;
     return Step.last();
   }
 
@@ -115,15 +111,6 @@ final class PinnedLease implements Followed {
                     .filter(term -> term.capped() && term.isDue(clock.instant()))
                     .map(term -> "expires at " + TimeText.of(term.endsAt())))
         .map("its lease "::concat);
-  }
-
-  private void warn(String how) {
-    end = how;
-    logger.warn(
-        "The lease of {} {}. Clients that use these credentials fail from then on, until"
-            + " you restart the application",
-        path,
-        how);
   }
 
   CompletableFuture<@Nullable Void> close() {

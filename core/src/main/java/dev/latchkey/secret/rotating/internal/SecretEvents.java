@@ -85,11 +85,10 @@ final class SecretEvents {
 
   void stale(boolean now) {
     if (now && !stale) {
-      logger.error(
-          "Secret {} is stale: not confirmed for longer than max-age; refusing to serve it", name);
+
       events.accept(new SecretExpired(name));
     } else if (stale && !now) {
-      logger.info("Secret {} is confirmed, and served again", name);
+
       events.accept(new SecretConfirmed(name));
     }
     stale = now;

@@ -23,7 +23,7 @@ class EndedKeysTests {
   private final Logger logger = (Logger) LoggerFactory.getLogger(EndedKeys.class);
   private final ListAppender<ILoggingEvent> log = new ListAppender<>();
   private long nanos;
-  private final EndedKeys ended = new EndedKeys("orders", () -> nanos);
+  private final EndedKeys ended = new EndedKeys("orders", () -> nanos, () -> false);
   private final KeysetMetadata metadata =
       new KeysetMetadata(
           "shop",
@@ -65,6 +65,16 @@ class EndedKeysTests {
                 + " DESTROY_SCHEDULED. The action 'cancel-destroy' makes it usable again",
             "Keyset orders: data that names key 1 was not accepted, since that key is DISABLED. The"
                 + " action 'enable' makes it usable again");
+  }
+
+  @Test
+  void logsOnlyWhatTheListOfProblemsLacks() {
+    EndedKeys listed = new EndedKeys("orders", () -> nanos, () -> true);
+
+    LongStream.of(1, 2, 5).forEach(key -> listed.failed(metadata, key));
+
+    assertThat(listed.recent(metadata)).containsOnlyKeys(1L, 2L);
+    assertThat(log.list).singleElement().asString().contains("key 5");
   }
 
   @Test

@@ -35,7 +35,7 @@ class PinnedSecretSourceTests {
   }
 
   @Test
-  void warnsOnceWhenALeaseExpiresWithItsLogin() {
+  void reportsOnceThatALeaseExpiresWithItsLogin() {
     pinned.read("database/creds/orders", null).orElseThrow();
     Logger logger = (Logger) LoggerFactory.getLogger(PinnedSecretSource.class);
     ListAppender<ILoggingEvent> log = new ListAppender<>();
@@ -46,7 +46,8 @@ class PinnedSecretSourceTests {
     source.loginChanges(START.plusSeconds(90));
 
     logger.detachAppender(log);
-    assertThat(log.list)
+    assertThat(log.list).isEmpty();
+    assertThat(pinned.endings().values())
         .singleElement()
         .asString()
         .contains("expires with the token that obtained it, at 1 Jan 2026 00:00 UTC");

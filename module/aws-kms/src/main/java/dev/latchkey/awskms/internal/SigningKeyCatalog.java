@@ -170,9 +170,9 @@ final class SigningKeyCatalog {
     }
     String enable = SigningRequests.command("enable-key", arn);
     return switch (key.keyState()) {
-      case DISABLED -> "KMS key %s is disabled. To enable it, run `%s`.".formatted(arn, enable);
+      case DISABLED -> "KMS key %s is disabled.\nTo enable it, run `%s`.".formatted(arn, enable);
       case PENDING_DELETION ->
-          "KMS key %s is scheduled for deletion. To keep it, run `%s` and `%s`."
+          "KMS key %s is scheduled for deletion.\nTo keep it, run `%s` and `%s`."
               .formatted(arn, SigningRequests.command("cancel-key-deletion", arn), enable);
       default -> "KMS key %s is in the state %s.".formatted(arn, key.keyStateAsString());
     };

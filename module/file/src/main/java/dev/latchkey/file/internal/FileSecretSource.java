@@ -86,7 +86,7 @@ final class FileSecretSource implements SecretSource {
       }
       return Optional.empty();
     } catch (LatchkeyException ex) {
-      return Optional.of(ex.getMessage() + ". " + ex.action());
+      return Optional.of(ex.getMessage() + ".\n" + ex.action());
     }
   }
 

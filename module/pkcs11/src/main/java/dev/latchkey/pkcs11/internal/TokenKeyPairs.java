@@ -106,7 +106,7 @@ record TokenKeyPairs(Token token, TokenSettings settings) {
   private static @Nullable String exportable(String label, KeyStore keys)
       throws GeneralSecurityException {
     return EXPOSED.matcher(String.valueOf(keys.getKey(label, null))).find()
-        ? "Key %s in the HSM is extractable or not sensitive. Make the token enforce both protections, and replace the key with the action 'compromise'"
+        ? "Key %s in the HSM is extractable or not sensitive.\nMake the token enforce both protections, and replace the key with the action 'compromise', which rejects all its signatures."
             .formatted(label)
         : null;
   }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.latchkey.actuate.RotationEndpoint;
+import dev.latchkey.autoconfigure.internal.BackendHolder;
 import dev.latchkey.test.BaoServer;
 import dev.latchkey.test.internal.RecordingProxy;
 import dev.latchkey.test.internal.database.DatabaseSecrets;
@@ -95,15 +96,20 @@ final class LookedUpLeaseIntegrationTests {
             "--management.endpoints.web.exposure.include=rotation",
             "--app.user=${vault@%s#username}".formatted(path),
             "--spring.flyway.user=${vault@%s#username}".formatted(ofMigrations))) {
-      for (String each : List.of(path, ofMigrations)) {
-        await().until(() -> output.toString().contains("The lease of " + each + " expires at"));
-      }
+      await()
+          .until(
+              () ->
+                  context.getBean(BackendHolder.class).pinned().stream()
+                          .mapToInt(it -> it.endings().size())
+                          .sum()
+                      == 2);
 
       assertThat(context.getBean(RotationEndpoint.class).rotation().attention())
           .singleElement()
           .asString()
           .startsWith("Lookup vault@%s (app.user) was read once, and its lease".formatted(path))
           .contains("Restart the application", "A rotating secret needs no restart");
+      assertThat(output).containsOnlyOnce("fail from then on");
     }
   }
 

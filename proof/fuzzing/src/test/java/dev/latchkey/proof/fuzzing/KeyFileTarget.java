@@ -53,7 +53,7 @@ final class KeyFileTarget implements Target {
     }
     Optional<ExistingKeys> keys =
         ImportedJwtKeys.read(
-            new KeySource("file", "tokens", options, false, Canary::refuseIn),
+            new KeySource("file", "tokens", options, false, doubt -> Canary.refuseIn(doubt.text())),
             content,
             template.family());
     if (keys.isEmpty()) {

@@ -52,7 +52,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KeysetData implements DataReencryption.Keyset {
 
-  private static final ProblemKind PLAINTEXT_WRITTEN = ProblemKind.info("plaintext-written");
+  public static final ProblemKind PLAINTEXT_WRITTEN = ProblemKind.info("plaintext-written");
   private static final ProblemKind KEY_RESTORED = ProblemKind.warning("key-restored");
   private static final ProblemKind COUNT_FAILED = ProblemKind.warning("count-failed");
 

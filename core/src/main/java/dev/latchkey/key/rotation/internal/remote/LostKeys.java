@@ -3,6 +3,7 @@ package dev.latchkey.key.rotation.internal.remote;
 import dev.latchkey.internal.Durations;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemKind;
+import dev.latchkey.internal.problem.Remedy;
 import dev.latchkey.internal.problem.Request;
 import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.KeyMetadata;
@@ -96,17 +97,28 @@ record LostKeys(Map<Long, String> reasons, boolean needsOperator) {
   }
 
   private Problem ofActive(long id, @Nullable Instant promotion) {
-    ProblemKind.Finding lost =
-        RemoteKeyChecks.SIGNING_FAILED.of("The active key %s cannot sign: %s", id, reasons.get(id));
-    return needsOperator
-        ? lost.act(
-            "Its signatures stay valid. Resolve the problem next-key-lost, which holds back its replacement.")
-        : lost.act(
-                "Its signatures stay valid, and the next key replaces it %s. To sign before that, replace it now.",
-                promotion == null
-                    ? "once every instance has loaded the next key"
-                    : Text.of("at %s", promotion))
-            .send(replacement());
+    return problem(
+        RemoteKeyChecks.SIGNING_FAILED,
+        "active",
+        id,
+        needsOperator
+            ? Remedy.act(
+                Text.of(
+                    "Its signatures stay valid. Resolve the problem next-key-lost, which holds back its replacement."))
+            : Remedy.act(
+                    Text.of(
+                        "Its signatures stay valid, and the next key replaces it %s. To sign before that, replace it now.",
+                        promotion == null
+                            ? "once every instance has loaded the next key"
+                            : Text.of("at %s", promotion)))
+                .send(replacement()));
+  }
+
+  /** The KMS may know how to get the key back, which then precedes the remedy. */
+  private Problem problem(ProblemKind kind, String role, long id, Remedy remedy) {
+    Problem lost =
+        kind.described("The %s key %s cannot sign: %s".formatted(role, id, reasons.get(id)));
+    return lost.with(remedy.waits() ? remedy : remedy.withText(lost.remedy().text()::then));
   }
 
   private static Request replacement() {
@@ -120,12 +132,15 @@ record LostKeys(Map<Long, String> reasons, boolean needsOperator) {
   }
 
   private Problem ofSpare(long id) {
-    ProblemKind.Finding lost =
-        RemoteKeyChecks.NEXT_KEY_LOST.of("The next key %s cannot sign: %s", id, reasons.get(id));
-    return needsOperator
-        ? lost.act(
-                "The replacement of a lost key is lost too, so Latchkey creates no further key. Check that all instances use the same KMS, and that its nodes replicate. If the key is gone, replace it.")
-            .send(replacement())
-        : lost.waitFor("Latchkey replaces it at the next refresh.");
+    return problem(
+        RemoteKeyChecks.NEXT_KEY_LOST,
+        "next",
+        id,
+        needsOperator
+            ? Remedy.act(
+                    Text.of(
+                        "The replacement of a lost key is lost too, so Latchkey creates no further key. Check that all instances use the same KMS, and that its nodes replicate. If the key is gone, replace it."))
+                .send(replacement())
+            : Remedy.waitFor(Text.of("Latchkey replaces it at the next refresh.")));
   }
 }

@@ -148,7 +148,7 @@ final class RemoteKeyChecks {
     Text forCallers = failed.map(it -> Text.of("Calls fail with: %s", it.text())).orElse(Text.NONE);
     Optional<Problem> signing =
         lost.ofActive(held.metadata(), promotion)
-            .map(it -> it.withFinding(it.finding().then(forCallers)))
+            .map(it -> it.with(it.remedy().withText(text -> text.then(forCallers))))
             .findFirst()
             .or(() -> failed);
     return Stream.of(
@@ -157,7 +157,7 @@ final class RemoteKeyChecks {
             found.failures().stream()
                 .map(KMS_CHECK_FAILED::failureOfStore)
                 .filter(each -> failed.filter(it -> it.finding().equals(each.finding())).isEmpty()),
-            found.exportable(held).map(KEY_EXPORTABLE::reported))
+            found.exportable(held).map(KEY_EXPORTABLE::described))
         .flatMap(problems -> problems)
         .distinct()
         .toList();

@@ -35,7 +35,7 @@ public interface CertificateAuthority {
    * @param chain the certificate, followed by that of the issuer that signed, and those of other
    *     CAs
    * @param at when it was signed, by the authority's clock, to the second; null if unknown
-   * @param warning why it may not last as long as it says, with the fix; or null
+   * @param warning why it may not last as long as it says, and on a second line the fix; or null
    */
   record Signed(List<X509Certificate> chain, @Nullable Instant at, @Nullable String warning) {
 

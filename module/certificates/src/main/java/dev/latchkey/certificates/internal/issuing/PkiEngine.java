@@ -121,7 +121,7 @@ public final class PkiEngine implements CertificateAuthority {
 
   private String leased(CertificateRequest request) {
     return ("its role has generate_lease=true, so Vault revokes it when this instance's token"
-            + " expires. Run `%s`, and rotate the certificate.")
+            + " expires.\nRun `%s`, and rotate the certificate.")
         .formatted(patchRole(request, "generate_lease=false"));
   }
 

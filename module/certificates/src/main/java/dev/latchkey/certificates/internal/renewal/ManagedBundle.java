@@ -173,7 +173,7 @@ final class ManagedBundle {
     caEnds().stream().filter(end -> end.isNear(now)).forEach(end -> warnings.add(end.problem(now)));
     Optional.ofNullable(renewal)
         .map(each -> each.identity().warning())
-        .map(CaEnd.KIND::reported)
+        .map(CaEnd.KIND::described)
         .ifPresent(warnings::add);
     mounts.forEach(each -> warnings.addAll(each.findings()));
     return warnings;

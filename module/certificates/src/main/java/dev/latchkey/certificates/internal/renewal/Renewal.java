@@ -240,7 +240,7 @@ final class Renewal implements Followed {
             });
     if (!expiryReported && hasExpired()) {
       expiryReported = true;
-      logger.error("{} has expired: peers reject it until it is renewed", description());
+
       events.accept(new CertificateExpired(request.name(), X509.serial(current.certificate())));
     }
   }

@@ -76,7 +76,9 @@ public final class RowSample {
     if (sample.opened == 0 && sample.unopened > 0) {
       throw sample.refusal();
     }
-    if (sample.opened == 0 && sample.ofUnknownKeys > 0) {
+    if (sample.opened == 0
+        && sample.ofUnknownKeys > 0
+        && !column.declared().keysets().get(0).registry().problemsAreListed()) {
       logger.warn(
           "Column {} was written with other keys: none of {} sampled rows decrypts, and their"
               + " writer cannot read what this application saves. If the keys are in another"

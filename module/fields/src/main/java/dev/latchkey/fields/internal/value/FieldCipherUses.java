@@ -57,6 +57,10 @@ public final class FieldCipherUses {
     counters.add(what);
   }
 
+  public boolean isCounted(String column) {
+    return counted.stream().anyMatch(each -> each.get(1).equalsIgnoreCase(column));
+  }
+
   /** Whether it is known which column a counter counts. */
   public boolean explains(String what) {
     return counters.contains(what);

@@ -2,11 +2,14 @@ package dev.latchkey.fields.internal.value;
 
 import dev.latchkey.fields.annotation.Plaintext;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,6 +28,7 @@ public final class PlaintextPolicy {
   private final boolean acceptsAll;
   private final boolean warns;
   private final ConfiguredModes modes;
+  private final Set<String> written = new HashSet<>();
   private final Map<String, LongAdder> reads = new ConcurrentHashMap<>();
   private final List<BiConsumer<String, LongAdder>> listeners = new ArrayList<>();
 
@@ -78,13 +82,12 @@ public final class PlaintextPolicy {
     if (other != null) {
       return other;
     }
-    if (warns && mode == Plaintext.WRITE) {
-      logger.warn(
-          "Column {} is in Plaintext.WRITE, so its values are saved without encryption", column);
+    if (mode == Plaintext.WRITE) {
+      written.add(column);
     } else if (warns) {
       logger.warn(
           "Column {} accepts plaintext, so a user who can write the table can forge values."
-              + " Re-encrypt its rows, then remove {}",
+              + " Once no plaintext is left, remove {}",
           column,
           modes.of(column) != null
               ? MODES + "." + column
@@ -92,6 +95,18 @@ public final class PlaintextPolicy {
     }
     listeners.forEach(listener -> listener.accept(column, counter));
     return counter;
+  }
+
+  /** Warns of each column that is written as plaintext, now or later, unless a problem names it. */
+  public void warnOfWrites(Predicate<String> isListed) {
+    forEachColumn(
+        (column, counter) -> {
+          if (warns && written.remove(column) && !isListed.test(column)) {
+            logger.warn(
+                "Column {} is in Plaintext.WRITE, so its values are saved without encryption",
+                column);
+          }
+        });
   }
 
   /** Passes on the counter of each column that accepts plaintext, now or later. */

@@ -113,7 +113,7 @@ final class ForeignRows {
       for (String keyset : absentKeysets(column)) {
         AbsentKeysets absent = column.registry().absent();
         LatchkeyException reason = new Unchecked(keyset, failure.obstacle);
-        if (!absent.isPostponed(keyset)) {
+        if (!absent.isPostponed(keyset) && !column.registry().problemsAreListed()) {
           logger.warn("{}. It is created when they can be read", reason.getMessage());
         }
         absent.postpone(keyset, reason, () -> check.accept(column));

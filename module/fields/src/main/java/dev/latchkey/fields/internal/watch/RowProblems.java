@@ -116,8 +116,11 @@ final class RowProblems {
     if (ended.isEmpty()) {
       return found
           .act(
-              "Their key is destroyed or unknown. If an instance still has it, %s to that instance. Otherwise, open a backup of the store with a copy of the application.",
-              Request.restore())
+              "Their key is destroyed or unknown. If an instance still has it, %s to that instance. Otherwise, open a backup of the store with a copy of the application.%s",
+              Request.restore(),
+              known.tally().sound() > 0
+                  ? ""
+                  : " No row decrypts: first check that this store belongs to this database.")
           .risking("Restoring that backup in place can lose all newer keys.");
     }
     long key = Collections.min(ended.keySet());

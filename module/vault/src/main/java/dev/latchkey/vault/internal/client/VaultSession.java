@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
@@ -243,7 +244,7 @@ final class VaultSession implements SessionManager {
       Instant at = now();
       VaultToken next = logins.login(at);
       if (next.equals(term.token)) {
-        announceEnd(term.expiresAt());
+        end = Objects.requireNonNullElse(end, term.expiresAt());
         postpone(term, null);
         return;
       }
@@ -254,27 +255,20 @@ final class VaultSession implements SessionManager {
     }
   }
 
-  private void announceEnd(Instant expiresAt) {
-    if (end == null) {
-      end = expiresAt;
-      logger.warn("{}", problem().orElse(""));
-    }
-  }
-
   /** What an operator has to do before the token expires; empty if nothing. */
   Optional<String> problem() {
     Instant until = unreplacedUntil;
     if (until != null && logins.isRejected() && now().isBefore(until)) {
       return Optional.of(
-          "Vault rejects the login that must replace the token before it expires at %s. %s"
+          "Vault rejects the login that must replace the token before it expires at %s.\n%s"
               .formatted(TimeText.of(until), advice()));
     }
     return Optional.ofNullable(end)
         .map(
             expiresAt ->
-                "The Vault token expires at %s and cannot be renewed: replace it in the file of"
+                "The Vault token expires at %s and cannot be renewed.\nReplace it in the file of"
                         .formatted(TimeText.of(expiresAt))
-                    + " latchkey.vault.token-file, or restart the application with a new one");
+                    + " latchkey.vault.token-file, or restart the application with a new one.");
   }
 
   /** What to check if Vault rejects the login. */

@@ -123,14 +123,14 @@ record SigningKeyVersions(TransitSigningKey key, JsonNode data) {
 
   private @Nullable String disabled(int version) {
     if (data.path("soft_deleted").asBoolean(false)) {
-      return "The Transit key %s is soft-deleted. Restore it: `%s`."
+      return "The Transit key %s is soft-deleted.\nRestore it: `%s`."
           .formatted(
               key,
               key.connection().address().command("write", "-f %s/soft-delete-restore", key.path()));
     }
     return version >= firstEnabled()
         ? null
-        : "The minimum version of the Transit key %s was raised to %s. To sign with version %s again, run `%s`."
+        : "The minimum version of the Transit key %s was raised to %s.\nTo sign with version %s again, run `%s`."
             .formatted(
                 key,
                 firstEnabled(),
@@ -143,11 +143,11 @@ record SigningKeyVersions(TransitSigningKey key, JsonNode data) {
 
   private String exportable() {
     return ("The Transit key %s is exportable, or allows plaintext backups, so its private keys can"
-            + " leave the server. That cannot be undone. To replace it while signing continues:"
+            + " leave the server.\nReplace it while signing continues:"
             + " (1) Set the keyset's property 'private-keys' to 'local', and deploy."
             + " (2) Run the action 'rotate' twice, each time once the next key is ready."
-            + " If keys may have been exported, run 'compromise' instead."
-            + " (3) Once the active key is local on every instance, delete the Transit key: %s."
+            + " If keys may have been exported, run 'compromise' instead, which rejects all their signatures."
+            + " (3) Once the active key is local on every instance, delete the Transit key: %s. That cannot be undone, and an instance that still uses it stops signing."
             + " (4) Set the property to 'kms' again, deploy, and rotate.")
         .formatted(key, key.commandsToDelete());
   }

@@ -151,7 +151,8 @@ record TransitSigningKey(
             .map(
                 why ->
                     new LatchkeyException(
-                        "%s does not sign with %s".formatted(connection, key), why));
+                        "%s does not sign with %s".formatted(connection, key),
+                        why.replace('\n', ' ')));
   }
 
   private LatchkeyException lost(SigningKey key) {

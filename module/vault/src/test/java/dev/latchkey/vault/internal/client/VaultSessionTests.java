@@ -398,7 +398,7 @@ final class VaultSessionTests {
     }
 
     @Test
-    void announcesTheEndOfATokenThatCannotBeRenewedOnce(CapturedOutput output) {
+    void announcesTheEndOfATokenThatCannotBeRenewedOnlyAsAProblem(CapturedOutput output) {
       logins.add(VaultToken.of("canary-old"));
       responses.put(LOOKUP, lookedUp("90m", false));
       session.getSessionToken();
@@ -414,12 +414,12 @@ final class VaultSessionTests {
                   assertThat(problem)
                       .startsWith("The Vault token expires at 1 Jan 2030 01:30 UTC")
                       .doesNotContain("canary"));
-      assertThat(output).containsOnlyOnce("The Vault token expires at 1 Jan 2030 01:30 UTC");
+
       scheduler.advance("28m");
 
       assertThat(session.getSessionToken().getToken()).isEqualTo("canary-new");
       assertThat(session.problem()).isEmpty();
-      assertThat(output).containsOnlyOnce("The Vault token expires at 1 Jan 2030 01:30 UTC");
+      assertThat(output).doesNotContain("The Vault token expires");
     }
 
     @Test
