@@ -7,7 +7,6 @@ import dev.latchkey.key.KeysetAccess;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.KeysetTemplate;
-import dev.latchkey.key.internal.KeyLife;
 import dev.latchkey.key.internal.KeysetEditor;
 import dev.latchkey.key.internal.KeysetOrigin;
 import dev.latchkey.key.rotation.RotationPolicy;
@@ -184,12 +183,21 @@ public record KeysetDefinition(
                 : "Set the keyset's template to %s, as its owner does.".formatted(key.template()));
       }
     }
-    if (!access.owns() && !KeyLife.awaitsReplacement(stored)) {
+    if (!access.owns() && !isInEmergency(stored)) {
       // an emergency shortens the propagation of one key; the other shows the usual one
       Stream.concat(Stream.of(stored.active()), stored.spare().stream())
           .map(KeyMetadata::propagation)
           .max(Comparator.naturalOrder())
           .ifPresent(longest -> reach.checkForeign(id, longest));
     }
+  }
+
+  /**
+   * Whether no key may show the usual propagation for now. A keyset whose outputs change can stay
+   * in such a state for months, so it is always checked.
+   */
+  private boolean isInEmergency(KeysetMetadata stored) {
+    return !template.family().outputsChange()
+        && (stored.active().compromised() || stored.spare().isEmpty());
   }
 }

@@ -619,6 +619,29 @@ class SharedKeysetTests {
   }
 
   @Test
+  void startsAReaderDuringASecondCompromise() {
+    Instance owner = owner(ED25519).opened();
+    PropagationRule usual = new PropagationRule(HOUR, HOUR, HOUR, HOUR);
+    owner.rotator.perform(KeyAction.COMPROMISE, null, true, "unknown");
+    owner.rotator.perform(KeyAction.COMPROMISE, null, false, "unknown");
+
+    Instance reader = foreign(ED25519, KeysetAccess.READ, usual).opened();
+
+    assertThat(active(reader)).isEqualTo(active(owner));
+  }
+
+  @Test
+  void refusesASlowReaderWhileACompromisedKeyWaitsForAnOperator() {
+    KeysetTemplate deterministic = KeysetTemplate.of("AES256_SIV");
+    owner(deterministic).opened().rotator.perform(KeyAction.COMPROMISE, null, false, "unknown");
+    PropagationRule slow = new PropagationRule(DAY, HOUR, HOUR, HOUR);
+
+    assertThatExceptionOfType(LatchkeyException.class)
+        .isThrownBy(foreign(deterministic, KeysetAccess.READ, slow)::opened)
+        .withMessageContaining("uses a key 24h after creating it");
+  }
+
+  @Test
   void actsAlthoughThePublicHalfCannotBeWritten() {
     Instance owner = owner(ED25519).opened();
     publicDocuments.broken = true;
