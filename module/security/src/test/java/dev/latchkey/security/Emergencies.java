@@ -63,8 +63,8 @@ record Emergencies(
 
   void loseTheActiveKey(LongConsumer lose) throws Exception {
     long next = first().spare();
-    lose.accept(first().active());
     refuseNewKeys.run();
+    lose.accept(first().active());
 
     assertSignsWithoutASpare(next);
     recover();

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.WriteConflictException;
 import dev.latchkey.check.internal.ConfiguredPolicies;
+import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.RotationPolicy;
 import dev.latchkey.key.rotation.internal.KeysetDefinition;
@@ -25,6 +26,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.core.env.MapPropertySource;
@@ -101,13 +103,32 @@ class RemoteKeysIntegrationTests {
             oracle,
             () -> server.post(policy, Map.of("policy", rules + denial)),
             KEY + "/rotate",
-            () -> server.post(policy, Map.of("policy", rules)));
+            () -> {
+              server.post(policy, Map.of("policy", rules));
+              awaitActiveKey(active -> !active.compromised());
+            });
     int newest = server.get(KEY).at("/data/latest_version").asInt();
 
     emergencies.loseTheActiveKey(
-        key -> server.post(KEY + "/config", Map.of("min_decryption_version", newest)));
+        key -> {
+          server.post(KEY + "/config", Map.of("min_decryption_version", newest));
+          awaitActiveKey(active -> active.id() != key);
+        });
     emergencies.compromiseTheActiveKey();
     emergencies.compromiseAllKeys(false);
+  }
+
+  /** Vault tells its time to the second, so a new key is not promoted before the next one. */
+  private void awaitActiveKey(Predicate<KeyMetadata> expected) {
+    Issuer first = instances.get(0);
+    await()
+        .pollDelay(Duration.ZERO)
+        .atMost(Duration.ofSeconds(30))
+        .untilAsserted(
+            () -> {
+              first.owner.refresh();
+              assertThat(first.key(first.active())).as("%s", first.attention()).matches(expected);
+            });
   }
 
   private void raceToRotate() throws Exception {
