@@ -10,6 +10,7 @@ import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import dev.latchkey.autoconfigure.secret.RotatingSecretAutoConfiguration;
 import dev.latchkey.autoconfigure.status.RotationStatusAutoConfiguration;
 import dev.latchkey.key.KeysetId;
+import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.StoredDocument;
 import dev.latchkey.key.rotation.internal.RotationService;
@@ -60,7 +61,7 @@ final class Shop {
   String denied = "";
 
   private final KeysetStore documents = new MemoryKeysetStore(Clock.systemUTC());
-  private final MemoryKeyEncryptionKeys kms = new MemoryKeyEncryptionKeys();
+  KeyEncryptionKeys kms = new MemoryKeyEncryptionKeys();
   final MemorySecretSource secrets = new MemorySecretSource();
   SecretSource source = secrets;
 

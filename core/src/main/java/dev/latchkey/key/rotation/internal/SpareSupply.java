@@ -12,7 +12,7 @@ final class SpareSupply {
 
   private final KeysetSteps steps;
 
-  private volatile @Nullable LatchkeyException failure;
+  private @Nullable LatchkeyException failure;
 
   SpareSupply(KeysetSteps steps) {
     this.steps = steps;
@@ -40,11 +40,6 @@ final class SpareSupply {
     if (failure == null) {
       tryToSupply();
     }
-  }
-
-  /** What the last attempt has failed with, or null. */
-  @Nullable LatchkeyException failure() {
-    return failure;
   }
 
   /** Throws what the last attempt has failed with, if anything. */

@@ -433,12 +433,13 @@ public record RotationPlanner(
   /**
    * Marks keys as compromised. The spare is replaced immediately: it was never used. The active key
    * stays in use until every instance knows the new spare; force promotes the spare immediately. If
-   * the spare follows, this step only stores the marks.
+   * the spare follows, this step only stores the marks, and may be repeated until there is one.
    */
   private Step compromise(List<KeyMetadata> keys, boolean force) {
     List<KeyMetadata> open =
         keys.stream().filter(key -> key.state() != DESTROYED && !key.compromised()).toList();
-    if (open.isEmpty()) {
+    boolean isUnfinished = spareFollows && metadata.spare().isEmpty();
+    if (open.isEmpty() && !isUnfinished) {
       return Step.refused(
           new Block("all named keys are already marked as compromised", "There is nothing to do."));
     }

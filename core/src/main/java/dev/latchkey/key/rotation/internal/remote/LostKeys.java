@@ -126,8 +126,15 @@ record LostKeys(Map<Long, String> reasons, boolean needsOperator) {
         .forced("Other instances reject new signatures until their next refresh.");
   }
 
-  /** Describes the spare of a keyset if it is lost. */
+  /** Describes the spare of a keyset if it is lost, or still missing after an emergency. */
   Stream<Problem> ofSpare(KeysetMetadata keyset) {
+    if (keyset.spare().isEmpty() && !keyset.active().compromised()) {
+      return Stream.of(
+          RemoteKeyChecks.NEXT_KEY_LOST
+              .of("There is no next key yet")
+              .waitFor(
+                  "Running instances ask the KMS for one at each refresh, and show a refusal as refresh-failed."));
+    }
     return keyset.spare().stream().filter(this::contains).map(key -> ofSpare(key.id()));
   }
 
