@@ -78,14 +78,14 @@ record AwsKmsErrors(
         "%sSee its state:\n  %s".formatted(reason, command(DESCRIBE)));
   }
 
-  /**
-   * The statement is for the role alone: AWS accepts no {@code aws:ResourceTag} in a key policy.
-   */
   /** AWS's own reason for a denial, as a line. Only it says which kind of policy denies. */
   static String quoted(String reason) {
     return reason.isBlank() ? "" : "AWS reports: " + reason.strip() + "\n";
   }
 
+  /**
+   * The statement is for the role alone: AWS accepts no {@code aws:ResourceTag} in a key policy.
+   */
   private String howToAllow() {
     boolean isByTag = policy.key().isAlias() || !key.id().equals(policy.key().id());
     return "Allow it in a policy of the application's role:\n"
