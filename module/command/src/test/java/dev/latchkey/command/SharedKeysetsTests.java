@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,6 +21,7 @@ class SharedKeysetsTests {
   @ParameterizedTest
   @CsvSource({
     "'', VAULT, VAULT",
+    "VAULT, server.port=1, spring.datasource.url=jdbc:b",
     "'', VAULT, VAULT/;latchkey.store.vault.mount=secret;latchkey.owner=shop",
     "latchkey.owner=team, VAULT, VAULT;spring.application.name=other",
     "VAULT, spring.datasource.url=jdbc:a, spring.datasource.url=jdbc:b",
@@ -53,6 +55,16 @@ class SharedKeysetsTests {
   void saysNothingOfOtherProfiles(String main, String prod, @Nullable String staging)
       throws IOException {
     assertThat(warnings(main, prod, staging)).isEmpty();
+  }
+
+  @Test
+  void saysNothingOfTheOnlyEnvironmentWhenNoProfileIsSelected() throws IOException {
+    assertThat(warnings("VAULT", "spring.datasource.url=jdbc:a", null)).isEmpty();
+
+    Run run = Run.of("policy", "--project", project);
+
+    assertThat(run.code()).isZero();
+    assertThat(run.err()).doesNotContain("latchkey.owner");
   }
 
   private String warnings(String main, String prod, @Nullable String staging) throws IOException {

@@ -52,9 +52,12 @@ record SharedKeysets(Project project, ConfigurableEnvironment selected) {
 
   /** A profile that only adds a feature names neither the server nor another database. */
   private boolean isEnvironment(ConfigurableEnvironment other) {
+    String database = Environments.text(DATABASE, selected);
+    boolean selectsAnEnvironment = selected.getActiveProfiles().length > 0 || !database.isEmpty();
     return setsItself(VAULT, other)
-        || (setsItself(DATABASE, other)
-            && !Environments.text(DATABASE, other).equals(Environments.text(DATABASE, selected)));
+        || (selectsAnEnvironment
+            && setsItself(DATABASE, other)
+            && !Environments.text(DATABASE, other).equals(database));
   }
 
   private boolean setsItself(String property, ConfigurableEnvironment other) {
