@@ -118,7 +118,7 @@ class RemoteKeysIntegrationTests {
     emergencies.compromiseAllKeys(false);
   }
 
-  /** Vault tells its time to the second, so a new key is not promoted before the next one. */
+  /** Vault's clock has whole seconds, so a promotion can take a second to become due. */
   private void awaitActiveKey(Predicate<KeyMetadata> expected) {
     Issuer first = instances.get(0);
     await()
