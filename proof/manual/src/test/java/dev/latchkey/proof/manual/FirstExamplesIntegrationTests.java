@@ -42,9 +42,8 @@ class FirstExamplesIntegrationTests {
 
   private static final Pattern KEYSET = Pattern.compile("latchkey\\.keysets\\.([\\w-]+)\\.");
 
-  /** These need Google's credentials, a keyset that exists, and the key pair of the drills. */
-  private static final Set<String> NOT_STARTED =
-      Set.of("stores/other-kms", "stores/policies", "operate/backup");
+  /** These need a keyset that exists, and the key pair of the drills. */
+  private static final Set<String> NOT_STARTED = Set.of("stores/policies", "operate/backup");
 
   private final Servers servers = new Servers();
 
@@ -71,7 +70,9 @@ class FirstExamplesIntegrationTests {
             sections("secrets/rotation.md", "Properties that follow their secrets"),
             sections("secrets/databases.md", "R2DBC", "MongoDB"),
             sections("secrets/clients.md", "Redis", "RabbitMQ", "Kafka", "Mail", "OAuth2 clients"),
-            sections("keys/keysets.md", "Import a Tink keyset"),
+            sections(
+                "keys/keysets.md", "Read another application's keyset", "Import a Tink keyset"),
+            sections("stores/database.md", "The embedded store"),
             sections("keys/tokens.md", "Serve a JWK set"),
             sections("stores/vault.md", "AppRole"),
             sections("operate/re-encrypt.md", "Tenants", "From your own code"),
@@ -185,13 +186,13 @@ class FirstExamplesIntegrationTests {
                 "key_type", "ec",
                 "ttl", "24h"));
       }
-      case "keys/sharing" ->
+      case "keys/keysets#Read another application's keyset" ->
           startBefore(
               "spring.application.name=billing\nlatchkey.keysets.invoices.template=ED25519",
               directory,
               defaults);
       case "keys/takeover" -> defaults.put("app.jwt.secret", "c2VjcmV0".repeat(11));
-      case "stores/embedded" -> {
+      case "stores/database#The embedded store" -> {
         return example.replace("/var/lib", directory.toString().replace('\\', '/'));
       }
       case "stores/hsm" -> {
