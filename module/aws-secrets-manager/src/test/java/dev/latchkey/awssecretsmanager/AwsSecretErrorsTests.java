@@ -234,7 +234,7 @@ class AwsSecretErrorsTests {
   void pageShowsThePolicy() {
     List<String> secrets = List.of("prod/orders-db");
 
-    assertThat(Path.of("../../docs/secrets/aws.md"))
+    assertThat(Path.of("../../docs/secrets/sources.md"))
         .content()
         .contains(
             "```json\n" + new AwsSecretPolicy("eu-central-1").text(secrets, secrets) + "\n```");

@@ -66,7 +66,7 @@ class FirstExamplesIntegrationTests {
     return Stream.of(
             Stream.of("../README.md", "start/production.md", "reference/testing.md").map(Page::of),
             Stream.of("secrets", "keys", "fields", "stores", "operate").flatMap(Page::in),
-            sections("secrets/aws.md", "Parameter Store"),
+            sections("secrets/sources.md", "Secrets Manager", "Parameter Store"),
             sections("secrets/rotation.md", "Properties that follow their secrets"),
             sections("secrets/databases.md", "R2DBC", "MongoDB"),
             sections("secrets/clients.md", "Redis", "RabbitMQ", "Kafka", "Mail", "OAuth2 clients"),
