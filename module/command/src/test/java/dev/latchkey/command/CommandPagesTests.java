@@ -42,7 +42,7 @@ class CommandPagesTests {
         "src/main/java/shop/Payments.java",
         "class Payments {\n  @Value(\"${payments.api-key:s4mple-9f21c7}\") String apiKey;\n}\n");
 
-    DocumentedOutput.assertIn("secrets/audit.md", run("audit"));
+    DocumentedOutput.assertIn("secrets/migrate.md#Find plaintext secrets", run("audit"));
   }
 
   @Test
