@@ -71,7 +71,10 @@ class FirstExamplesIntegrationTests {
             sections("secrets/databases.md", "R2DBC", "MongoDB"),
             sections("secrets/clients.md", "Redis", "RabbitMQ", "Kafka", "Mail", "OAuth2 clients"),
             sections(
-                "keys/keysets.md", "Read another application's keyset", "Import a Tink keyset"),
+                "keys/keysets.md",
+                "Read another application's keyset",
+                "Import a Tink keyset",
+                "Encrypt with Spring Security's encryptors"),
             sections("stores/database.md", "The embedded store"),
             sections("keys/tokens.md", "Serve a JWK set"),
             sections("stores/vault.md", "AppRole"),
