@@ -102,7 +102,7 @@ record KeyRequests(
    * request has still succeeded, and each refresh tries again.
    *
    * @param promotes whether to replace the compromised active key immediately
-   * @return the note of the request, with the risk and with what remains open
+   * @return the note of the request, with the risk and the open steps
    */
   Optional<String> completeEmergency(boolean promotes, Optional<String> note) {
     List<String> notes = new ArrayList<>();

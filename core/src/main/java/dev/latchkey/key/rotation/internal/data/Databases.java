@@ -54,7 +54,7 @@ public final class Databases {
     sources.add(name);
   }
 
-  /** Whether each database has told its name. */
+  /** Whether each database has reported its name. */
   public boolean areIdentified() {
     return names.keySet().containsAll(sources);
   }
@@ -99,7 +99,7 @@ public final class Databases {
             .toList();
   }
 
-  /** Why a count in these databases does not allow the next step toward the end of a key. */
+  /** Why a count in these databases does not allow the next step to disable or destroy a key. */
   Optional<Block> obstacle(Names stored, KeyState key) {
     List<String> others = others(stored);
     if (others.isEmpty() || (isDeliberate(stored) && key == KeyState.DESTROY_SCHEDULED)) {
