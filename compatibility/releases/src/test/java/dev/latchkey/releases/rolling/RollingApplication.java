@@ -45,6 +45,7 @@ public class RollingApplication {
       case "version" ->
           RotationEndpoint.class.getProtectionDomain().getCodeSource().getLocation().getPath();
       case "status" -> KeysetApplication.status(context, request[1]);
+      case "attention" -> context.getBean(RotationEndpoint.class).rotation().attention();
       case "perform" ->
           context
               .getBean(RotationEndpoint.class)

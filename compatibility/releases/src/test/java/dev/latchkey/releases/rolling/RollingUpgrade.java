@@ -103,6 +103,9 @@ class RollingUpgrade {
       String updated = current.policy(with(NEW_KEYSET));
       arguments.add("--latchkey.vault.token=" + server.token(policy));
       deploy(() -> server.post("sys/policies/acl/" + policy, Map.of("policy", updated)));
+
+      assertThat(release.ask("attention").toString()).contains("cannot count database ", "forget");
+      assertThat(current.ask("attention").toString()).doesNotContain(" of server ");
     }
   }
 
