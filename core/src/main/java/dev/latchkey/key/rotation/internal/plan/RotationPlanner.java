@@ -458,7 +458,7 @@ public record RotationPlanner(
                     + (staging.isSplit() && !breaksOutputs ? ". Also, " + UNCHECKED : "")));
   }
 
-  /** What remains of a forced compromise after its marks; empty without a spare that can sign. */
+  /** The step of a forced compromise after its marks; empty without a spare that can sign. */
   public Optional<Step> forcedReplacement() {
     return metadata
         .spare()
