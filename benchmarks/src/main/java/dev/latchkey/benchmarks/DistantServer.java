@@ -15,12 +15,13 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import javax.net.ssl.SSLContext;
 
 /**
  * Makes a local server seem to be on a network: delays each request, and records it.
  *
- * <p>A network takes no processor from an application, so this only copies bytes. An HTTP proxy in
- * a JVM would take one for a tenth of a second in each startup.
+ * <p>A network takes no processor from an application, so this only ends TLS and copies bytes. An
+ * HTTP proxy in a JVM would take one for a tenth of a second in each startup.
  */
 final class DistantServer implements AutoCloseable {
 
@@ -41,15 +42,18 @@ final class DistantServer implements AutoCloseable {
     this.entrance = entrance;
   }
 
-  static DistantServer before(URI server, Duration latency) throws IOException {
+  static DistantServer before(URI server, Duration latency, SSLContext tls) throws IOException {
     DistantServer distant =
-        new DistantServer(new ServerSocket(0, 0, InetAddress.getByName("localhost")), latency);
+        new DistantServer(
+            tls.getServerSocketFactory()
+                .createServerSocket(0, 0, InetAddress.getByName("localhost")),
+            latency);
     distant.threads.execute(() -> distant.accept(server));
     return distant;
   }
 
   URI uri() {
-    return URI.create("http://localhost:" + entrance.getLocalPort());
+    return URI.create("https://localhost:" + entrance.getLocalPort());
   }
 
   /** The requests so far, such as {@code GET /v1/secret/data/orders}, without token lookups. */

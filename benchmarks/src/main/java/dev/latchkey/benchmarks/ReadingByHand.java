@@ -14,6 +14,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class ReadingByHand {
 
+  static final String NAME = "By hand";
   static final String ARGUMENT = "by-hand";
 
   private ReadingByHand() {}

@@ -14,9 +14,9 @@ import java.util.stream.Stream;
 
 /**
  * Measures what the starter adds to the startup of a web application with the actuator, compared
- * with reading the same paths by hand and with Spring Cloud Vault. The arguments are the number of
- * rounds (default: 15), the number of paths (default: 20), and the latency in milliseconds
- * (default: 20).
+ * with reading the same paths over TLS by hand and with Spring Cloud Vault. The arguments are the
+ * number of rounds (default: 15), the number of paths (default: 20), and the latency in
+ * milliseconds (default: 20).
  */
 public final class StartUp {
 
@@ -32,14 +32,16 @@ public final class StartUp {
     int rounds = arguments.length > 0 ? Integer.parseInt(arguments[0]) : 15;
     int paths = arguments.length > 1 ? Integer.parseInt(arguments[1]) : 20;
     Duration latency = Duration.ofMillis(arguments.length > 2 ? Long.parseLong(arguments[2]) : 20);
-    try (BaoServer server = BaoServer.start();
-        DistantServer distant = DistantServer.before(server.uri(), latency)) {
+    try (LocalCertificate certificate = LocalCertificate.create();
+        BaoServer server = BaoServer.start();
+        DistantServer distant =
+            DistantServer.before(server.uri(), latency, certificate.serverContext())) {
       for (int path = 0; path < paths; path++) {
         server.post(
             "secret/data/path" + path, Map.of("data", Map.of("app.value" + path, "v" + path)));
       }
       server.post("sys/mounts/transit", Map.of("type", "transit"));
-      new StartUpRounds(rounds, distant)
+      new StartUpRounds(rounds, distant, certificate.trustOptions())
           .measure(applications(distant.uri(), server.rootToken(), paths));
     }
   }
@@ -54,7 +56,7 @@ public final class StartUp {
         new Application(
             "Latchkey, with nothing configured", WITHOUT_SPRING_CLOUD, List.of(), false),
         new Application(
-            "By hand",
+            ReadingByHand.NAME,
             WITHOUT_BOTH,
             List.of(ReadingByHand.ARGUMENT, uri.toString(), token, String.valueOf(paths)),
             false),

@@ -25,8 +25,9 @@ import org.springframework.util.FileSystemUtils;
  *
  * @param rounds how often each application is measured
  * @param distant the server that the applications use
+ * @param options the options of each JVM
  */
-record StartUpRounds(int rounds, DistantServer distant) {
+record StartUpRounds(int rounds, DistantServer distant, List<String> options) {
 
   /** What other benchmarks and the tests need. Classes are shared only if they are all in jars. */
   private static final List<String> UNUSED =
@@ -66,6 +67,7 @@ record StartUpRounds(int rounds, DistantServer distant) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.add("-Duser.home=" + directory);
+    command.addAll(options);
     if (application.sharesClasses()) {
       command.addAll(
           Files.exists(directory.resolve(ARCHIVE))
@@ -93,19 +95,27 @@ record StartUpRounds(int rounds, DistantServer distant) {
 
   private static void print(Map<Application, List<Start>> starts) {
     List<Start> empty = starts.values().iterator().next();
+    List<Start> byHand =
+        starts.entrySet().stream()
+            .filter(each -> each.getKey().name().equals(ReadingByHand.NAME))
+            .findFirst()
+            .orElseThrow()
+            .getValue();
     System.out.println(
-        "| Application | Startup, ms | Added, ms | Ratio | Mean ratio, 95% interval | Requests"
+        "| Application | Startup, ms | Added, ms | Ratio | Mean ratio, 95% interval"
+            + " | Mean ratio to reading by hand | Requests"
             + " | Added heap, KiB | Added other memory, KiB | Added threads |\n"
-            + "|---|---|---|---|---|---|---|---|---|");
+            + "|---|---|---|---|---|---|---|---|---|---|");
     starts.forEach(
         (application, each) ->
             System.out.printf(
-                "| %s | %d | %d | %.2f | %s | %d | %d | %d | %d |%n",
+                "| %s | %d | %d | %.2f | %s | %s | %d | %d | %d | %d |%n",
                 application.name(),
                 median(each, Start::time),
                 medianAdded(each, empty),
                 (double) median(each, Start::time) / median(empty, Start::time),
                 meanRatio(times(each), times(empty)),
+                meanRatio(times(each), times(byHand)),
                 median(each, Start::requests),
                 median(each, Start::heap) - median(empty, Start::heap),
                 median(each, Start::otherMemory) - median(empty, Start::otherMemory),

@@ -64,6 +64,7 @@ class BenchmarksIntegrationTests {
   void measuresStartup() throws Exception {
     assertThat(output(StartUp::main, "1 1 0"))
         .contains("| Spring Cloud Vault |", "| Latchkey with a keyset |", "class data sharing |")
+        .containsPattern("By hand \\|.* rounds \\| 1 \\|")
         .containsPattern("Latchkey \\|.* rounds \\| 2 \\|"); // the mount and the path
   }
 
