@@ -69,6 +69,31 @@ class YieldingIntegrationTests {
     }
   }
 
+  /** Skipping locked rows does not avoid the locks of a trigger, or the gaps of an index. */
+  @Test
+  void holdsNoOtherRowWhileItWaitsForAGapOnMariaDb() throws Exception {
+    Database database = Database.MARIADB;
+    database.create("(id bigint primary key, name varchar(200), visits int, index (name))");
+    database.execute("insert into person select seq, 'a', 0 from seq_1_to_50");
+    try (Connection request = database.dataSource().getConnection();
+        Statement statement = request.createStatement()) {
+      request.setAutoCommit(false);
+      statement.execute("update person set visits = 1 where name = 'nobody'");
+      Future<Progress<Long>> run = threads.submit(() -> names(database.dataSource()).run());
+      await()
+          .pollInterval(Duration.ofMillis(10))
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> waitingOnMariaDb() > 0);
+
+      assertThat(
+              statement.executeQuery("select 1 from person where id = 8 for update nowait").next())
+          .isTrue();
+      request.commit();
+
+      assertThat(run.get(1, TimeUnit.MINUTES).reencrypted()).isEqualTo(50);
+    }
+  }
+
   /** H2 discards an interrupt that arrives while it waits for a lock. */
   @ParameterizedTest
   @EnumSource(names = {"POSTGRESQL", "MARIADB"})
@@ -105,6 +130,14 @@ class YieldingIntegrationTests {
                   .queryForObject("select @@innodb_lock_wait_timeout", Long.class))
           .isEqualTo(17);
     }
+  }
+
+  private static long waitingOnMariaDb() {
+    return Database.MARIADB
+        .jdbc()
+        .queryForObject(
+            "show global status like 'Innodb_row_lock_current_waits'",
+            (row, number) -> row.getLong(2));
   }
 
   private static void awaitTwoEncryptedRows(Database database) {

@@ -28,10 +28,10 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 /**
@@ -40,6 +40,8 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 class LongTransactionIntegrationTests {
 
   private static final int ROWS = 50;
+
+  private static final String VISIT = "update subscriber set visits = visits + 1 where id = ";
 
   @TempDir Path keys;
 
@@ -65,13 +67,16 @@ class LongTransactionIntegrationTests {
   @ParameterizedTest
   @EnumSource(names = {"POSTGRESQL", "MARIADB"})
   void everyKindOfRunGivesWay(Database database) {
-    compareWithTwin(database::create);
+    compareWithTwin(VISIT + 40, database::create);
   }
 
+  /** A child row takes a shared lock, which the request then upgrades behind the waiting run. */
   @Tag("mysql")
-  @Test
-  void everyKindOfRunGivesWayOnMySql() {
+  @ParameterizedTest
+  @ValueSource(strings = {VISIT + 40, "insert into purchase values (40)"})
+  void everyKindOfRunGivesWayOnMySql(String lock) {
     compareWithTwin(
+        lock,
         () -> {
           String name = "s" + UUID.randomUUID().toString().replace("-", "");
           String url = MySqlServer.shared().url();
@@ -80,14 +85,14 @@ class LongTransactionIntegrationTests {
         });
   }
 
-  private void compareWithTwin(Supplier<Schema> schemas) {
-    List<String> withoutRun = requests(filled(schemas.get()), () -> {});
+  private void compareWithTwin(String lock, Supplier<Schema> schemas) {
+    List<String> withoutRun = requests(filled(schemas.get()), lock, () -> {});
     assertThat(withoutRun).containsOnly("1 row");
     Schema schema = filled(schemas.get());
     run(
         version(schema, Indexed.class, "accept"),
         application -> {
-          Runs runs = new Runs(application, schema, withoutRun);
+          Runs runs = new Runs(application, schema, lock, withoutRun);
           runs.assertGivesWay("first index", "index", KeyAction.REENCRYPT);
           runs.assertGivesWay("encryption", "customers", KeyAction.REENCRYPT);
           application.rotate("customers");
@@ -102,7 +107,7 @@ class LongTransactionIntegrationTests {
     run(
         version(schema, WithNextColumn.class, "write"),
         application -> {
-          Runs runs = new Runs(application, schema, withoutRun);
+          Runs runs = new Runs(application, schema, lock, withoutRun);
           runs.assertGivesWay("next column", "index", KeyAction.REENCRYPT);
           runs.assertGivesWay("decryption", "customers", KeyAction.DECRYPT);
         });
@@ -110,7 +115,8 @@ class LongTransactionIntegrationTests {
         .isEqualTo(String.valueOf(ROWS));
   }
 
-  private record Runs(Application application, Schema schema, List<String> withoutRun) {
+  private record Runs(
+      Application application, Schema schema, String lock, List<String> withoutRun) {
 
     void assertGivesWay(String kind, String keyset, KeyAction action) {
       FutureTask<KeysetStatus.Reencryption> job =
@@ -119,6 +125,7 @@ class LongTransactionIntegrationTests {
       List<String> besideRun =
           requests(
               schema,
+              lock,
               () -> {
                 new Thread(job).start();
                 await(kind)
@@ -148,11 +155,11 @@ class LongTransactionIntegrationTests {
   }
 
   /** One request holds a late row. Then it and another request change further rows. */
-  private static List<String> requests(Schema schema, Runnable meanwhile) {
+  private static List<String> requests(Schema schema, String lock, Runnable meanwhile) {
     try (Connection slow = DriverManager.getConnection(schema.url(), schema.user(), "");
         Connection other = DriverManager.getConnection(schema.url(), schema.user(), "")) {
       slow.setAutoCommit(false);
-      String held = visit(slow, 40);
+      String held = send(slow, lock);
       meanwhile.run();
       List<String> results =
           List.of(held, visit(other, 7), visit(slow, 8), visit(slow, 45), visit(slow, 40));
@@ -164,10 +171,13 @@ class LongTransactionIntegrationTests {
   }
 
   private static String visit(Connection request, int id) {
+    return send(request, VISIT + id);
+  }
+
+  private static String send(Connection request, String sql) {
     try (Statement statement = request.createStatement()) {
       statement.setQueryTimeout(10);
-      return statement.executeUpdate("update subscriber set visits = visits + 1 where id = " + id)
-          + " row";
+      return statement.executeUpdate(sql) + " row";
     } catch (SQLException ex) {
       return ex.toString();
     }
@@ -182,6 +192,7 @@ class LongTransactionIntegrationTests {
     return schema.execute(
         "create table subscriber (id bigint primary key, visits int, email text, email_index %s)"
             .formatted(bytes(schema)),
+        "create table purchase (buyer bigint, foreign key (buyer) references subscriber (id))",
         "create index by_email on subscriber (email_index)",
         IntStream.rangeClosed(1, ROWS)
             .mapToObj("(%1$s, 0, '%1$s@x', null)"::formatted)

@@ -19,10 +19,10 @@ final class ShortLockWait {
     this.syntax = syntax;
   }
 
-  void beginTransaction() throws SQLException {
+  void beginTransaction(boolean isBatch) throws SQLException {
     execute(syntax.shortLockWait());
-    Syntax.LockTimeout setting = syntax.lockTimeout();
-    if (setting != null && restoration == null) {
+    Syntax.LockTimeout setting = restoration == null ? syntax.lockTimeout(isBatch) : null;
+    if (setting != null) {
       try (Statement statement = connection.createStatement();
           ResultSet value = statement.executeQuery(setting.query())) {
         value.next();

@@ -72,10 +72,9 @@ final class Update<I> implements AutoCloseable {
    */
   List<Outcome> run(List<Write<I>> writes) throws SQLException {
     try {
-      lockWait.beginTransaction();
-      return writes.size() > 1 && dialect.skipsLockedRows()
-          ? writeFreeRows(writes)
-          : writeAndCommit(writes);
+      boolean isBatch = writes.size() > 1;
+      lockWait.beginTransaction(isBatch);
+      return isBatch && dialect.skipsLockedRows() ? writeFreeRows(writes) : writeAndCommit(writes);
     } catch (SQLException ex) {
       throw RowErrors.classified(ex, dialect);
     }

@@ -117,8 +117,12 @@ public interface Syntax {
    */
   record LockTimeout(String query, String assignment, long shortValue) {}
 
-  /** The alternative to {@link #shortLockWait} where a transaction has no such setting, or null. */
-  default @Nullable LockTimeout lockTimeout() {
+  /**
+   * The alternative to {@link #shortLockWait} where a transaction has no such setting, or null.
+   *
+   * @param isBatch whether the transaction holds other rows while it waits
+   */
+  default @Nullable LockTimeout lockTimeout(boolean isBatch) throws SQLException {
     return null;
   }
 

@@ -39,10 +39,6 @@ final class MySqlDialect extends Dialect {
   /** A row has changed since the snapshot, or its lock was not released in time. */
   private static final Set<Integer> CONFLICTS = Set.of(1_020, 1_205);
 
-  /** MySQL before 8, and MariaDB before 10.6, whose version may have the prefix 5.5.5. */
-  private static final Pattern WITHOUT_SKIP_LOCKED =
-      Pattern.compile("(5\\.5\\.5-)?+(5|10\\.[0-5])\\.");
-
   /** Where a log without events ends. */
   private static final int FIRST_POSITION = 4;
 
@@ -104,19 +100,20 @@ final class MySqlDialect extends Dialect {
     return bytes + " <=> " + expected;
   }
 
-  /** MySQL accepts no less than a second. */
+  /** MySQL accepts no less than a second. A single row waits, or a busy one might never be free. */
   @Override
-  public LockTimeout lockTimeout() {
+  public LockTimeout lockTimeout(boolean isBatch) throws SQLException {
+    int seconds = isBatch && MySqlText.isMariaDb(connection) ? 0 : 1;
     return new LockTimeout(
-        "select @@innodb_lock_wait_timeout", "set innodb_lock_wait_timeout = ", 1);
+        "select @@innodb_lock_wait_timeout", "set innodb_lock_wait_timeout = ", seconds);
   }
 
   /** A short wait is not enough: InnoDB ends a deadlock immediately, and the batch would win. */
   @Override
   public boolean skipsLockedRows() throws SQLException {
-    return !WITHOUT_SKIP_LOCKED
-        .matcher(connection.getMetaData().getDatabaseProductVersion())
-        .lookingAt();
+    // MariaDB does not wait, and must not combine that with skipping
+    return !MySqlText.isMariaDb(connection)
+        && connection.getMetaData().getDatabaseMajorVersion() >= 8;
   }
 
   @Override

@@ -42,7 +42,7 @@ final class SqlServerDialect extends Dialect {
   }
 
   @Override
-  public LockTimeout lockTimeout() {
+  public LockTimeout lockTimeout(boolean isBatch) {
     return new LockTimeout("select @@lock_timeout", "set lock_timeout ", 50);
   }
 
