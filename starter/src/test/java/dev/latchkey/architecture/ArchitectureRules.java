@@ -87,7 +87,9 @@ record ArchitectureRules(String root) {
             "store",
             "internal",
             "property");
-    house = room(house, "action", "actuate", "backup", "key", "store", "internal", "property");
+    house =
+        room(
+            house, "action", "actuate", "backup", "key", "secret", "store", "internal", "property");
     house =
         room(
             house,

@@ -5,7 +5,6 @@ import dev.latchkey.autoconfigure.internal.RefreshProperties;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import dev.latchkey.follow.internal.Followers;
 import dev.latchkey.key.rotation.internal.RotationService;
-import dev.latchkey.key.rotation.internal.data.Databases;
 import dev.latchkey.reencryption.internal.TenantRoutes;
 import dev.latchkey.reencryption.internal.jdbc.ColumnCounter;
 import dev.latchkey.store.Backend;
@@ -51,7 +50,9 @@ public final class ReencryptionAutoConfiguration {
         followers,
         refresh.interval(),
         backend::getObject,
-        Binder.get(environment).bind(Databases.SEVERAL, Boolean.class).orElse(false),
+        Binder.get(environment)
+            .bind("latchkey.rotation.several-databases", Boolean.class)
+            .orElse(false),
         () -> declared(beans),
         () ->
             EveryBean.of(ReencryptionSource.class, beans).values().stream()

@@ -24,9 +24,6 @@ import java.util.stream.Collectors;
  */
 public final class Databases {
 
-  /** The property that declares that deployments with separate databases share their keysets. */
-  public static final String SEVERAL = "latchkey.rotation.several-databases";
-
   private static final ProblemKind KEYSET_SHARED = ProblemKind.warning("keyset-shared");
 
   private static final String PREFIX = "database ";
@@ -47,7 +44,7 @@ public final class Databases {
    * Adds a database, unless an equal one was added.
    *
    * @param name asks the database; empty if no other process can have rows in it
-   * @param isOneOfSeveral the value of {@link #SEVERAL}
+   * @param isOneOfSeveral whether deployments with separate databases share keysets on purpose
    */
   public void add(Supplier<Optional<String>> name, boolean isOneOfSeveral) {
     expectsOthers = isOneOfSeveral;
