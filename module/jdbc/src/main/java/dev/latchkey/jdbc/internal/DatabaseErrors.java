@@ -199,7 +199,7 @@ record DatabaseErrors(
         data. Restore its rows from a backup.
 
         If there is no backup, insert the row, and write every keyset from the memory of a running \
-        instance: send {"action": "restore"} to its endpoint 'rotation'. If the table is new, and \
+        instance: its log then shows the command for "restore". If the table is new, and \
         only a part of its script ran, it is enough to insert the row:
 
             INSERT INTO %s (name, generation, created_at)
