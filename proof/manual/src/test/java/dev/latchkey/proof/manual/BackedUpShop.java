@@ -93,9 +93,10 @@ final class BackedUpShop implements AutoCloseable {
         spring.datasource.username=%s
         spring.datasource.password=${vault@secret/shop/prod#password}
         app.pepper=${vault@secret/shop/generated?generate=32#pepper}
+        latchkey.owner=shop-prod
         latchkey.vault.uri=%s
         latchkey.vault.authentication=approle
-        latchkey.vault.app-role.role-id=shop
+        latchkey.vault.app-role.role-id=shop-prod
         latchkey.vault.app-role.secret-id-file=%s
         %s
         """

@@ -154,6 +154,7 @@ class RecoveryIntegrationTests {
       other.rotate();
       other.stop();
       deleteTransitKey(other);
+      other.vault.delete("secret/metadata/shop/generated");
 
       other.follow("Recover into another store");
       other.laptop.type("java -jar shop.jar --spring.profiles.active=prod && rm -r .latchkey", 0);
@@ -189,13 +190,14 @@ class RecoveryIntegrationTests {
   }
 
   private static void deletePaths() {
-    KEYSETS.forEach(each -> shop.vault.delete("secret/metadata/latchkey/shop/" + each));
+    KEYSETS.forEach(each -> shop.vault.delete("secret/metadata/latchkey/shop-prod/" + each));
     shop.vault.delete("secret/metadata/shop/generated");
   }
 
   private static void deleteTransitKey(BackedUpShop of) {
-    of.vault.post("transit/keys/latchkey.shop.customers/config", Map.of("deletion_allowed", true));
-    of.vault.delete("transit/keys/latchkey.shop.customers");
+    of.vault.post(
+        "transit/keys/latchkey.shop-prod.customers/config", Map.of("deletion_allowed", true));
+    of.vault.delete("transit/keys/latchkey.shop-prod.customers");
   }
 
   /** Leaves only the server's address: no engine, no login, no token and no policy. */
