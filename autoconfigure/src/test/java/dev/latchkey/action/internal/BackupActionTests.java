@@ -97,7 +97,9 @@ final class BackupActionTests {
 
     Result status = shop.act("action=status");
 
-    assertThat(status.out()).contains("key-not-backed-up", "--latchkey.action=backup");
+    assertThat(status.out())
+        .contains("key-not-backed-up", "orders, tokens")
+        .containsOnlyOnce("--latchkey.action=backup");
     assertThat(backUp().code()).isZero();
     assertThat(shop.act("action=status").code()).isZero();
   }

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 /** Compares a keyset with the record of its last backup. It only reports: no step waits for it. */
 final class BackupWatch {
 
-  private static final ProblemKind NOT_BACKED_UP = ProblemKind.critical("key-not-backed-up");
-  private static final ProblemKind OUTDATED = ProblemKind.warning("backup-outdated");
+  static final ProblemKind NOT_BACKED_UP = ProblemKind.critical("key-not-backed-up");
+  static final ProblemKind OUTDATED = ProblemKind.warning("backup-outdated");
 
   private final FollowedKeyset keyset;
   private final KeysetStore store;

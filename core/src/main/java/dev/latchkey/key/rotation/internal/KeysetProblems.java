@@ -70,19 +70,23 @@ public final class KeysetProblems {
   }
 
   /**
-   * Reports a wrong clock, or a store that lags, once: with the first of the keysets that it
-   * concerns.
+   * Reports a wrong clock, a store that lags or a missing backup once: with the first of the
+   * keysets that it concerns.
    */
   static List<Problem> withSharedCausesOnce(List<Problem> problems) {
     Map<Object, List<Problem>> groups =
         problems.stream()
             .collect(
                 Collectors.groupingBy(
-                    it ->
-                        it.kind().equals(WRONG_CLOCK) || it.kind().equals(STALE) ? it.remedy() : it,
-                    LinkedHashMap::new,
-                    Collectors.toList()));
+                    KeysetProblems::cause, LinkedHashMap::new, Collectors.toList()));
     return groups.values().stream().map(KeysetProblems::merged).toList();
+  }
+
+  private static Object cause(Problem problem) {
+    if (List.of(BackupWatch.NOT_BACKED_UP, BackupWatch.OUTDATED).contains(problem.kind())) {
+      return problem.finding();
+    }
+    return List.of(WRONG_CLOCK, STALE).contains(problem.kind()) ? problem.remedy() : problem;
   }
 
   private static Problem merged(List<Problem> group) {

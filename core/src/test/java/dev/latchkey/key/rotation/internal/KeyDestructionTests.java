@@ -90,7 +90,9 @@ class KeyDestructionTests {
       assertThat(destruction.by()).isEqualTo("alice");
       assertThat(destruction.receipt().verifiedAt()).isEqualTo(clock.instant());
       assertThat(destruction.receipt().evidence()).containsExactly("erased before generation 4");
-      assertThat(destruction.receipt().beyondReach()).contains("backups");
+      assertThat(destruction.receipt().beyondReach())
+          .contains("backups")
+          .anyMatch(it -> it.contains("action 'backup'"));
     }
     for (TestInstance each : List.of(instance, other)) {
       assertThat(each.events)
