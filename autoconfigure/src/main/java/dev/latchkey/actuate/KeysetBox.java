@@ -181,7 +181,7 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
   private Markup rows(RotationDescriptor.Key key) {
     References counted = key.references();
     if (keyset.data().isEmpty()
-        || key.state() == KeyState.PENDING
+        || (key.state() == KeyState.PENDING && counted == null)
         || key.state() == KeyState.DESTROYED) {
       return Markup.NONE;
     }

@@ -6,7 +6,6 @@ import dev.latchkey.check.internal.ConfiguredPolicies;
 import dev.latchkey.internal.Printable;
 import dev.latchkey.internal.TextFiles;
 import dev.latchkey.key.KeysetTemplate;
-import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.document.internal.Backup;
 import dev.latchkey.key.document.internal.BackupKey;
 import dev.latchkey.key.document.internal.BackupRecord;
@@ -101,8 +100,7 @@ public final class Recovery {
     advice.add("Before the application writes, run its action 'status', and do what that says.");
     for (Backup.Keyset each : backup.keysets()) {
       String name = each.id().name();
-      if (KeysetTemplate.of(each.keys().metadata().active().template()).family()
-          == PrimitiveFamily.PRF) {
+      if (KeysetTemplate.of(each.keys().metadata().active().template()).family().outputsChange()) {
         advice.add(
             "If %s rotated after the backup, a unique index accepts duplicates. Before the first write, run 'rotate' with force, and then 'reencrypt'."
                 .formatted(name));

@@ -19,6 +19,9 @@ import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.StoredDocument;
+import dev.latchkey.key.document.internal.KeysetRepository;
+import dev.latchkey.key.internal.KeysetEditor;
+import dev.latchkey.key.internal.KeysetSnapshot;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus.NextStep;
 import dev.latchkey.key.rotation.internal.KeysetOwner;
@@ -50,6 +53,7 @@ import org.springframework.util.FileSystemUtils;
 /** The two steps of a unique index with a next column: what they wait for, and their limits. */
 class IndexStepsIntegrationTests {
 
+  private static final KeysetId INDEX = new KeysetId("shop", "index");
   private static final String TWIN =
       "create unique index twin on account (email_next) where email_next is not null";
 
@@ -402,16 +406,15 @@ class IndexStepsIntegrationTests {
   @Test
   void namesThePauseBeforeARestoreAndRefusesAStoreThatLostTheKeys() {
     Link link = new Link();
-    KeysetId index = new KeysetId("shop", "index");
     run(
         shared(link, Account.class),
         application -> {
           save(application, 1, 2);
-          StoredDocument backup = store.load(index).orElseThrow();
+          StoredDocument backup = store.load(INDEX).orElseThrow();
           application.rotate("index");
           application.rotate("index");
           awaitRows(application);
-          link.restored.put(index, backup);
+          link.restored.put(INDEX, backup);
 
           awaitProblem("keyset-frozen", "pause writes", application);
         });
@@ -447,6 +450,8 @@ class IndexStepsIntegrationTests {
           application.save(oneColumn(2, "2@x"));
           assertThat(application.keyset("index").inspect()).isEmpty();
           assertThat(search(application)).containsExactly(1L);
+          long spare = keys(application).spare().orElseThrow().id();
+          assertThat(application.keyset("index").status().references().get(spare).count()).isOne();
           if (!isUnique) {
             assertThat(problems("index-rotation-lost", application)).isEmpty();
             return;
@@ -465,6 +470,98 @@ class IndexStepsIntegrationTests {
                 .hasStackTraceContaining("duplicate key");
           }
         });
+  }
+
+  @Test
+  void asksForAnotherRunWhenTheRunOfALostRotationIsStillStored() {
+    schema.execute("alter table account drop column email_next");
+    run(shared(store, OneColumnAccount.class), it -> it.save(oneColumn(1, "1@x")));
+    KeysetSnapshot backup = storedIndex();
+    run(
+        shared(store, OneColumnAccount.class),
+        application -> {
+          application.rotate("index");
+          reencryptLater(application);
+        });
+    recover(backup);
+
+    run(
+        shared(store, OneColumnAccount.class),
+        application -> {
+          application.save(oneColumn(2, "2@x"));
+          awaitProblem("index-rotation-lost", "rotate again", application);
+          application.rotate("index");
+          awaitProblem("index-rotation-lost", "after the last re-encryption", application);
+
+          reencryptLater(application);
+
+          assertThat(application.keyset("index").inspect()).isEmpty();
+          assertThat(problems("index-rotation-lost", application)).isEmpty();
+          assertThatThrownBy(() -> application.save(oneColumn(99, "2@x")))
+              .hasStackTraceContaining("duplicate key");
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void recoversAnIndexWithANextColumnFromBeforeItsSteps(int steps) {
+    run(shared(store, Account.class), application -> save(application, 1));
+    KeysetSnapshot backup = storedIndex();
+    run(
+        shared(store, Account.class),
+        application -> {
+          awaitRows(application);
+          clock.advance(Duration.ofDays(90));
+          awaitReplacement(backup.metadata().active().id(), application);
+          if (steps == 2) {
+            clock.advance(Duration.ofDays(45));
+            await().until(() -> keys(application).spare().isPresent());
+            awaitRows(application);
+          }
+        });
+    recover(backup);
+
+    run(
+        shared(store, Account.class),
+        application -> {
+          if (steps == 2) {
+            awaitProblem("index-key-unknown", "reencrypt", application);
+            reencryptLater(application);
+            application.context().getBean(KnownRows.class).inspect();
+          }
+          assertThat(problems("index-key-unknown", application)).isEmpty();
+          assertUniqueAndFound(application);
+          await()
+              .untilAsserted(
+                  () -> {
+                    clock.advance(Duration.ofHours(1));
+                    assertThat(active(application))
+                        .as("%s", next(application))
+                        .isEqualTo(backup.metadata().spare().orElseThrow().id());
+                  });
+          assertUniqueAndFound(application);
+        });
+  }
+
+  private KeysetSnapshot storedIndex() {
+    return new KeysetRepository(store, kms).load(INDEX, null).orElseThrow().snapshot();
+  }
+
+  /** Writes what a recovery writes after a lost KMS key. The progress of runs stays. */
+  private void recover(KeysetSnapshot backup) {
+    long generation = storedIndex().generation();
+    new KeysetRepository(store, kms)
+        .save(
+            INDEX,
+            KeysetEditor.restore(backup, null, generation, Map.of()).draft(false),
+            generation);
+  }
+
+  /** Completes a run that does not have to wait for other instances. */
+  private void reencryptLater(Application application) {
+    clock.advance(Duration.ofDays(1));
+    send(KeyAction.REENCRYPT, application);
+    await().until(() -> application.keyset("index").status().reencryption().complete());
   }
 
   private void rotateAndReencrypt(Application application) {

@@ -221,7 +221,18 @@ public final class KeysetData implements DataReencryption.Keyset {
 
   /** The last count of each key that this instance has counted, by key ID. */
   public Map<Long, KeysetStatus.References> lastCounts() {
-    return references.counts(keysWithData());
+    Map<Long, KeysetStatus.References> counts = references.counts(keysWithData());
+    // after a recovery, rows may be ahead of the store; a next column always is
+    metadata()
+        .spare()
+        .map(KeyMetadata::id)
+        .filter(spare -> pairs().isEmpty())
+        .ifPresent(
+            spare ->
+                Optional.ofNullable(references.counts(List.of(spare)).get(spare))
+                    .filter(rows -> rows.count() > 0)
+                    .ifPresent(rows -> counts.put(spare, rows)));
+    return counts;
   }
 
   /** Sets what {@link #countSoon()} does: it calls {@link #count()} on another thread. */
@@ -425,7 +436,7 @@ public final class KeysetData implements DataReencryption.Keyset {
     registered.attention().ifPresent(problems::add);
     registered.sharing().ifPresent(problems::add);
     uniqueness.attention().ifPresent(problems::add);
-    metadata().spare().flatMap(it -> uniqueness.lostRotation(it.id())).ifPresent(problems::add);
+    uniqueness.lostRotation(metadata(), reencryptionStatus()).ifPresent(problems::add);
     List<String> plain = writtenAsPlaintext();
     if (!plain.isEmpty()) {
       problems.add(

@@ -6,8 +6,12 @@ import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemKind;
 import dev.latchkey.internal.problem.Request;
 import dev.latchkey.internal.problem.Text;
+import dev.latchkey.key.KeyMetadata;
+import dev.latchkey.key.KeyState;
+import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.document.internal.ReferenceNames.Kind;
+import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.internal.column.ColumnPair;
 import dev.latchkey.key.rotation.internal.plan.Step.Block;
 import java.time.Clock;
@@ -209,25 +213,46 @@ final class Uniqueness {
 
   /**
    * Returns the problem of a store from before a rotation, whose spare has already indexed rows. A
-   * run leaves those rows alone, so the spare has to become active again.
+   * run leaves those rows alone, so the spare has to become active again. The run of the lost
+   * rotation then seems complete, although rows were written with the former key in between.
    */
-  Optional<Problem> lostRotation(long spare) {
-    return references.listed().entrySet().stream()
-        .filter(it -> unpaired.contains(it.getKey()))
-        .filter(it -> it.getValue().onePass() != null && it.getValue().onePass().hasSeen(spare))
+  Optional<Problem> lostRotation(KeysetMetadata keys, KeysetStatus.@Nullable Reencryption run) {
+    Optional<ProblemKind.Finding> ahead =
+        keys.spare().flatMap(key -> rowsOf(key, "before the store went back to an older state"));
+    if (ahead.isPresent()) {
+      return Optional.of(
+          ahead
+              .get()
+              .act("Pause writes to the indexed columns, rotate again, and re-encrypt.")
+              .send(
+                  Request.rotate()
+                      .forced(
+                          "Duplicates are accepted until the re-encryption is complete and no row has failed."))
+              .send(Request.reencrypt()));
+    }
+    if (keys.restores() == 0 || run == null || !run.complete() || run.failed() > 0) {
+      return Optional.empty();
+    }
+    return keys.keys().stream()
+        .filter(key -> key.state() == KeyState.RETIRED)
+        .flatMap(key -> rowsOf(key, "after the last re-encryption").stream())
         .findFirst()
         .map(
             it ->
-                ROTATION_LOST
-                    .of(
-                        "the store is older than the %s, which already use key %s, so their unique index accepts duplicates",
-                        it.getKey(), spare)
-                    .act("Pause writes to the indexed columns, rotate again, and re-encrypt.")
-                    .send(
-                        Request.rotate()
-                            .forced(
-                                "Duplicates are accepted until the re-encryption is complete and no row has failed."))
+                it.act("Pause writes to the indexed columns, and re-encrypt.")
                     .send(Request.reencrypt()));
+  }
+
+  private Optional<ProblemKind.Finding> rowsOf(KeyMetadata key, String when) {
+    return references.listed().entrySet().stream()
+        .filter(it -> unpaired.contains(it.getKey()))
+        .filter(it -> it.getValue().onePass() != null && it.getValue().onePass().hasSeen(key.id()))
+        .findFirst()
+        .map(
+            it ->
+                ROTATION_LOST.of(
+                    "%s were written with key %s %s, so their unique index accepts duplicates",
+                    it.getKey(), key.id(), when));
   }
 
   /** Returns the advice for rotating without a pause. Only a blind index can have a next column. */
