@@ -98,7 +98,8 @@ final class BackupActionTests {
     Result status = shop.act("action=status");
 
     assertThat(status.out())
-        .contains("key-not-backed-up", "orders, tokens")
+        .contains("key-not-backed-up")
+        .containsAnyOf("the keysets orders, tokens", "the keysets tokens, orders")
         .containsOnlyOnce("--latchkey.action=backup");
     assertThat(backUp().code()).isZero();
     assertThat(shop.act("action=status").code()).isZero();
