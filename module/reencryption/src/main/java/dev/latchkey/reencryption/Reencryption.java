@@ -75,7 +75,10 @@ public final class Reencryption<I> implements KeyReferences, KeyCensus {
         reencryptor, RowSource.of(ciphertexts), DEFAULT_BATCH, null, progress -> {}, null);
   }
 
-  /** Sets the number of ciphertexts that are written together. Defaults to 500. */
+  /**
+   * Sets the number of ciphertexts that are written together. Defaults to 500. A batch of large
+   * values ends earlier, at about 2 MB.
+   */
   public Reencryption<I> withBatch(int size) {
     if (size < 1) {
       throw new IllegalArgumentException("Batch size " + size);

@@ -91,8 +91,11 @@ final class Run<I> {
       if (!hasNext(all)) {
         return end(true);
       }
-      for (int i = 0; i < batch && hasNext(all); i++) {
-        take(all.next());
+      long bytes = 0;
+      for (int i = 0; i < batch && bytes < StoredRow.BATCH_BYTES && hasNext(all); i++) {
+        StoredRow<I> row = all.next();
+        bytes += row.size();
+        take(row);
       }
       try {
         write();

@@ -21,14 +21,19 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the rows of a column by their IDs, each page starting where the previous one ended. */
+/**
+ * Reads the rows of a column by their IDs, each page starting where the previous one ended. Large
+ * values make the pages shorter, so a few rows are measured before the first page.
+ */
 public final class Pages<I> implements Iterator<StoredRow<I>> {
+
+  private static final int MEASURED_ROWS = 10;
 
   private final byte[] noData = {};
   private final Column<I> column;
   private final JdbcColumnSql<I> sql;
   private final IdColumns<I> id;
-  private final int size;
+  private final int batch;
   private final @Nullable AssociatedData associatedData;
   private final Filter filter;
   private Iterator<StoredRow<I>> page = Collections.emptyIterator();
@@ -37,6 +42,9 @@ public final class Pages<I> implements Iterator<StoredRow<I>> {
   private IdColumns<I> order;
   private boolean started;
   private boolean ended;
+  private long rowsRead;
+  private long bytesRead;
+  private long rowsThatFit = Long.MAX_VALUE;
 
   /** Reads the associated data of the current row. */
   @FunctionalInterface
@@ -48,14 +56,14 @@ public final class Pages<I> implements Iterator<StoredRow<I>> {
    * @param associatedData null to count, which reads only what is committed
    */
   public Pages(
-      Column<I> column, @Nullable I after, int size, @Nullable AssociatedData associatedData) {
-    this(column, after, size, associatedData, Filter.ALL);
+      Column<I> column, @Nullable I after, int batch, @Nullable AssociatedData associatedData) {
+    this(column, after, batch, associatedData, Filter.ALL);
   }
 
   public Pages(
       Column<I> column,
       @Nullable I after,
-      int size,
+      int batch,
       @Nullable AssociatedData associatedData,
       Filter filter) {
     this.column = column;
@@ -63,7 +71,7 @@ public final class Pages<I> implements Iterator<StoredRow<I>> {
     this.id = sql.id();
     this.order = id;
     this.last = after;
-    this.size = size;
+    this.batch = batch;
     this.associatedData = associatedData;
     this.filter = filter;
   }
@@ -102,12 +110,13 @@ public final class Pages<I> implements Iterator<StoredRow<I>> {
     if (!started) {
       requireIds(connection);
       order = id.as(Dialects.of(connection).sortable(sql.name()));
+      if (batch > MEASURED_ROWS) {
+        measure(select(rest(connection), MEASURED_ROWS, /* data= */ null, connection));
+      }
       started = true;
     }
-    List<StoredRow<I>> rows =
-        last == null
-            ? select(Filter.ALL, size + 1, connection)
-            : select(after(last, Dialects.of(connection)), size + 1, connection);
+    int size = (int) Math.min(rowsThatFit, batch);
+    List<StoredRow<I>> rows = select(rest(connection), size + 1, associatedData, connection);
     I following = rows.size() > size ? rows.get(size).id() : null;
     if (!sql.isKeyless()) {
       requireDistinct(rows);
@@ -121,11 +130,29 @@ public final class Pages<I> implements Iterator<StoredRow<I>> {
     }
     expected = following;
     last = end;
+    measure(rows);
     return rows.iterator();
   }
 
-  private Filter after(I position, Dialect dialect) {
-    return Filter.of(order.after(dialect), id.afterValues(position, dialect));
+  /**
+   * Expects the next rows to be as large as those of this page, or of all pages if that is more.
+   */
+  private void measure(List<StoredRow<I>> rows) {
+    if (!rows.isEmpty()) {
+      long bytes = rows.stream().mapToLong(StoredRow::size).sum();
+      rowsRead += rows.size();
+      bytesRead += bytes;
+      long average = Math.max(bytes / rows.size(), bytesRead / rowsRead);
+      rowsThatFit = 1 + StoredRow.BATCH_BYTES / (1 + average);
+    }
+  }
+
+  private Filter rest(Connection connection) throws SQLException {
+    if (last == null) {
+      return Filter.ALL;
+    }
+    Dialect dialect = Dialects.of(connection);
+    return Filter.of(order.after(dialect), id.afterValues(last, dialect));
   }
 
   /**
@@ -135,7 +162,8 @@ public final class Pages<I> implements Iterator<StoredRow<I>> {
   private void addEquals(I end, List<StoredRow<I>> rows, Connection connection)
       throws SQLException {
     List<StoredRow<I>> equals =
-        select(Filter.of(id.equal(), id.values(end)), Integer.MAX_VALUE, connection);
+        select(
+            Filter.of(id.equal(), id.values(end)), Integer.MAX_VALUE, associatedData, connection);
     Set<Object> keys = equals.stream().map(this::key).collect(Collectors.toSet());
     rows.removeIf(each -> keys.contains(key(each)));
     rows.addAll(equals);
@@ -145,7 +173,8 @@ public final class Pages<I> implements Iterator<StoredRow<I>> {
     return IdColumns.key(id.values(row.id()));
   }
 
-  private List<StoredRow<I>> select(Filter range, int limit, Connection connection)
+  private List<StoredRow<I>> select(
+      Filter range, int limit, @Nullable AssociatedData data, Connection connection)
       throws SQLException {
     Filter both = filter.and(range);
 
@@ -158,7 +187,12 @@ public final class Pages<I> implements Iterator<StoredRow<I>> {
         int index = sql.sourceIndex();
         int type = sql.isComputed() ? row.getMetaData().getColumnType(index) : 0;
         while (row.next()) {
-          rows.add(row(id.read(row), row, sql.isComputed() ? Values.read(row, index, type) : null));
+          rows.add(
+              row(
+                  id.read(row),
+                  row,
+                  sql.isComputed() ? Values.read(row, index, type) : null,
+                  data));
         }
       }
     }
@@ -175,14 +209,16 @@ public final class Pages<I> implements Iterator<StoredRow<I>> {
     }
   }
 
-  private StoredRow<I> row(I rowId, ResultSet row, @Nullable Object source) throws SQLException {
+  private StoredRow<I> row(
+      I rowId, ResultSet row, @Nullable Object source, @Nullable AssociatedData ofRow)
+      throws SQLException {
     Object stored = column.encoding().read(row, id.count() + 1);
     boolean isObsolete = sql.isComputed() && source == null;
     byte[] data = noData;
     RuntimeException failure = null;
-    if (associatedData != null && !isObsolete) {
+    if (ofRow != null && !isObsolete) {
       try {
-        data = requireNonNull(associatedData.of(row), "associated data");
+        data = requireNonNull(ofRow.of(row), "associated data");
       } catch (RuntimeException ex) {
         failure = ex;
       } catch (SQLDataException ex) {

@@ -20,6 +20,9 @@ public record StoredRow<I>(
     boolean isObsolete,
     @Nullable RuntimeException failure) {
 
+  /** How large the rows of a page or a batch may be. Writing them takes ten times that heap. */
+  public static final int BATCH_BYTES = 2 << 20;
+
   /** Creates a row that was read without a failure, and is not computed from another column. */
   public static <I> StoredRow<I> of(
       I id, byte[] bytes, byte[] associatedData, @Nullable Object stored) {
@@ -31,6 +34,12 @@ public record StoredRow<I>(
         /* source= */ null,
         /* isObsolete= */ false,
         /* failure= */ null);
+  }
+
+  /** Roughly how many bytes its value and its source have. */
+  public long size() {
+    long ofSource = source instanceof byte[] binary ? binary.length : 0;
+    return bytes.length + (source instanceof String text ? text.length() : ofSource);
   }
 
   /**
