@@ -230,7 +230,12 @@ public final class RowGroups<I> {
    */
   public Iterator<StoredRow<I>> ciphertexts(
       Filter range, @Nullable I after, Pages.AssociatedData associatedData) {
-    return new Pages<>(column, after, FEW, associatedData, range.and(isCiphertext));
+    // a planner takes an equality for rare, and would read and sort the whole range for each page
+    Filter most =
+        Filter.of(
+            "case when %s then 1 else 0 end <> 0".formatted(isCiphertext.conditions().get(0)),
+            isCiphertext.parameters());
+    return new Pages<>(column, after, FEW, associatedData, range.and(most));
   }
 
   /** Whether the database keeps earlier versions of rows, which are in no group. */

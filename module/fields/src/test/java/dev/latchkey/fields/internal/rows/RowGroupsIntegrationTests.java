@@ -11,6 +11,7 @@ import dev.latchkey.reencryption.internal.jdbc.Column;
 import dev.latchkey.reencryption.internal.jdbc.IdColumns;
 import dev.latchkey.reencryption.internal.jdbc.JdbcColumnSql;
 import dev.latchkey.reencryption.internal.jdbc.Ranges;
+import dev.latchkey.sql.internal.syntax.Filter;
 import dev.latchkey.test.internal.database.MariaDbServer;
 import dev.latchkey.test.internal.database.PostgresServer;
 import java.nio.ByteBuffer;
@@ -26,9 +27,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.jdbc.core.JdbcTemplate;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The groups that a database forms are those from which the rows were generated. */
 class RowGroupsIntegrationTests {
@@ -170,6 +174,41 @@ class RowGroupsIntegrationTests {
     }
 
     assertThat(first).hasSizeGreaterThan(2);
+  }
+
+  /** The oracle is the server's count of the pages of the same rows, selected by hand. */
+  @Test
+  void readsNoMoreOfACompositeKeyThanItsRange() {
+    pool.setJdbcUrl(Database.POSTGRESQL.url());
+    JdbcTemplate jdbc = new JdbcTemplate(pool);
+    jdbc.execute("drop table if exists grouped");
+    jdbc.execute("create table grouped (shop int, id int, mail text, primary key (shop, id))");
+    jdbc.execute("insert into grouped select 1, n, 'plain' from generate_series(1, 100000) n");
+    jdbc.execute("vacuum analyze grouped");
+    IdColumns<List<Object>> id = IdColumns.of("shop", Object.class).and("id", Object.class);
+    Ranges<List<Object>> ranges =
+        Ranges.ofAtMost(
+            1000,
+            new Column<>(
+                JdbcColumnSql.of("grouped", id, "mail"), CiphertextEncoding.NONE, Route.to(pool)));
+    ranges.startAfter(List.of(1L, 5000L));
+
+    long pages = ranges.next(range -> pages(range, jdbc)).orElseThrow();
+
+    assertThat(ranges.areScattered()).isTrue();
+    assertThat(pages)
+        .isLessThan(2 * pages(Filter.of("shop = 1 and id > 5000 and id <= 6000"), jdbc));
+  }
+
+  private static long pages(Filter rows, JdbcTemplate jdbc) {
+    String plan =
+        jdbc.queryForObject(
+            "explain (analyze, buffers, format json) select max(mail) from grouped where true"
+                + rows.appended(),
+            String.class,
+            rows.parameters().toArray());
+    JsonNode top = new JsonMapper().readTree(plan).at("/0/Plan");
+    return top.get("Shared Hit Blocks").asLong() + top.get("Shared Read Blocks").asLong();
   }
 
   private List<String> ids(Predicate<Kind> selected) {

@@ -1,6 +1,7 @@
 package dev.latchkey.reencryption.internal.jdbc;
 
 import dev.latchkey.sql.internal.catalog.Syntax;
+import dev.latchkey.sql.internal.syntax.Filter;
 import java.nio.ByteBuffer;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -125,6 +126,33 @@ public record IdColumns<I>(Map<String, Class<?>> types, boolean isList) {
   /** Selects the rows up to an ID, and the rows that have it. */
   String upTo(Syntax syntax) {
     return compared("<", "<=", syntax);
+  }
+
+  /**
+   * Selects the rows after one ID and up to another. Columns in which both begin alike are compared
+   * on their own, or PostgreSQL would read the index until the first column changes.
+   */
+  Filter range(I first, I last, Syntax syntax) {
+    Filter common = Filter.ALL;
+    Map<String, Class<?>> others = new LinkedHashMap<>(types);
+    int same = 0;
+    for (; same < count() - 1 && isSameValue(first, last, same); same++) {
+      String name = names().get(same);
+      common = common.and(Filter.of(name + " = ?", List.of(values(last).get(same))));
+      others.remove(name);
+    }
+    IdColumns<List<?>> rest = new IdColumns<>(others, true);
+    List<?> after = rest.afterValues(values(first).subList(same, count()), syntax);
+    List<?> upTo = rest.afterValues(values(last).subList(same, count()), syntax);
+    return common.and(Filter.of(rest.after(syntax), after)).and(Filter.of(rest.upTo(syntax), upTo));
+  }
+
+  /** A random position has numbers of another type than the rows. */
+  private boolean isSameValue(I one, I other, int column) {
+    Object value = values(one).get(column);
+    return value instanceof Number
+        ? value.toString().equals(values(other).get(column).toString())
+        : keyOf(value).equals(keyOf(values(other).get(column)));
   }
 
   private String compared(String leading, String last, Syntax syntax) {

@@ -96,9 +96,12 @@ public final class Ranges<I> {
     size = areScattered() ? Math.min(size, SCATTERED_ROWS) : size;
   }
 
-  /** Whether the IDs may be random, as UUIDs are, so that each row of a range has its own page. */
+  /**
+   * Whether each row of a range may have its own page, as with random UUIDs, or with a key that
+   * begins with a tenant.
+   */
   public boolean areScattered() {
-    return start != null && !(id.values(start).get(0) instanceof Number);
+    return start != null && (id.count() > 1 || !(id.values(start).get(0) instanceof Number));
   }
 
   private Optional<I> randomPlace(Connection connection) throws SQLException {
@@ -179,10 +182,13 @@ public final class Ranges<I> {
           }
           String query = column.sql().idAfter(rows - 1, rest, order, dialect);
           I end = first(query, rest, connection).orElse(null);
+          if (end == null) {
+            return new Range<>(rest, null);
+          }
           return new Range<>(
-              end == null
-                  ? rest
-                  : rest.and(Filter.of(order.upTo(dialect), id.afterValues(end, dialect))),
+              done == null
+                  ? rest.and(Filter.of(order.upTo(dialect), id.afterValues(end, dialect)))
+                  : Filter.of("not " + id.missing()).and(order.range(done, end, dialect)),
               end);
         });
   }
