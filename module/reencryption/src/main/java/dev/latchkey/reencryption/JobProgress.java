@@ -1,12 +1,10 @@
 package dev.latchkey.reencryption;
 
 import dev.latchkey.internal.DurationText;
-import dev.latchkey.reencryption.internal.jdbc.RegisteredColumn;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,17 +45,12 @@ record JobProgress(
     this(position, complete, read, reencrypted, failed, total, perSecond, problem, List.of());
   }
 
-  /** Empty if the run has finished that column. */
-  Optional<RegisteredColumn.OpenRun> openIn(String name) {
-    DataProgress column =
-        columns.stream().filter(each -> each.name().equals(name)).findFirst().orElse(null);
-    if (complete || (column != null && column.total() != null && column.read() >= column.total())) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        column == null
-            ? new RegisteredColumn.OpenRun(0, 0)
-            : new RegisteredColumn.OpenRun(column.read(), column.changed()));
+  /** Whether the run has read all rows of a column. */
+  boolean hasFinished(String name) {
+    return complete
+        || columns.stream()
+            .anyMatch(
+                it -> it.name().equals(name) && it.total() != null && it.read() >= it.total());
   }
 
   JobProgress counted(@Nullable Long rows) {

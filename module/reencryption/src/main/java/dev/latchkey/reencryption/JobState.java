@@ -5,11 +5,13 @@ import dev.latchkey.internal.JsonDocuments;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.KeysetStatus.Reencryption.Failure;
+import dev.latchkey.reencryption.internal.jdbc.RegisteredColumn;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,6 +28,7 @@ import tools.jackson.databind.json.JsonMapper;
  * @param scope what the progress refers to; null if a version that does not know it wrote last
  * @param decrypts the names of the data that it decrypts; empty if it re-encrypts
  * @param earlier the columns in which rows had failed when it was requested
+ * @param fills the columns of indexes whose searches were refused when an instance began its work
  */
 record JobState(
     int format,
@@ -36,7 +39,8 @@ record JobState(
     JobProgress progress,
     @Nullable Scope scope,
     List<String> decrypts,
-    List<DataProgress> earlier) {
+    List<DataProgress> earlier,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> fills) {
 
   private static final JsonMapper JSON = new JsonMapper();
 
@@ -58,6 +62,7 @@ record JobState(
     Objects.requireNonNull(progress);
     decrypts = decrypts == null ? List.of() : List.copyOf(decrypts);
     earlier = earlier == null ? List.of() : List.copyOf(earlier);
+    fills = fills == null || progress.complete() ? List.of() : List.copyOf(fills);
     format = decrypts.isEmpty() || progress.complete() ? FORMAT : DECRYPTING;
   }
 
@@ -69,7 +74,9 @@ record JobState(
       Duration heartbeat,
       JobProgress progress,
       @Nullable Scope scope) {
-    this(format, by, startedAt, instance, heartbeat, progress, scope, List.of(), List.of());
+    this(
+        format, by, startedAt, instance, heartbeat, progress, scope, List.of(), List.of(),
+        List.of());
   }
 
   /**
@@ -109,7 +116,7 @@ record JobState(
   JobState following(@Nullable JobState last) {
     List<DataProgress> failed = last == null ? List.of() : last.failing();
     return new JobState(
-        format, by, startedAt, instance, heartbeat, progress, scope, decrypts, failed);
+        format, by, startedAt, instance, heartbeat, progress, scope, decrypts, failed, fills);
   }
 
   /** The same request for a decryption, which does not change whether a re-encryption is due. */
@@ -117,7 +124,8 @@ record JobState(
     Scope done =
         last != null && last.progress.complete() && last.skipped().isEmpty() ? last.scope : null;
     Scope own = new Scope(done == null ? 0 : done.key(), names.toString(), null, names, null);
-    return new JobState(format, by, startedAt, instance, heartbeat, progress, own, names, earlier);
+    return new JobState(
+        format, by, startedAt, instance, heartbeat, progress, own, names, earlier, fills);
   }
 
   boolean decryptsData() {
@@ -139,18 +147,41 @@ record JobState(
 
   JobState claimedBy(@Nullable String claimant, Duration interval) {
     return new JobState(
-        format, by, startedAt, claimant, interval, progress, scope, decrypts, earlier);
+        format, by, startedAt, claimant, interval, progress, scope, decrypts, earlier, fills);
   }
 
   JobState with(JobProgress reached) {
     return new JobState(
-        format, by, startedAt, instance, heartbeat, reached, scope, decrypts, earlier);
+        format, by, startedAt, instance, heartbeat, reached, scope, decrypts, earlier, fills);
+  }
+
+  /** The same request, which is known to fill further indexes. */
+  JobState filling(List<String> names) {
+    List<String> all = Stream.concat(fills.stream(), names.stream()).distinct().toList();
+    return new JobState(
+        format, by, startedAt, instance, heartbeat, progress, scope, decrypts, earlier, all);
+  }
+
+  /** Empty if the run has finished that column. */
+  Optional<RegisteredColumn.OpenRun> openIn(String name) {
+    return progress.hasFinished(name)
+        ? Optional.empty()
+        : Optional.of(new RegisteredColumn.OpenRun(fills.contains(name)));
   }
 
   /** The same request, from the first row on. */
   JobState beginning(Scope next) {
     return new JobState(
-        format, by, startedAt, instance, heartbeat, JobProgress.NONE, next, decrypts, failing());
+        format,
+        by,
+        startedAt,
+        instance,
+        heartbeat,
+        JobProgress.NONE,
+        next,
+        decrypts,
+        failing(),
+        fills);
   }
 
   /** The same, after an instance that lacks some data has done all of its own. */
@@ -169,7 +200,8 @@ record JobState(
         progress,
         new Scope(scope.key(), scope.data(), still, scope.plain(), scope.stage()),
         decrypts,
-        earlier);
+        earlier,
+        fills);
   }
 
   @Nullable Stage stage() {
@@ -182,7 +214,7 @@ record JobState(
             ? null
             : new Scope(scope.key(), scope.data(), scope.skipped(), scope.plain(), stage);
     return new JobState(
-        format, by, startedAt, instance, heartbeat, progress, next, decrypts, earlier);
+        format, by, startedAt, instance, heartbeat, progress, next, decrypts, earlier, fills);
   }
 
   /** This state as it is read from a document of that time. */

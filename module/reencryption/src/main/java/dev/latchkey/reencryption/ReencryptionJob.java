@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -77,6 +78,7 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
   private volatile boolean looked;
 
   private volatile Consumer<Set<String>> afterRun = names -> {};
+  private volatile Predicate<String> needsFilling = name -> false;
   private volatile @Nullable ReencryptionWork work;
   private volatile @Nullable Thread worker;
   private boolean hasLeft;
@@ -111,6 +113,11 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
   /** Sets what receives the names of the visited data when a run on any instance has ended. */
   void onEnd(Consumer<Set<String>> listener) {
     afterRun = listener;
+  }
+
+  /** Sets what says, before a run changes rows, which of its columns are indexes to fill. */
+  void onStart(Predicate<String> question) {
+    needsFilling = question;
   }
 
   synchronized void follow(Followers followers) {
@@ -238,7 +245,7 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
   /** Reads how far an unfinished run has come in a column. Changes nothing, so it needs no lock. */
   Optional<RegisteredColumn.OpenRun> openRunOf(String name) {
     return data.names().contains(name)
-        ? documents.load().flatMap(it -> it.state().progress().openIn(name))
+        ? documents.load().flatMap(it -> it.state().openIn(name))
         : Optional.empty();
   }
 
@@ -506,6 +513,10 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
 
   private void run(JobState state, ReencryptionWork next) {
     writers.examine(state, data.all());
+    next.fill(data.names().stream().filter(needsFilling).toList());
+    if (!next.fills().isEmpty()) {
+      wake(); // other instances cannot tell that from the rows for long
+    }
     next.run();
     wake(); // report the end
   }
@@ -550,7 +561,8 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
   }
 
   private JobState reached(JobState state, JobProgress progress, ReencryptionWork running) {
-    return StepChecks.noted(reached(state, progress), running.wasOvertaken());
+    return StepChecks.noted(
+        reached(state.filling(running.fills()), progress), running.wasOvertaken());
   }
 
   /**

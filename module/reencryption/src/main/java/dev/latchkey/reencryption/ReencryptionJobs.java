@@ -14,6 +14,7 @@ import dev.latchkey.reencryption.internal.jdbc.RegisteredColumn;
 import dev.latchkey.store.Backend;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -112,7 +113,9 @@ final class ReencryptionJobs implements SmartInitializingSingleton, SmartLifecyc
   }
 
   private Optional<RegisteredColumn.OpenRun> openRunOf(String name) {
-    return jobs.stream().flatMap(job -> job.openRunOf(name).stream()).findFirst();
+    return jobs.stream()
+        .flatMap(job -> job.openRunOf(name).stream())
+        .max(Comparator.comparing(RegisteredColumn.OpenRun::fills));
   }
 
   private void count(Reencryption<?> data, @Nullable String bean) {
@@ -171,7 +174,7 @@ final class ReencryptionJobs implements SmartInitializingSingleton, SmartLifecyc
     ReencryptionJob job =
         new ReencryptionJob(
             keyset.id(), keys, triggers, data, store.get().keysets(), interval, Clock.systemUTC());
-
+    job.onStart(name -> counters.stream().anyMatch(each -> each.needsFilling(name)));
     job.onEnd(names -> counters.forEach(each -> each.runEnded(names)));
     owner.data().reencryptWith(job);
     jobs.add(job);

@@ -35,6 +35,7 @@ final class ReencryptionWork implements Runnable {
   private FailedParts failed;
   private @Nullable LatchkeyException hidden;
   private volatile JobProgress progress;
+  private volatile List<String> fills = List.of();
   private volatile boolean overtaken;
   private volatile boolean stopped;
   private volatile boolean ended;
@@ -256,6 +257,15 @@ final class ReencryptionWork implements Runnable {
 
   JobProgress progress() {
     return progress;
+  }
+
+  void fill(List<String> indexes) {
+    fills = indexes;
+  }
+
+  /** The columns of indexes that could not be searched when the work began. */
+  List<String> fills() {
+    return fills;
   }
 
   /** Whether a row that needed a change was left, because another writer changed it first. */

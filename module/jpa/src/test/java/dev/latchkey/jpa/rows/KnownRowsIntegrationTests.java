@@ -243,14 +243,26 @@ class KnownRowsIntegrationTests {
 
   /** The trigger interrupts the run shortly before its end. */
   @ParameterizedTest
-  @CsvSource({"id > 2989, false", "true, true"})
+  @CsvSource({"id > 2989, false", "true, true", "id <= 1400 or id > 2989, false"})
   void refusesDuringARunOnlyIfThatRunFillsTheIndex(String lacking, boolean isRefused) {
+    assertDuringARun("email_index = null where " + lacking, isRefused);
+  }
+
+  /** Such a run changes every index that it reads, as after a change of the normalization. */
+  @Test
+  void letsAStrayRowStopNoSearchWhileARunComputesAllIndexesAgain() {
+    assertDuringARun(
+        "email_index = case when id < 3000 then overlay(email_index placing 'other' from 6) end",
+        false);
+  }
+
+  private void assertDuringARun(String damage, boolean isRefused) {
     ApplicationContextRunner version = version("latchkey.refresh.interval=100ms");
     run(
         version,
         running -> {
           fill(3000, running);
-          change("update account set email_index = null where " + lacking, running);
+          change("update account set " + damage, running);
           schema.execute(
               "create function stop() returns trigger language plpgsql as 'begin raise connection_failure; end'",
               "create trigger stop before update on account for each row when (new.id > 2900) execute function stop()");
@@ -277,6 +289,8 @@ class KnownRowsIntegrationTests {
     5000  | email_index = null where id > 4989                | false | index-missing
     1000  | email_index = null where id > 1                   | true  | index-missing
     1000  | email_index = null, email = 'plain'               | true  | plaintext-refused
+    1000  | email_index = null, email = 'plain' where id > 3  | true  | plaintext-refused
+    15    | email_index = null, email = 'plain' where id > 3  | false | plaintext-refused
     1     | email_index = null, email = 'plain'               | false | plaintext-refused
     """)
   void decidesAlikeBeforeAndAfterARestart(int rows, String damage, boolean isRefused, String kind) {

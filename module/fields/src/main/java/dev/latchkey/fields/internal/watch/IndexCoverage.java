@@ -121,6 +121,16 @@ final class IndexCoverage {
     return knownRefusal(tenant);
   }
 
+  /** Probes on this thread, and returns whether searches are refused until a run is complete. */
+  boolean needsFilling() {
+    try {
+      probeAll();
+    } catch (RuntimeException ex) {
+      logger.debug("The {} were not probed: {}", index.direct.what(), ex.getClass().getName());
+    }
+    return gaps().stream().anyMatch(gap -> gap.effect == Effect.REFUSED);
+  }
+
   private Optional<Effect> knownRefusal(Optional<String> tenant) {
     return gaps.isEmpty()
         ? Optional.empty()
@@ -181,16 +191,13 @@ final class IndexCoverage {
           missed
               .atLeast(counted.unusable())
               .atLeast(before.effect.refuses() ? SomeRows.NONE : before.rows);
-      seen =
-          new IndexProbe.Unindexed(
-              missed.count(),
-              missed.ids(),
-              Math.max(seen.plaintexts(), counted.plaintext().count()),
-              false);
     }
     SearchRule rule =
         new SearchRule(probe, keys, index, missed.exist() ? index.failedRows.getAsLong() : 0);
-    keep(place, new Gap(missed, rule.apply(seen, before.effect == Effect.REFUSED)), run);
+    keep(
+        place,
+        new Gap(missed, rule.apply(seen, missed.count(), before.effect == Effect.REFUSED)),
+        run);
   }
 
   /**

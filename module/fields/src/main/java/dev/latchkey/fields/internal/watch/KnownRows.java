@@ -158,6 +158,12 @@ public final class KnownRows
         .map(ColumnPair.class::cast);
   }
 
+  @Override
+  public boolean needsFilling(String name) {
+    return indexes.stream()
+        .anyMatch(each -> each.index().direct().what().equals(name) && each.needsFilling());
+  }
+
   /** Notes that a run has ended. A run opens every value, and lists those that fail. */
   @Override
   public void runEnded(Set<String> rewritten) {

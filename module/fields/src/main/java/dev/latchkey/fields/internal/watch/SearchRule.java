@@ -3,11 +3,7 @@ package dev.latchkey.fields.internal.watch;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.internal.rows.IndexProbe;
 import dev.latchkey.fields.internal.rows.RowGroups.Content;
-import dev.latchkey.reencryption.internal.jdbc.RegisteredColumn;
 import dev.latchkey.sql.internal.dialect.RowErrors;
-import java.util.HashSet;
-import java.util.Optional;
-import java.util.Set;
 
 /**
  * The one rule for refusing the searches of an index: they would miss more rows than they can find,
@@ -17,6 +13,8 @@ import java.util.Set;
  * @param excused how many rows a run had to leave. They are reported as failed, and block no search
  */
 record SearchRule(IndexProbe probe, UsableKeys keys, IndexCoverage.Index index, long excused) {
+
+  private static final int MOST_SEEDED = 100;
 
   /** What rows without an index do to searches. */
   enum Effect {
@@ -33,15 +31,21 @@ record SearchRule(IndexProbe probe, UsableKeys keys, IndexCoverage.Index index, 
     }
   }
 
-  Effect apply(IndexProbe.Unindexed seen, boolean wasRefused) {
-    long open = seen.ciphertexts() - excused;
+  /**
+   * Judges what a probe has seen.
+   *
+   * @param missed how many ciphertexts are known to lack an index, also from counts
+   */
+  Effect apply(IndexProbe.Unindexed seen, long missed, boolean wasRefused) {
+    long open = missed - excused;
     if (open > 0
-        && (isBeingFilled(open, wasRefused)
-            || areMost(Content.CIPHERTEXT, open, excused, seen.isWhole()))) {
+        && (isBeingFilled(wasRefused)
+            || areMost(Content.CIPHERTEXT, seen.ciphertexts() - excused, excused, seen))) {
       return Effect.REFUSED;
     }
     if (hasRefusedPlaintext(index, seen.plaintexts())
-        && areMost(Content.PLAINTEXT, seen.plaintexts(), 0, seen.isWhole())) {
+        && !areSeedData(seen.plaintexts())
+        && areMost(Content.PLAINTEXT, seen.plaintexts(), 0, seen)) {
       return Effect.REFUSED_FOR_PLAINTEXT;
     }
     return open <= SomeRows.NAMED ? Effect.MISSES_FEW : Effect.MISSES_MANY;
@@ -52,36 +56,31 @@ record SearchRule(IndexProbe probe, UsableKeys keys, IndexCoverage.Index index, 
     return rows > SomeRows.NAMED && index.refusesPlaintext().getAsBoolean();
   }
 
-  /**
-   * A run that fills an index changes most rows that it reads, unlike a repair. So does the run of
-   * a rotation, but its remaining rows have older keys. A run reports only every few seconds, so an
-   * instance that has seen the index empty does not wait for its figures.
-   */
-  private boolean isBeingFilled(long open, boolean wasRefused) {
-    Set<Long> older = new HashSet<>(keys.enabled());
-    older.remove(keys.active());
-    Optional<RegisteredColumn.OpenRun> run;
+  /** So are some more, in a table in which the application has saved rows of its own. */
+  private boolean areSeedData(long plaintexts) {
+    return plaintexts <= MOST_SEEDED && foundInTime(1) > 0;
+  }
+
+  /** A run reports with a delay, so an instance that has seen the index empty does not wait. */
+  private boolean isBeingFilled(boolean wasRefused) {
     try {
-      run = index.openRun().get();
+      return index.openRun().get().filter(run -> run.fills() || wasRefused).isPresent();
     } catch (LatchkeyException ex) {
       return wasRefused; // the job reports that the store fails
     }
-    return run.filter(
-            it -> wasRefused || (2 * it.changed() > it.read() && foundInTime(older, open) < open))
-        .isPresent();
   }
 
   /** Whether the rows without an index outnumber the others. Reads about as many as the fewer. */
-  private boolean areMost(Content content, long seen, long ignored, boolean isWhole) {
-    if (isWhole) {
-      return probe.countIndexed(keys.enabled(), seen) < seen;
+  private boolean areMost(Content content, long rows, long ignored, IndexProbe.Unindexed seen) {
+    if (seen.isWhole()) {
+      return probe.countIndexed(keys.enabled(), rows) < rows;
     }
-    boolean areFew = seen < Pass.RANGE / 100;
+    boolean areFew = rows <= seen.indexed();
     for (long limit = Pass.RANGE; ; limit *= 4) {
       long found =
           areFew || limit > Pass.RANGE
               ? probe.countIndexed(keys.enabled(), limit)
-              : foundInTime(keys.enabled(), limit);
+              : foundInTime(limit);
       if (found == limit && areFew) {
         return false; // the search for further rows could read the table
       }
@@ -93,9 +92,9 @@ record SearchRule(IndexProbe probe, UsableKeys keys, IndexCoverage.Index index, 
   }
 
   /** Indexed rows are found quickly, but a large table cannot show in time that it has none. */
-  private long foundInTime(Set<Long> with, long most) {
+  private long foundInTime(long most) {
     try {
-      return probe.countIndexed(with, most);
+      return probe.countIndexed(keys.enabled(), most);
     } catch (LatchkeyException ex) {
       if (!RowErrors.isTimeout(ex)) {
         throw ex;

@@ -14,6 +14,9 @@ public interface ColumnCounter {
   /** The index with a next column to which a column belongs. Sends no query. */
   Optional<ColumnPair> pairOf(RegisteredColumn column);
 
+  /** Asks the database whether a column is an index that too many rows lack for a search. */
+  boolean needsFilling(String name);
+
   /**
    * Called when a run on any instance has ended.
    *

@@ -25,8 +25,12 @@ public record RegisteredColumn(
     LongSupplier failedRows,
     Supplier<Optional<OpenRun>> openRun) {
 
-  /** The rows that an unfinished run has read and changed, as of its last report. */
-  public record OpenRun(long read, long changed) {}
+  /**
+   * A run that has yet to finish the column.
+   *
+   * @param fills whether the column is an index that could not be searched when the run began
+   */
+  public record OpenRun(boolean fills) {}
 
   /**
    * The rows of one tenant.
