@@ -116,7 +116,8 @@ public final class CompromisedKeys {
     return ending(
         keys,
         isUnused
-            ? found.act("No counted data is left. Schedule the destruction.")
+            ? found.act(
+                "Schedule the destruction, which first checks that no counted data is left.")
             : found.act(
                 "Re-encrypt the data, if you have not done so. Then schedule the destruction."));
   }
