@@ -35,6 +35,16 @@ public record Outage(String text) {
                     .map(it -> new Outage(String.valueOf(it.getMessage()))));
   }
 
+  /** Whether a failure is known to be that of a server, rather than the delay of one new key. */
+  public static boolean isBehind(LatchkeyException failure) {
+    return Attachment.find(Outage.class, failure).isPresent();
+  }
+
+  /** The failure of a request during this outage. */
+  public StoreUnavailableException failure(String action) {
+    return Attachment.add(this, new StoreUnavailableException(text, action));
+  }
+
   /**
    * The failure of one attempt during this outage.
    *

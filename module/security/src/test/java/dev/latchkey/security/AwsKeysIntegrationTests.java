@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.latchkey.awskms.internal.AwsKeyEncryptionKeys;
 import dev.latchkey.awskms.internal.AwsKms;
 import dev.latchkey.awskms.internal.AwsKmsPolicies;
+import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetAccess;
 import dev.latchkey.key.SigningAlgorithm;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
@@ -214,6 +216,19 @@ class AwsKeysIntegrationTests {
     emergencies.compromiseAllKeys(true);
 
     assertThat(first().status().signing().unused()).isEmpty();
+  }
+
+  /** The wait for a new key that lags would take five minutes. */
+  @Test
+  @Timeout(120)
+  void answersACompromiseWhileCreateKeyIsThrottled() {
+    Issuer issuer = started();
+    aws.refuse("CreateKey", "ThrottlingException");
+
+    Optional<String> note = issuer.owner.perform(KeyAction.COMPROMISE, null, true, "alice");
+
+    assertThat(note.orElseThrow()).contains("the request is stored", "throttled");
+    assertThat(issuer.status().metadata().keys()).allMatch(KeyMetadata::compromised);
   }
 
   @ParameterizedTest

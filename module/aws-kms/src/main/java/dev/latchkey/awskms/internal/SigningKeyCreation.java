@@ -1,6 +1,5 @@
 package dev.latchkey.awskms.internal;
 
-import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.internal.Durations;
 import dev.latchkey.internal.problem.Outage;
 import dev.latchkey.key.SigningAlgorithm;
@@ -152,11 +151,10 @@ final class SigningKeyCreation {
   private KeyMetadata createKey(String spec) {
     unanswered.values().removeIf(sentAt -> !requests.isNew(sentAt));
     if (unanswered.size() >= MAX_UNANSWERED) {
-      throw new StoreUnavailableException(
-          Outage.unavailable(
-                  "AWS KMS in " + requests.region(), "it is unknown whether CreateKey succeeded")
-              .text(),
-          "Wait: Latchkey looks for the key for five minutes before it creates another one.");
+      throw Outage.unavailable(
+              "AWS KMS in " + requests.region(), "it is unknown whether CreateKey succeeded")
+          .failure(
+              "Wait: Latchkey looks for the key for five minutes before it creates another one.");
     }
     String description = names.newDescription(catalog.nextNumber());
     CreateKeyRequest request =

@@ -130,7 +130,6 @@ public record AwsErrors(AwsService service, String region) {
   }
 
   private StoreUnavailableException unavailable(String why, String action) {
-    return new StoreUnavailableException(
-        Outage.unavailable(service.name() + " in " + region, why).text(), action);
+    return Outage.unavailable(service.name() + " in " + region, why).failure(action);
   }
 }

@@ -4,11 +4,13 @@ import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.internal.Backoff;
 import dev.latchkey.internal.DurationText;
 import dev.latchkey.internal.Durations;
+import dev.latchkey.internal.problem.Outage;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,15 +28,28 @@ record ConsistencyWait(Kms kms, Clock clock) {
 
   /** Retries for a short time, for a step that the next refresh tries again. */
   <T> T briefly(Supplier<T> attempt) {
-    return atMost(Collections.min(List.of(BRIEF, kms.keys().consistencyDelay())), attempt);
+    return atMost(brief(), failure -> true, attempt);
+  }
+
+  private Duration brief() {
+    return Collections.min(List.of(BRIEF, kms.keys().consistencyDelay()));
+  }
+
+  /** Waits fully for a key that lags, but only briefly for a KMS that is down or throttles. */
+  <T> T unlessDown(Supplier<T> attempt) {
+    return atMost(
+        kms.keys().consistencyDelay(),
+        failure -> !Outage.isBehind(failure),
+        () -> atMost(brief(), Outage::isBehind, attempt));
   }
 
   /** Retries for the whole consistency delay, for a step that nothing repeats. */
   <T> T fully(Supplier<T> attempt) {
-    return atMost(kms.keys().consistencyDelay(), attempt);
+    return atMost(kms.keys().consistencyDelay(), failure -> true, attempt);
   }
 
-  private <T> T atMost(Duration limit, Supplier<T> attempt) {
+  private <T> T atMost(
+      Duration limit, Predicate<StoreUnavailableException> mayEnd, Supplier<T> attempt) {
     Instant start = clock.instant();
     Duration waited = Duration.ZERO; // the clock of an application's test may be fixed
     for (int failures = 0; ; failures++) {
@@ -44,7 +59,7 @@ record ConsistencyWait(Kms kms, Clock clock) {
         return attempt.get();
       } catch (StoreUnavailableException ex) {
         Duration pause = Backoff.doubled(FIRST_PAUSE, failures, LONGEST_PAUSE);
-        if (isLast || !Backoff.sleep(pause)) {
+        if (isLast || !mayEnd.test(ex) || !Backoff.sleep(pause)) {
           throw ex;
         }
         if (failures == 0) {

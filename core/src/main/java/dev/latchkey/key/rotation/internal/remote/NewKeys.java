@@ -67,7 +67,6 @@ final class NewKeys {
    */
   RemoteKey next(long id, KeysetTemplate template, List<SigningKey> known, Occasion occasion) {
     boolean mustBeNew = occasion == Occasion.COMPROMISE || occasion == Occasion.AFTER_COMPROMISE;
-    boolean isAwaited = occasion == Occasion.COMPROMISE || occasion == Occasion.STARTUP;
     SigningAlgorithm algorithm = template.signingAlgorithm().orElseThrow();
     Function<SigningKey, RemoteKey> remote = key -> remote(key, template, id);
     List<Listed> listed = kms.list(algorithm);
@@ -83,7 +82,11 @@ final class NewKeys {
           kept.appeared(key);
           return proven;
         };
-    return isAwaited ? wait.fully(attempt) : wait.briefly(attempt);
+    return switch (occasion) {
+      case STARTUP -> wait.fully(attempt);
+      case COMPROMISE -> wait.unlessDown(attempt);
+      case AFTER_COMPROMISE, ROTATION -> wait.briefly(attempt);
+    };
   }
 
   /** Gives up the keys that exist, once for each compromise: an attacker may have used them. */
