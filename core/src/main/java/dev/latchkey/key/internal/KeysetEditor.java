@@ -218,6 +218,10 @@ public final class KeysetEditor {
     return add(KeyState.PENDING, template, propagation);
   }
 
+  public boolean hasSpare() {
+    return keys.stream().anyMatch(key -> key.state() == KeyState.PENDING);
+  }
+
   /** Retires the spare, which must not be promoted, and adds another one. */
   public KeysetEditor replaceSpare(KeysetTemplate template, Duration propagation) {
     keys.replaceAll(

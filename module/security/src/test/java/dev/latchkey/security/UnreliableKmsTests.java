@@ -8,14 +8,19 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.internal.UnsignableMessageException;
 import dev.latchkey.key.KeyMetadata;
+import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetAccess;
 import dev.latchkey.key.document.internal.PublicHalves;
+import dev.latchkey.key.internal.KeysetEditor;
+import dev.latchkey.key.internal.KeysetSnapshot;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.internal.KeysetDefinition;
+import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.key.rotation.internal.KeysetReader;
 import dev.latchkey.key.rotation.internal.PropagationRule;
 import dev.latchkey.test.MutableClock;
+import dev.latchkey.test.internal.TestKeysets;
 import java.io.EOFException;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -252,6 +257,43 @@ class UnreliableKmsTests {
     moving.owner.refresh();
 
     assertThat(moving.active()).isEqualTo(next);
+  }
+
+  @Test
+  void movesAKeysetThatAnEmergencyHasLeftWithoutASpare() throws Exception {
+    kms.down = true;
+    issuer.perform(KeyAction.COMPROMISE, null, false);
+    KeysetSnapshot old = issuer.registry.snapshot("tokens");
+    assertThat(old.metadata().spare()).isEmpty();
+
+    Issuer moved =
+        new Issuer(
+                REMOTE.startingFrom((id, template, time) -> KeysetEditor.move(id, old, time)),
+                new RestorableStore(clock),
+                new VersionedKms(clock),
+                clock)
+            .opened();
+
+    assertThat(moved.key(moved.active()).compromised()).isFalse();
+    assertThat(moved.key(issuer.active()).state()).isEqualTo(KeyState.COMPROMISED);
+    assertThat(moved.status().metadata().spare()).isPresent();
+    assertThat(oracle.check(List.of(moved))).isOne();
+  }
+
+  @Test
+  void letsAnActionMarkKeysThatTheKmsDoesNotList() {
+    kms.down = true;
+    KeysetOwner action =
+        new TestKeysets(store, kms)
+            .action(
+                REMOTE, new KeysetRegistry(Map.of("tokens", REMOTE.template().family())), clock);
+
+    assertThat(action.openExisting()).isTrue();
+    action.perform(KeyAction.COMPROMISE, null, false, "alice");
+
+    issuer.owner.refresh();
+    assertThat(issuer.status().metadata().keys()).allMatch(KeyMetadata::compromised);
+    assertThatThrownBy(() -> start(kms)).isInstanceOf(StoreUnavailableException.class);
   }
 
   @Test

@@ -193,7 +193,9 @@ public final class KeysetOwner implements Rotator {
   public synchronized boolean openExisting() {
     Parameters ignored =
         TinkKeys.parameters(definition.template()); // fails before anything is read
-    remoteKeys.requireSupported();
+    if (purpose == Purpose.SERVICE) { // a compromise or a backup must not depend on the KMS's list
+      remoteKeys.requireSupported();
+    }
     if (keyset.open() || isCreatedMeanwhile()) {
       opened();
       return true;
@@ -202,7 +204,7 @@ public final class KeysetOwner implements Rotator {
       throw new LatchkeyException(
           "Keyset %s does not exist at %s, and an action does not create keysets"
               .formatted(name(), keyset.location()),
-          "Use the version, profiles and environment of the deployed application. If the keyset is new, start the application first. If it was lost, do not restart running instances: their log shows how to restore it. Without one, use `latchkey backup recover`.");
+          "Use the version, profiles and environment of the deployed application. If the keyset is new or is to be imported, start the application first. If it was lost, do not restart running instances: their log shows how to restore it. Without one, use `latchkey backup recover`.");
     }
     if (first == null) {
       definition.requireMayCreate(keyset.location(), keyEncryptionKeys::commandsToCreate);

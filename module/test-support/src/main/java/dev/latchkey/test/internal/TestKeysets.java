@@ -115,8 +115,7 @@ public record TestKeysets(
       KeysetRegistry registry,
       Clock clock,
       Consumer<? super RotationEvent> listener) {
-    ClockTrust trust = new ClockTrust(clock, System::nanoTime, Duration.ofHours(1), memory(), true);
-    return owner(definition, registry, clock, trust, listener);
+    return owner(definition, registry, clock, trust(clock), listener);
   }
 
   public KeysetOwner owner(
@@ -124,6 +123,25 @@ public record TestKeysets(
       KeysetRegistry registry,
       Clock clock,
       ClockTrust trust,
+      Consumer<? super RotationEvent> listener) {
+    return owner(definition, registry, clock, trust, Purpose.SERVICE, listener);
+  }
+
+  /** The owner in a process that performs one action. */
+  public KeysetOwner action(KeysetDefinition definition, KeysetRegistry registry, Clock clock) {
+    return owner(definition, registry, clock, trust(clock), Purpose.ACTION, event -> {});
+  }
+
+  private static ClockTrust trust(Clock clock) {
+    return new ClockTrust(clock, System::nanoTime, Duration.ofHours(1), memory(), true);
+  }
+
+  private KeysetOwner owner(
+      KeysetDefinition definition,
+      KeysetRegistry registry,
+      Clock clock,
+      ClockTrust trust,
+      Purpose purpose,
       Consumer<? super RotationEvent> listener) {
     OwnedDocuments documents =
         new OwnedDocuments(
@@ -136,14 +154,7 @@ public record TestKeysets(
             names != null ? names : new ReferenceNames(memory()));
     KeysetOwner owner =
         new KeysetOwner(
-            definition,
-            documents,
-            registry,
-            clock,
-            trust,
-            Duration.ofHours(1),
-            Purpose.SERVICE,
-            listener);
+            definition, documents, registry, clock, trust, Duration.ofHours(1), purpose, listener);
     if (names == null) {
       owner.data().complete();
     }

@@ -108,6 +108,9 @@ public final class RemoteKeys {
       first.replaceSpare(template, propagation);
     }
     if (first.inKms(KeyState.ACTIVE).filter(this::isElsewhere).isPresent()) {
+      if (!first.hasSpare()) { // an emergency did not wait for one
+        first.addSpare(template, propagation);
+      }
       first.promoteSpare().addSpare(template, propagation);
     }
   }
