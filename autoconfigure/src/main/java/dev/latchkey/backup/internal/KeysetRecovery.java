@@ -8,6 +8,7 @@ import dev.latchkey.internal.NewerFormatException;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetId;
+import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.StoredDocument;
@@ -16,6 +17,7 @@ import dev.latchkey.key.document.internal.BackupRecord;
 import dev.latchkey.key.document.internal.KeysetReading;
 import dev.latchkey.key.document.internal.KeysetRepository;
 import dev.latchkey.key.document.internal.ProvenReads;
+import dev.latchkey.key.document.internal.PublicHalves;
 import dev.latchkey.key.document.internal.ReferenceNames;
 import dev.latchkey.key.document.internal.ReferenceNames.Names;
 import dev.latchkey.key.internal.KeyLife;
@@ -123,6 +125,7 @@ final class KeysetRecovery {
     Runnable writeKeysAndNames =
         () -> {
           writeKeys.run();
+          publishIfAbsent();
           Names ignored = new ReferenceNames(store).change(id, false, names -> names.keeping(data));
         };
     String line = "Keyset %s: %s.".formatted(id.name(), text);
@@ -144,6 +147,16 @@ final class KeysetRecovery {
             record.save(store, id);
           }
         });
+  }
+
+  /** With {@code create=never}, no instance would write the public half again. */
+  private void publishIfAbsent() {
+    PublicHalves halves = PublicHalves.nextTo(store);
+    if (KeysetTemplate.of(saved.metadata().active().template()).family().hasPublicKeys()
+        && halves.storedState(id, null).isEmpty()) {
+      PublicHalves.StoredState ignored =
+          halves.save(id, repository.load(id, null).orElseThrow().snapshot(), null);
+    }
   }
 
   private void write(@Nullable KeysetSnapshot stored, long generation, Map<Long, Instant> kept) {

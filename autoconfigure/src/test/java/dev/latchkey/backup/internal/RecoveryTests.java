@@ -25,6 +25,7 @@ import dev.latchkey.key.document.internal.Backup;
 import dev.latchkey.key.document.internal.BackupKey;
 import dev.latchkey.key.document.internal.BackupRecord;
 import dev.latchkey.key.document.internal.KeysetRepository;
+import dev.latchkey.key.document.internal.PublicHalves;
 import dev.latchkey.key.document.internal.ReferenceNames;
 import dev.latchkey.key.document.internal.ReferenceNames.Kind;
 import dev.latchkey.key.internal.KeyLife;
@@ -167,6 +168,22 @@ class RecoveryTests {
     assertThat(new ReferenceNames(store).load(ID).data()).isEqualTo(DATA);
     assertThat(BackupRecord.load(store, ID).orElseThrow().keys()).contains(firstKey);
     assertThat(secrets.readNewest("secret/shop")).isPresent();
+  }
+
+  @Test
+  void writesThePublicHalfThatAnOwnerMayNotCreate() throws IOException {
+    KeysetSnapshot signing =
+        KeysetSnapshot.of(
+            KeysetEditor.create(ID, KeysetTemplate.of("ED25519"), Duration.ZERO).draft(false),
+            1,
+            clock.instant());
+
+    plan(signing).apply(false);
+    plan(signing).apply(false);
+
+    PublicHalves.StoredState half = PublicHalves.nextTo(store).storedState(ID, null).orElseThrow();
+    assertThat(half.half().isIntact(stored())).isTrue();
+    assertThat(half.generation()).isOne();
   }
 
   @Test
