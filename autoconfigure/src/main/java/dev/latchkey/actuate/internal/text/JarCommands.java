@@ -35,6 +35,10 @@ public record JarCommands(String launcher) implements Commands {
           "spring.config.location",
           "spring.config.additional-location");
 
+  /** With these, a drill turns away from Vault. Its commands must not return to production. */
+  private static final List<String> OF_A_DRILL =
+      List.of("latchkey.store.type", "latchkey.kms.type", "latchkey.vault.uri");
+
   private static final Set<String> OUTSIDE_OF_JAR =
       Set.of(
           CommandLinePropertySource.COMMAND_LINE_PROPERTY_SOURCE_NAME,
@@ -58,7 +62,10 @@ public record JarCommands(String launcher) implements Commands {
             : List.of();
     StringBuilder launcher =
         new StringBuilder(Shell.command("java -jar %s", isArchive ? path : "app.jar"));
-    for (String name : REPEATED) {
+    boolean isDrill =
+        outside.stream().anyMatch(it -> "".equals(it.getProperty("latchkey.vault.uri")));
+    for (String name :
+        Stream.concat(REPEATED.stream(), OF_A_DRILL.stream().filter(it -> isDrill)).toList()) {
       outside.stream()
           .flatMap(it -> Stream.ofNullable(it.getProperty(name)))
           .findFirst()

@@ -63,6 +63,17 @@ final class JarCommandsTests {
   }
 
   @Test
+  void keepsTheCommandsOfADrillAwayFromProduction() {
+    String drill = "--latchkey.store.type=file --latchkey.kms.type=file --latchkey.vault.uri=";
+    StandardEnvironment environment = new StandardEnvironment();
+    environment
+        .getPropertySources()
+        .addFirst(new SimpleCommandLinePropertySource(drill.split(" ")));
+
+    assertThat(JarCommands.in(environment).launcher()).contains(".jar " + drill);
+  }
+
+  @Test
   void quotesTheNameOfDataAndKeepsTheRisk() {
     assertThat(
             commands

@@ -3,6 +3,7 @@ package dev.latchkey.key.rotation.internal;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.WriteConflictException;
+import dev.latchkey.internal.DeletedException;
 import dev.latchkey.internal.NewerFormatException;
 import dev.latchkey.internal.problem.Remedy;
 import dev.latchkey.internal.problem.Request;
@@ -39,6 +40,9 @@ import org.jspecify.annotations.Nullable;
  * returns a successor again.
  */
 final class FollowedKeyset {
+
+  private static final Text KEEP_RUNNING =
+      Text.of("DO NOT RESTART: the keys in memory stay in use, but a new process would lack them.");
 
   private final KeysetDefinition definition;
   private final KeysetLoader loader;
@@ -222,6 +226,11 @@ final class FollowedKeyset {
               Text.of(
                   "DO NOT RESTART with this version: it cannot open the keyset. %s The keys in memory stay in use, and newer ones may be missing.",
                   ex.action())));
+    } catch (DeletedException ex) {
+      throw freeze(
+          "the store has deleted the keyset",
+          String.valueOf(ex.getMessage()),
+          Remedy.act(Text.of("%s %s", KEEP_RUNNING, ex.action())));
     } catch (RolledBackException ex) {
       throw doesNotFollow(ex.generation());
     } catch (UnopenedDocumentException ex) {
@@ -305,9 +314,6 @@ final class FollowedKeyset {
   }
 
   private RotationRefusedException diverged(String what) {
-    Text warning =
-        Text.of(
-            "DO NOT RESTART: the keys in memory stay in use, but a new process would lack them.");
     return freeze(
         "the store was rolled back or replaced",
         what,
@@ -315,11 +321,12 @@ final class FollowedKeyset {
             ? Remedy.act(
                     Text.of(
                         "%s Write them back from the instance that holds the newest keys.",
-                        warning))
+                        KEEP_RUNNING))
                 .send(Request.restore())
             : Remedy.act(
                 Text.of(
-                    "%s Ask the operators of %s, its owner.", warning, definition.id().owner())));
+                    "%s Ask the operators of %s, its owner.",
+                    KEEP_RUNNING, definition.id().owner())));
   }
 
   /** Stops all writes: each one follows a response that was accepted, and this one was not. */

@@ -142,7 +142,7 @@ public final class PinnedSecretSource implements SecretSource, AutoCloseable {
       throw new LatchkeyException(
           "%s in %s lacks a value, and an action does not generate secrets"
               .formatted(path, description()),
-          "Use the version, profiles and environment of the deployed application. If the secret is new, start the application first.");
+          "Use the version, profiles and environment of the deployed application. If the secret is new, start the application first. If it was lost, use `latchkey backup recover` before an instance starts and generates another value.");
     }
     source.write(path, fields, expectedVersion);
   }

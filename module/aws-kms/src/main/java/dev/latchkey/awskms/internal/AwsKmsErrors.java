@@ -109,7 +109,7 @@ record AwsKmsErrors(
     if (!wrapping.isEmpty()) {
       return refusal(
           "does not exist in this account: it wrapped keyset %s".formatted(keyset),
-          "Use the account of %s. If the key was deleted, the keyset can no longer be decrypted."
+          "Use the account of %s. If the key was deleted, DO NOT RESTART instances that still run: they can save the keyset. If no instance runs, use `latchkey backup recover`."
               .formatted(wrapping));
     }
     return key.isAlias()

@@ -128,7 +128,8 @@ final class TokenDataKeys implements DataKeys {
         "The HSM has no key %s, which wraps the stored keyset".formatted(kek),
         "If the store was restored from a backup, DO NOT RESTART instances that still run: their log shows"
             + " the command for 'restore', which writes the keyset back. Otherwise check that"
-            + " latchkey.kms.pkcs11.* names the right token, or restore the key in the HSM.");
+            + " latchkey.kms.pkcs11.* names the right token, or restore the key in the HSM."
+            + " If the key is lost and no instance runs, use `latchkey backup recover`.");
   }
 
   @Override

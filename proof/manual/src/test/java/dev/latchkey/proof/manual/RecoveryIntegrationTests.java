@@ -74,7 +74,46 @@ class RecoveryIntegrationTests {
 
       assertThat(isolated.type("set -e\n" + section("Run the drill").first("sh"), 0))
           .doesNotContain(shop.vault.uri().toString());
+
+      followTheDrillWithAnotherOwnersKeyset(isolated);
     }
+  }
+
+  private static void followTheDrillWithAnotherOwnersKeyset(Machine isolated) throws Exception {
+    isolated.variables.put("LATCHKEY_KEYSETS_INVOICES_TEMPLATE", "ED25519");
+    isolated.variables.put("LATCHKEY_KEYSETS_INVOICES_OWNER", "billing");
+    isolated.variables.put("LATCHKEY_KEYSETS_INVOICES_ACCESS", "public");
+    Page drill = section("Run the drill");
+    String status = drill.first("sh").substring(drill.first("sh").indexOf("java")).strip();
+    assertThat(isolated.type(status, 1)).contains("Keyset invoices of billing does not exist");
+
+    String withSubstitute = status + " " + drill.first("text").strip();
+    isolated.type(withSubstitute.replace("--latchkey.action=status", ""), 0);
+    isolated.type(withSubstitute, 0);
+  }
+
+  @Test
+  @Tag("thorough")
+  void warnsAgainstARestartWhenTheVersionOfAKeysetIsDestroyed(CapturedOutput log) throws Exception {
+    useKeysThatNoFileHas();
+    for (String each : KEYSETS) {
+      String path = "/latchkey/shop-prod/" + each;
+      int newest = shop.vault.get("secret/metadata" + path).at("/data/current_version").intValue();
+      shop.vault.post("secret/destroy" + path, Map.of("versions", List.of(newest)));
+    }
+    await()
+        .atMost(TIMEOUT)
+        .untilAsserted(() -> assertThat(warningsAgainstRestart()).hasSameSizeAs(KEYSETS));
+    assertThat(warningsAgainstRestart()).allMatch(it -> it.asText().contains("kv metadata delete"));
+
+    deletePaths();
+    await()
+        .atMost(TIMEOUT)
+        .until(
+            () -> warningsAgainstRestart().stream().allMatch(it -> it.asText().contains("touch ")));
+    restore(0, log);
+
+    shop.assertNothingIsLost();
   }
 
   @Test
