@@ -294,6 +294,11 @@ class KnownRowsIntegrationTests {
     1     | email_index = null, email = 'plain'               | false | plaintext-refused
     """)
   void decidesAlikeBeforeAndAfterARestart(int rows, String damage, boolean isRefused, String kind) {
+    assertAlike(rows, damage, isRefused, kind, restarted -> {});
+  }
+
+  private void assertAlike(
+      int rows, String damage, boolean isRefused, String kind, Consumer<Application> afterRestart) {
     Consumer<Application> check =
         application -> {
           awaitOnly(kind, application);
@@ -307,7 +312,7 @@ class KnownRowsIntegrationTests {
           change("update account set " + damage, running);
           check.accept(running);
         });
-    run(version(), check);
+    run(version(), afterRestart.andThen(check));
   }
 
   @ParameterizedTest
@@ -329,7 +334,15 @@ class KnownRowsIntegrationTests {
     if (hasDatabaseIndex) {
       schema.execute("create index on account (email_index)");
     }
-    decidesAlikeBeforeAndAfterARestart(80_000, damage, isRefused, kind);
+    assertAlike(
+        80_000,
+        damage,
+        isRefused,
+        kind,
+        restarted -> { // it has counted only a part, which decides nothing but may show nothing
+          assertThat(refuses(restarted)).isEqualTo(isRefused);
+          change("analyze account", restarted);
+        });
   }
 
   /** The view cancels each statement that reads many rows, as a timeout does, without a clock. */

@@ -33,11 +33,11 @@ public record IndexProbe(RowGroups<?> rows, Set<Long> keys, int timeoutSeconds) 
    * The values without a usable index that one look has found.
    *
    * @param ids those of the first ciphertexts
-   * @param indexed how many values with a usable index it has passed
+   * @param isDense whether they were most of the rows that it has read
    * @param isWhole whether there are no others
    */
   public record Unindexed(
-      long ciphertexts, List<String> ids, long plaintexts, long indexed, boolean isWhole) {
+      long ciphertexts, List<String> ids, long plaintexts, boolean isDense, boolean isWhole) {
 
     /** Takes a further look unless this one has seen all, and returns the better one. */
     private Unindexed orElse(Supplier<Unindexed> look) {
@@ -51,7 +51,7 @@ public record IndexProbe(RowGroups<?> rows, Set<Long> keys, int timeoutSeconds) 
               Math.max(ciphertexts, next.ciphertexts),
               ciphertexts < next.ciphertexts ? next.ids : ids,
               Math.max(plaintexts, next.plaintexts),
-              Math.max(indexed, next.indexed),
+              isDense || next.isDense,
               false);
     }
   }
@@ -91,15 +91,14 @@ public record IndexProbe(RowGroups<?> rows, Set<Long> keys, int timeoutSeconds) 
     Filter ciphertext = unusable().and(groups.with(RowGroups.Content.CIPHERTEXT));
     Filter plaintext = unusable().and(groups.with(RowGroups.Content.PLAINTEXT));
     List<String> ids = new ArrayList<>();
-    long[] found = new long[4];
+    long[] found = new long[3];
     query(
         syntax ->
-            "select %s, case when 1 = 1%s then 1 when 1 = 1%s then 2 when %s is null then 3 else 0 end as lk_kind from %s where not %s%s %s"
+            "select %s, case when 1 = 1%s then 1 when 1 = 1%s then 2 else 0 end as lk_kind from %s where not %s%s %s"
                 .formatted(
                     sql.id(),
                     ciphertext.appended(),
                     plaintext.appended(),
-                    sql.source(),
                     sql.table(),
                     sql.id().missing(),
                     among.appended(),
@@ -114,7 +113,9 @@ public record IndexProbe(RowGroups<?> rows, Set<Long> keys, int timeoutSeconds) 
             ids.add(groups.text(sql.id().read(row)));
           }
         });
-    return new Unindexed(found[1], ids, found[2], found[0], LongStream.of(found).sum() < most);
+    // the newest rows show only what the last writer did
+    boolean isDense = order.isEmpty() && found[1] + found[2] > found[0];
+    return new Unindexed(found[1], ids, found[2], isDense, LongStream.of(found).sum() < most);
   }
 
   /** Counts the values without a usable index, up to a limit. */

@@ -39,8 +39,7 @@ record SearchRule(IndexProbe probe, UsableKeys keys, IndexCoverage.Index index, 
   Effect apply(IndexProbe.Unindexed seen, long missed, boolean wasRefused) {
     long open = missed - excused;
     if (open > 0
-        && (isBeingFilled(wasRefused)
-            || areMost(Content.CIPHERTEXT, seen.ciphertexts() - excused, excused, seen))) {
+        && (isBeingFilled(wasRefused) || areMost(Content.CIPHERTEXT, open, excused, seen))) {
       return Effect.REFUSED;
     }
     if (hasRefusedPlaintext(index, seen.plaintexts())
@@ -75,7 +74,7 @@ record SearchRule(IndexProbe probe, UsableKeys keys, IndexCoverage.Index index, 
     if (seen.isWhole()) {
       return probe.countIndexed(keys.enabled(), rows) < rows;
     }
-    boolean areFew = rows <= seen.indexed();
+    boolean areFew = !seen.isDense() && rows < Pass.RANGE / 2;
     for (long limit = Pass.RANGE; ; limit *= 4) {
       long found =
           areFew || limit > Pass.RANGE
