@@ -47,8 +47,8 @@ public record JarCommands(String launcher) implements Commands {
           StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME);
 
   /**
-   * Of the arguments and variables of this process, repeats only profiles and files: a URL may hold
-   * a secret.
+   * Of the arguments and variables of this process, repeats only what selects its store: a URL may
+   * hold a secret.
    */
   public static JarCommands in(Environment environment) {
     String path = System.getProperty("java.class.path", "");

@@ -230,7 +230,9 @@ final class FollowedKeyset {
       throw freeze(
           "the store has deleted the keyset",
           String.valueOf(ex.getMessage()),
-          Remedy.act(Text.of("%s %s", KEEP_RUNNING, ex.action())));
+          definition.access().owns()
+              ? Remedy.act(Text.of("%s %s", KEEP_RUNNING, ex.action()))
+              : askTheOwner());
     } catch (RolledBackException ex) {
       throw doesNotFollow(ex.generation());
     } catch (UnopenedDocumentException ex) {
@@ -323,10 +325,12 @@ final class FollowedKeyset {
                         "%s Write them back from the instance that holds the newest keys.",
                         KEEP_RUNNING))
                 .send(Request.restore())
-            : Remedy.act(
-                Text.of(
-                    "%s Ask the operators of %s, its owner.",
-                    KEEP_RUNNING, definition.id().owner())));
+            : askTheOwner());
+  }
+
+  private Remedy askTheOwner() {
+    return Remedy.act(
+        Text.of("%s Ask the operators of %s, its owner.", KEEP_RUNNING, definition.id().owner()));
   }
 
   /** Stops all writes: each one follows a response that was accepted, and this one was not. */

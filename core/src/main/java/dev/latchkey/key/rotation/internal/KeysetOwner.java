@@ -455,7 +455,7 @@ public final class KeysetOwner implements Rotator {
             data.restoreNames();
             followBackups();
             data.steps().proceed();
-            besideRequest(publicHalf::follow);
+            besideRequest(publicHalf::restore);
             remoteKeys.checkForOperator();
             replaceUnfitSpare();
           }

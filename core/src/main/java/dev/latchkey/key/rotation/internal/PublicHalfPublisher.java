@@ -66,6 +66,15 @@ final class PublicHalfPublisher {
 
   /** Reads the stored public half, and writes it if it is not that of the keys in use. */
   void follow() {
+    follow(createIfAbsent);
+  }
+
+  /** The same after a restore of the keyset, whose public half may have been lost with it. */
+  void restore() {
+    follow(true);
+  }
+
+  private void follow(boolean mayCreate) {
     if (!hasPublicKeys) {
       return;
     }
@@ -76,7 +85,7 @@ final class PublicHalfPublisher {
     KeysetReading owned = keyset.held().reading();
     if (now != null && now.newer() != null) {
       failure = now.newer(); // not thrown, since anyone with write access could prevent startup
-    } else if (isIntact(now, owned.snapshot())) {
+    } else if (now == null ? !mayCreate : isIntact(now, owned.snapshot())) {
       foundIntact(owned.snapshot());
     } else if (owned.proved() && mustBeWritten(now, owned)) {
       try {
@@ -126,11 +135,8 @@ final class PublicHalfPublisher {
     }
   }
 
-  /** Whether it is that of these keys, or there is none and none may be created. */
-  private boolean isIntact(@Nullable StoredState now, KeysetSnapshot owned) {
-    if (now == null) {
-      return !createIfAbsent;
-    }
+  /** Whether it is that of these keys. */
+  private static boolean isIntact(StoredState now, KeysetSnapshot owned) {
     PublicKeyset half = now.half();
     return half != null && half.isFrom(owned) && half.isIntact(owned);
   }

@@ -347,6 +347,19 @@ class SharedKeysetTests {
   }
 
   @Test
+  void restoresALostPublicHalfEvenIfItCreatesNothingElse() {
+    owner(ED25519).opened();
+    Instance never = owner(ED25519, true, false).opened();
+    documents.rollBackTo(0);
+    publicDocuments.rollBackTo(0);
+    never.rotator.refresh();
+
+    never.rotator.perform(KeyAction.RESTORE, null, false, "unknown");
+
+    assertThat(active(foreign(ED25519, KeysetAccess.PUBLIC).opened())).isEqualTo(active(never));
+  }
+
+  @Test
   void publishesNoHalfOfSymmetricKeys() {
     owner(KeysetTemplate.of("AES256_GCM")).opened();
     assertThat(publicDocuments.load(INVOICES)).isEmpty();
