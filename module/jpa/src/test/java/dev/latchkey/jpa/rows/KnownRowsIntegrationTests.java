@@ -327,6 +327,8 @@ class KnownRowsIntegrationTests {
     true  | email_index = null, email = case when id % 8000 < 2 then email end where id % 8 < 7 | false | index-missing
     true  | email_index = null where id < 50000                 | true  | index-missing
     false | email_index = null                                  | true  | index-missing
+    false | email_index = null where id > 30000                 | true  | index-missing
+    false | email_index = null, email = 'plain' where id > 30000 | true | plaintext-refused
     true  | email_index = null, email = 'plain'                 | true  | plaintext-refused
     """)
   void decidesAlikeForALargeTable(

@@ -60,16 +60,21 @@ public record IndexProbe(RowGroups<?> rows, Set<Long> keys, int timeoutSeconds) 
    * Follows a database index to the rows without a blind index. If there is none, or if it leads to
    * many rows, as it does for an optional attribute, reads both ends of the table.
    *
-   * @param most how many rows to read at its beginning
+   * @param most how many rows to read at one end
    */
   public Unindexed unindexed(int most, int named) {
     JdbcColumnSql<?> sql = rows.column().sql();
     Supplier<Unindexed> first = () -> look(rows, Filter.ALL, "", most, named);
     Unindexed seen =
         hasDatabaseIndex() ? look(rows, unusable(), "", LOOKUPS, named).orElse(first) : first.get();
-    return sql.hasKey()
-        ? seen.orElse(() -> look(rows, Filter.ALL, sql.id().descending(), LOOKUPS, named))
-        : seen;
+    return sql.hasKey() ? seen.orElse(() -> last(most, named)) : seen;
+  }
+
+  /** The newest rows show only what the last writer did, so a finding there needs more rows. */
+  private Unindexed last(int most, int named) {
+    String order = rows.column().sql().id().descending();
+    Unindexed newest = look(rows, Filter.ALL, order, LOOKUPS, named);
+    return newest.isDense ? look(rows, Filter.ALL, order, most, named) : newest;
   }
 
   /** Whether a database index leads to all rows with a key, and to those without one. */
@@ -113,8 +118,7 @@ public record IndexProbe(RowGroups<?> rows, Set<Long> keys, int timeoutSeconds) 
             ids.add(groups.text(sql.id().read(row)));
           }
         });
-    // the newest rows show only what the last writer did
-    boolean isDense = order.isEmpty() && found[1] + found[2] > found[0];
+    boolean isDense = found[1] + found[2] > found[0];
     return new Unindexed(found[1], ids, found[2], isDense, LongStream.of(found).sum() < most);
   }
 
@@ -123,13 +127,9 @@ public record IndexProbe(RowGroups<?> rows, Set<Long> keys, int timeoutSeconds) 
     return count(unusable().and(rows.with(content)), most);
   }
 
-  /** Counts the rows that are indexed with some of the keys, up to a limit. */
-  public long countIndexed(Set<Long> with, long most) {
-    return with.isEmpty()
-        ? 0
-        : count(
-            Filter.of(ranges(with.size()).formatted(rows.column().sql().column()), bounds(with)),
-            most);
+  /** Counts the rows with a usable index, up to a limit. */
+  public long countIndexed(long most) {
+    return count(usable(), most);
   }
 
   private long count(Filter filter, long most) {
@@ -175,8 +175,11 @@ public record IndexProbe(RowGroups<?> rows, Set<Long> keys, int timeoutSeconds) 
 
   /** The IDs of rows with a usable index. */
   public List<String> indexed(int most) {
-    return ids(
-        Filter.of(ranges(keys.size()).formatted(rows.column().sql().column()), bounds(keys)), most);
+    return ids(usable(), most);
+  }
+
+  private Filter usable() {
+    return Filter.of(ranges(keys.size()).formatted(rows.column().sql().column()), bounds(keys));
   }
 
   /** Selects the rows whose index in a column names another key than these. */

@@ -121,14 +121,18 @@ final class IndexCoverage {
     return knownRefusal(tenant);
   }
 
-  /** Probes on this thread, and returns whether searches are refused until a run is complete. */
+  /**
+   * Probes on this thread, and returns whether searches are refused until a run is complete. A few
+   * rows of one small tenant must not do that to the others.
+   */
   boolean needsFilling() {
     try {
       probeAll();
     } catch (RuntimeException ex) {
       logger.debug("The {} were not probed: {}", index.direct.what(), ex.getClass().getName());
     }
-    return gaps().stream().anyMatch(gap -> gap.effect == Effect.REFUSED);
+    return gaps().stream()
+        .anyMatch(gap -> gap.effect == Effect.REFUSED && gap.rows.count() > SomeRows.NAMED);
   }
 
   private Optional<Effect> knownRefusal(Optional<String> tenant) {
@@ -191,13 +195,17 @@ final class IndexCoverage {
           missed
               .atLeast(counted.unusable())
               .atLeast(before.effect.refuses() ? SomeRows.NONE : before.rows);
+      seen =
+          new IndexProbe.Unindexed(
+              missed.count(),
+              missed.ids(),
+              Math.max(seen.plaintexts(), counted.plaintext().count()),
+              seen.isDense(),
+              false);
     }
     SearchRule rule =
-        new SearchRule(probe, keys, index, missed.exist() ? index.failedRows.getAsLong() : 0);
-    keep(
-        place,
-        new Gap(missed, rule.apply(seen, missed.count(), before.effect == Effect.REFUSED)),
-        run);
+        new SearchRule(probe, index, missed.exist() ? index.failedRows.getAsLong() : 0);
+    keep(place, new Gap(missed, rule.apply(seen, before.effect == Effect.REFUSED)), run);
   }
 
   /**

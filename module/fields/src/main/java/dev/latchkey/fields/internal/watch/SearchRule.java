@@ -12,7 +12,7 @@ import dev.latchkey.sql.internal.dialect.RowErrors;
  *
  * @param excused how many rows a run had to leave. They are reported as failed, and block no search
  */
-record SearchRule(IndexProbe probe, UsableKeys keys, IndexCoverage.Index index, long excused) {
+record SearchRule(IndexProbe probe, IndexCoverage.Index index, long excused) {
 
   private static final int MOST_SEEDED = 100;
 
@@ -31,19 +31,14 @@ record SearchRule(IndexProbe probe, UsableKeys keys, IndexCoverage.Index index, 
     }
   }
 
-  /**
-   * Judges what a probe has seen.
-   *
-   * @param missed how many ciphertexts are known to lack an index, also from counts
-   */
-  Effect apply(IndexProbe.Unindexed seen, long missed, boolean wasRefused) {
-    long open = missed - excused;
+  Effect apply(IndexProbe.Unindexed seen, boolean wasRefused) {
+    long open = seen.ciphertexts() - excused;
     if (open > 0
         && (isBeingFilled(wasRefused) || areMost(Content.CIPHERTEXT, open, excused, seen))) {
       return Effect.REFUSED;
     }
     if (hasRefusedPlaintext(index, seen.plaintexts())
-        && !areSeedData(seen.plaintexts())
+        && !areSeedData(seen)
         && areMost(Content.PLAINTEXT, seen.plaintexts(), 0, seen)) {
       return Effect.REFUSED_FOR_PLAINTEXT;
     }
@@ -56,8 +51,8 @@ record SearchRule(IndexProbe probe, UsableKeys keys, IndexCoverage.Index index, 
   }
 
   /** So are some more, in a table in which the application has saved rows of its own. */
-  private boolean areSeedData(long plaintexts) {
-    return plaintexts <= MOST_SEEDED && foundInTime(1) > 0;
+  private boolean areSeedData(IndexProbe.Unindexed seen) {
+    return seen.isWhole() && seen.plaintexts() <= MOST_SEEDED && foundInTime(1) > 0;
   }
 
   /** A run reports with a delay, so an instance that has seen the index empty does not wait. */
@@ -72,14 +67,11 @@ record SearchRule(IndexProbe probe, UsableKeys keys, IndexCoverage.Index index, 
   /** Whether the rows without an index outnumber the others. Reads about as many as the fewer. */
   private boolean areMost(Content content, long rows, long ignored, IndexProbe.Unindexed seen) {
     if (seen.isWhole()) {
-      return probe.countIndexed(keys.enabled(), rows) < rows;
+      return probe.countIndexed(rows) < rows;
     }
     boolean areFew = !seen.isDense() && rows < Pass.RANGE / 2;
     for (long limit = Pass.RANGE; ; limit *= 4) {
-      long found =
-          areFew || limit > Pass.RANGE
-              ? probe.countIndexed(keys.enabled(), limit)
-              : foundInTime(limit);
+      long found = areFew || limit > Pass.RANGE ? probe.countIndexed(limit) : foundInTime(limit);
       if (found == limit && areFew) {
         return false; // the search for further rows could read the table
       }
@@ -93,7 +85,7 @@ record SearchRule(IndexProbe probe, UsableKeys keys, IndexCoverage.Index index, 
   /** Indexed rows are found quickly, but a large table cannot show in time that it has none. */
   private long foundInTime(long most) {
     try {
-      return probe.countIndexed(keys.enabled(), most);
+      return probe.countIndexed(most);
     } catch (LatchkeyException ex) {
       if (!RowErrors.isTimeout(ex)) {
         throw ex;

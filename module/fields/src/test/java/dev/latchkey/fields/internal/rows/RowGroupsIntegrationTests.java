@@ -119,8 +119,7 @@ class RowGroupsIntegrationTests {
 
     Set<Long> searched = Set.of(7L, 0xFFFF_FFFFL);
     IndexProbe probe = new IndexProbe(RowGroups.of(hash), searched, 60);
-    assertThat(probe.countIndexed(searched, 120))
-        .isEqualTo(ids(kind -> searched.contains(kind.key)).size());
+    assertThat(probe.countIndexed(120)).isEqualTo(ids(kind -> searched.contains(kind.key)).size());
     assertThat(probe.countUnindexed(Content.PLAINTEXT, 3)).isEqualTo(3);
     assertThat(probe.indexed(120))
         .containsExactlyInAnyOrderElementsOf(ids(kind -> searched.contains(kind.key)));
