@@ -43,6 +43,9 @@ class SharedTokenIntegrationTests {
   /** A search needs two sessions, and a third one holds temporary objects. */
   private static final int SESSIONS_OF_ONE_CALLER = 3;
 
+  /** Every two seconds, a thread of Java's provider takes a session to delete collected keys. */
+  private static final int SESSIONS_WITH_CLEANER = SESSIONS_OF_ONE_CALLER + 1;
+
   private final SoftHsm hsm = SoftHsm.create();
   private final MutableClock clock = new MutableClock(Instant.parse("2026-01-01T00:00:00Z"));
   private final KeyEncryptionKeys kms =
@@ -60,7 +63,7 @@ class SharedTokenIntegrationTests {
       kms.createIfAbsent(new KeysetId("shop", "orders" + i));
     }
 
-    assertThat(hsm.sessions()).isBetween(1L, (long) SESSIONS_OF_ONE_CALLER);
+    assertThat(hsm.sessions()).isBetween(1L, (long) SESSIONS_WITH_CLEANER);
   }
 
   @Test
@@ -186,7 +189,7 @@ class SharedTokenIntegrationTests {
       assertThat(listed).hasSizeBetween(1, 2);
       assertThat(hsm.backUp())
           .hasSize(listed.stream().mapToInt(each -> each.disabled() == null ? 2 : 1).sum());
-      assertThat(hsm.sessions()).isLessThanOrEqualTo(SESSIONS_OF_ONE_CALLER);
+      assertThat(hsm.sessions()).isLessThanOrEqualTo(SESSIONS_WITH_CLEANER);
     }
     assertThat(failures).isPositive();
   }
