@@ -515,7 +515,7 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
     writers.examine(state, data.all());
     next.fill(data.names().stream().filter(needsFilling).toList());
     if (!next.fills().isEmpty()) {
-      wake(); // other instances cannot tell that from the rows for long
+      wake(); // the rows soon no longer show that to other instances
     }
     next.run();
     wake(); // report the end
