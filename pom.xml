@@ -594,6 +594,9 @@
                   <failOnNoGitDirectory>false</failOnNoGitDirectory>
                   <failOnUnableToExtractRepoInfo>false</failOnUnableToExtractRepoInfo>
                   <includeOnlyProperties>^git\.commit\.id$</includeOnlyProperties>
+                  <!-- A jar is only built again if one of its files has changed, and its manifest does not count. -->
+                  <generateGitPropertiesFile>true</generateGitPropertiesFile>
+                  <generateGitPropertiesFilename>${project.build.outputDirectory}/META-INF/${project.artifactId}.commit</generateGitPropertiesFilename>
                 </configuration>
               </execution>
             </executions>
