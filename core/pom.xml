@@ -194,6 +194,7 @@
                     <glob>dev.latchkey.key.rotation.internal.KeyDestructionTests</glob>
                     <glob>dev.latchkey.key.rotation.internal.ProvedReadTests</glob>
                     <glob>dev.latchkey.key.rotation.internal.RegisteredDataTests</glob>
+                    <glob>dev.latchkey.key.rotation.internal.RestoreTests</glob>
                     <glob>dev.latchkey.key.rotation.internal.RotatorTests</glob>
                     <glob>dev.latchkey.key.rotation.internal.SharedKeysetTests</glob>
                   </targetTests>
@@ -274,6 +275,7 @@
                                         <glob>dev.latchkey.key.rotation.internal.KeysetDataTests</glob>
                     <glob>dev.latchkey.key.rotation.internal.RegisteredDataTests</glob>
                     <glob>dev.latchkey.key.rotation.internal.RestoreTests</glob>
+                    <glob>dev.latchkey.key.rotation.internal.SeveralDatabasesTests</glob>
                     <glob>dev.latchkey.key.rotation.internal.StrandedDataTests</glob>
 
                   </targetTests>
