@@ -224,6 +224,8 @@
                     <glob>dev.latchkey.key.rotation.internal.ProvedReadTests</glob>
                     <glob>dev.latchkey.key.rotation.internal.RestoreTests</glob>
                     <glob>dev.latchkey.key.rotation.internal.RotatorTests</glob>
+                    <glob>dev.latchkey.key.internal.KeyLifeTests</glob>
+                    <glob>dev.latchkey.key.internal.KeysInKmsTests</glob>
                   </targetTests>
                 </configuration>
               </execution>
@@ -252,6 +254,8 @@
                     <glob>dev.latchkey.key.rotation.internal.KeyDestroyerTests</glob>
                     <glob>dev.latchkey.key.rotation.internal.KeyDestructionTests</glob>
                     <glob>dev.latchkey.key.rotation.internal.RestoreTests</glob>
+                    <glob>dev.latchkey.key.internal.KeysInKmsTests</glob>
+                    <glob>dev.latchkey.key.rotation.internal.KeyRequestsTests</glob>
                   </targetTests>
                 </configuration>
               </execution>
