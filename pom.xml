@@ -545,6 +545,7 @@
         </property>
       </activation>
       <modules>
+        <module>tests</module>
         <module>samples/quickstart</module>
         <module>samples/tokens</module>
         <module>samples/fields</module>
@@ -557,6 +558,7 @@
         <module>compatibility/releases</module>
         <module>compatibility/together</module>
         <module>proof/advice</module>
+        <module>proof/command</module>
         <module>proof/fuzzing</module>
         <module>proof/manual</module>
         <module>proof/model</module>

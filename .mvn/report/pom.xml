@@ -25,7 +25,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.latchkey</groupId>
-      <artifactId>latchkey-maven-plugin</artifactId>
+      <artifactId>latchkey-product-tests</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
     </dependency>
@@ -116,6 +116,12 @@
     <dependency>
       <groupId>dev.latchkey</groupId>
       <artifactId>latchkey-proof-advice</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+    </dependency>
+    <dependency>
+      <groupId>dev.latchkey</groupId>
+      <artifactId>latchkey-proof-command</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
     </dependency>

@@ -103,11 +103,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>dev.latchkey</groupId>
-      <artifactId>latchkey-jpa</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>com.zaxxer</groupId>
       <artifactId>HikariCP</artifactId>
       <scope>test</scope>
@@ -220,6 +215,19 @@
             <command.commit>${git.commit.id}</command.commit>
           </systemPropertyVariables>
         </configuration>
+      </plugin>
+      <plugin>
+        <!-- For proof/command. A release compiles no tests, and does not have this jar. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>test-jar</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

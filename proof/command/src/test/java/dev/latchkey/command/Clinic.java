@@ -88,7 +88,7 @@ record Clinic(TestProject project) {
   private String classPath(String... own) {
     Stream<String> libraries =
         Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-            .filter(each -> !each.matches(".*(flyway|module/command/).*"));
+            .filter(each -> !each.matches(".*(module|proof)/command/.*"));
     return String.join(
         File.pathSeparator, Stream.concat(Stream.of(own).map(this::path), libraries).toList());
   }

@@ -37,7 +37,7 @@ import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
 /** For each entity of the JPA module's tests, the command agrees with startup or admits doubt. */
 class MappingReviewIntegrationTests {
 
-  private static final Path JPA_TESTS = Path.of("../jpa/target/test-classes");
+  private static final Path JPA_TESTS = Path.of("../../module/jpa/target/test-classes");
 
   private final Map<String, CompiledClass> classes = new TreeMap<>();
 
