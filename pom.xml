@@ -68,34 +68,7 @@
     <forks-of-large-modules>1</forks-of-large-modules>
     <spotless.check.skip>true</spotless.check.skip> <!-- The profile 'full' checks the format. -->
     <!-- The tests that start a server or a process. 'mvn test' runs none of them, and the profile 'full' all. -->
-    <!-- Those that are listed by name simulate many instances, serve HTTP, load Spring repeatedly, or read all classes. -->
-    <integration-tests>
-      **/*IntegrationTests.java,
-      SimulationTests,
-      FleetAtRestTests,
-      RemoteKeysModelTests,
-      VaultLoginTests,
-      VaultAnswersTests,
-      JwkSetTests,
-      RotationEndpointWebTests,
-      RotationEndpointEndOfLifeTests,
-      SecretEndpointTests,
-      WebStackTests,
-      JjwtTwinTests,
-      ArchitectureTests,
-      RowBindingTests,
-      MigrateLayoutsTests,
-      VaultVariablesTests,
-      ExistingKeysTests,
-      UnreliableKmsTests,
-      TakeoverSettingsTests,
-      ApplicationContextsTests,
-      SnippetTests,
-      KafkaSecretTests,
-      R2dbcSecretTests,
-      OAuth2ClientSecretTests,
-      ImportClassesTests
-    </integration-tests>
+    <integration-tests>**/*IntegrationTests.java</integration-tests>
     <!-- Those that 'mvn verify' runs: the main job end to end, and stored formats. They need only Python. -->
     <selected-integration-tests>
       VaultKeysetStoreIntegrationTests,
@@ -108,7 +81,8 @@
       TenMinutesIntegrationTests
     </selected-integration-tests>
     <!-- Tags of tests whose server needs micromamba, or that take long. The profiles of these names run them. -->
-    <excludedGroups>mysql,thorough</excludedGroups>
+    <!-- The profile 'full' runs the 'slow' ones, which serve HTTP, load Spring repeatedly, or read all classes. -->
+    <excludedGroups>mysql,thorough,slow</excludedGroups>
     <nullaway>-Xplugin:ErrorProne -XepDisableAllChecks -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=dev.latchkey.annotation.RotatingKey</nullaway>
     <!-- By name, since each JDK adds categories to 'all'. -->
     <compiler-warnings>-Xlint:cast,dep-ann,deprecation,divzero,empty,fallthrough,finally,overloads,overrides,rawtypes,removal,static,unchecked,varargs</compiler-warnings>
@@ -707,6 +681,18 @@
       </build>
     </profile>
     <profile>
+      <!-- A slow test runs if it is asked for: mvn test -Dtest=ArchitectureTests -->
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups>mysql,thorough</excludedGroups>
+      </properties>
+    </profile>
+    <profile>
       <!-- A test fails if its server is missing, instead of being reported as not run. -->
       <id>require-servers</id>
       <properties>
@@ -720,6 +706,7 @@
       <id>full</id>
       <properties>
         <forks-of-large-modules>2</forks-of-large-modules>
+        <excludedGroups>mysql,thorough</excludedGroups>
         <spotless.check.skip>false</spotless.check.skip>
         <selected-integration-tests>${integration-tests}</selected-integration-tests>
       </properties>

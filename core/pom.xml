@@ -15,6 +15,7 @@
 
   <properties>
     <forkCount>${forks-of-large-modules}</forkCount>
+    <integration-tests>**/*IntegrationTests.java, **/simulation/*Tests.java</integration-tests>
   </properties>
 
   <dependencies>

@@ -15,17 +15,12 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <!-- These start the applications that the pages show, run a script, generate many keys, or read all sources. -->
+    <!-- These start the applications that the pages show. -->
     <integration-tests>
       **/*IntegrationTests.java,
       **/slices/**/*Tests.java,
       **/database/*Tests.java,
-      **/kms/*Tests.java,
-      KeysetSizeTests,
-      VoiceTests,
-      EndpointPageTests,
-      ResourceServerTests,
-      DeployScriptTests
+      **/kms/*Tests.java
     </integration-tests>
   </properties>
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs {@code .ci/deploy} in a small clone, with a script that prints what Maven would build. */
 @DisabledOnOs(OS.WINDOWS)
+@Tag("slow")
 class DeployScriptTests {
 
   @TempDir private Path directory;

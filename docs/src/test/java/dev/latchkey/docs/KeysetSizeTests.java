@@ -26,9 +26,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The sizes on the page about keysets are those of real documents. */
+@Tag("slow")
 class KeysetSizeTests {
 
   private static final KeysetId ORDERS = new KeysetId("shop", "orders");

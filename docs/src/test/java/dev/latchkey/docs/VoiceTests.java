@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Pages, messages, property descriptions, Javadoc and comments say things as the reference
  * documentation of Spring Boot and Vault does.
  */
+@Tag("slow")
 class VoiceTests {
 
   private static final List<Expression> EXPRESSIONS = Voice.expressions();

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.jasypt.encryption.pbe.StandardPBEStringEncryptor;
 import org.jasypt.iv.RandomIvGenerator;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Projects that are built, named or laid out in other ways. */
+@Tag("slow")
 class MigrateLayoutsTests {
 
   private static final String SECRET = "spring.datasource.password=Zk48qLp2-one\n";

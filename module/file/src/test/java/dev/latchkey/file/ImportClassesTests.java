@@ -18,10 +18,12 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What only an import needs is loaded only while there is something to import. */
+@Tag("slow")
 class ImportClassesTests {
 
   /** The encoding is the type of a property, so the binder loads it. */

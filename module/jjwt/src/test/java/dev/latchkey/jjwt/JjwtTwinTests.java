@@ -23,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Plain JJWT is the oracle. The reference on tokens lists the differences. */
+@Tag("slow")
 class JjwtTwinTests {
 
   /** Runs the twin with another version of JJWT. */

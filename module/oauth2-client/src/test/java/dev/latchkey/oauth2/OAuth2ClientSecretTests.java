@@ -8,6 +8,7 @@ import dev.latchkey.secret.RotatingSecret;
 import dev.latchkey.test.internal.FixedSecret;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,6 +36,7 @@ import org.springframework.security.oauth2.core.ClientAuthenticationMethod;
 import reactor.core.publisher.Mono;
 
 /** What startup makes of the configuration. No client sends a request. */
+@Tag("slow")
 final class OAuth2ClientSecretTests {
 
   private static final String CANARY = "canary-52ad";

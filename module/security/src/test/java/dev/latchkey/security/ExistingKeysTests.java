@@ -48,6 +48,7 @@ import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,6 +72,7 @@ import org.springframework.security.oauth2.jwt.JwtDecoder;
  * {@code keys}, which are test data.
  */
 @ExtendWith({OutputCaptureExtension.class, SharedRsaKeys.class})
+@Tag("slow")
 class ExistingKeysTests {
 
   private static final String SECRET = "canary".repeat(16);

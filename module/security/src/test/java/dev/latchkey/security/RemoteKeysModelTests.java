@@ -28,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Three instances with keys in a KMS, under random faults, checked by the {@link TokenOracle}. */
+@Tag("slow")
 class RemoteKeysModelTests {
 
   private static final RotationPolicy POLICY =

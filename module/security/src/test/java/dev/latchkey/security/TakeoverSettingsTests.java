@@ -39,6 +39,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,6 +53,7 @@ import org.springframework.security.oauth2.jwt.JwtDecoder;
 
 /** Settings of an import that are guessed, checked with a token, or corrected too late. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class TakeoverSettingsTests {
 
   private static final String SECRET = "canary".repeat(16);

@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -40,6 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.web.util.DisconnectedClientHelper;
 
 /** Single calls fail, the KMS lags, or instances see different keys. */
+@Tag("slow")
 class UnreliableKmsTests {
 
   private static final Duration PERIOD = Duration.ofDays(90);

@@ -32,6 +32,7 @@ import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,6 +55,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Authentication methods that need a platform, and the errors of every method. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 final class VaultLoginTests {
 
   private static String accountKey;
