@@ -66,7 +66,6 @@
     <!-- Each process loads Spring and starts servers again. Only the profile 'full' is long enough for a second. -->
     <forkCount>1</forkCount>
     <forks-of-large-modules>1</forks-of-large-modules>
-    <spotless.check.skip>true</spotless.check.skip> <!-- The profile 'full' checks the format. -->
     <!-- The tests that start a server or a process. 'mvn test' runs none of them, and the profile 'full' all. -->
     <integration-tests>**/*IntegrationTests.java</integration-tests>
     <!-- Those that 'mvn verify' runs: the main job end to end, and stored formats. They need only Python. -->
@@ -500,10 +499,18 @@
         </configuration>
         <executions>
           <execution>
-            <phase>validate</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
+            <!-- 'mvn spotless:apply' also formats the modules that only a profile adds. -->
+            <id>default-cli</id>
+            <inherited>false</inherited>
+            <configuration>
+              <java>
+                <includes>
+                  <include>benchmarks/**/src/*/java/**/*.java</include>
+                  <include>compatibility/**/src/*/java/**/*.java</include>
+                  <include>proof/*/src/*/java/**/*.java</include>
+                </includes>
+              </java>
+            </configuration>
           </execution>
         </executions>
       </plugin>
@@ -525,23 +532,17 @@
         <module>samples/fields</module>
         <module>samples/database</module>
         <module>samples/tls</module>
-        <module>samples/kotlin</module>
-        <module>compatibility</module>
         <module>compatibility/programs</module>
-        <module>compatibility/reactive</module>
         <module>compatibility/releases</module>
-        <module>compatibility/together</module>
-        <module>proof/advice</module>
-        <module>proof/command</module>
-        <module>proof/fuzzing</module>
-        <module>proof/manual</module>
-        <module>proof/model</module>
-        <module>proof/race</module>
-        <module>proof/soak</module>
         <module>docs</module>
-        <module>benchmarks</module>
-        <module>benchmarks/entities</module>
         <module>.mvn/report</module>
+      </modules>
+    </profile>
+    <profile>
+      <!-- Proofs, benchmarks, Kotlin, and other frameworks. Each profile that adds tests adds them too. -->
+      <id>all-modules</id>
+      <modules>
+        <module>.mvn/all-modules</module>
       </modules>
     </profile>
     <profile>
@@ -704,14 +705,28 @@
            not name. They get a compilation of their own: excluding paths from the regular one would turn off NullAway
            for them. -->
       <id>full</id>
+      <modules>
+        <module>.mvn/all-modules</module>
+      </modules>
       <properties>
         <forks-of-large-modules>2</forks-of-large-modules>
         <excludedGroups>mysql,thorough</excludedGroups>
-        <spotless.check.skip>false</spotless.check.skip>
         <selected-integration-tests>${integration-tests}</selected-integration-tests>
       </properties>
       <build>
         <plugins>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <phase>validate</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-antrun-plugin</artifactId>
@@ -744,6 +759,9 @@
     <profile>
       <!-- Adds the tests with this tag, and iterations to randomized ones. -->
       <id>thorough</id>
+      <modules>
+        <module>.mvn/all-modules</module>
+      </modules>
       <properties>
         <selected-integration-tests>${integration-tests}</selected-integration-tests>
         <surefire.timeout>0</surefire.timeout>
@@ -788,6 +806,9 @@
     <profile>
       <!-- Also runs the tests on MySQL, from conda-forge. -->
       <id>mysql</id>
+      <modules>
+        <module>.mvn/all-modules</module>
+      </modules>
       <properties>
         <selected-integration-tests>${integration-tests}</selected-integration-tests>
         <excludedGroups/>
@@ -796,6 +817,9 @@
     <profile>
       <!-- Replaces OpenBao with HashiCorp Vault, from conda-forge. Omits the tests of OpenBao's own features. -->
       <id>hashicorp</id>
+      <modules>
+        <module>.mvn/all-modules</module>
+      </modules>
       <properties>
         <selected-integration-tests>${integration-tests}</selected-integration-tests>
         <excludedGroups>mysql,openbao</excludedGroups>

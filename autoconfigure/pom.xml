@@ -14,7 +14,7 @@
   <description>Lookups, keysets as beans, the rotation endpoint: everything Spring</description>
 
   <properties>
-    <forkCount>${forks-of-large-modules}</forkCount>
+    <forkCount>2</forkCount> <!-- All other modules wait for this one. -->
   </properties>
 
   <dependencies>

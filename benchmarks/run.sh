@@ -19,9 +19,9 @@
 set -eu
 
 root=$(cd "$(dirname "$0")/.." && pwd)
-profile=
+profiles=all-modules
 if [ "${1:-}" = --conscrypt ]; then
-  profile=-Pconscrypt
+  profiles=$profiles,conscrypt
   shift
 fi
 what=${1:-}
@@ -61,7 +61,7 @@ case $what in
   *) sed -n '2,17s/^# \{0,1\}//p' "$0" >&2; exit 2 ;;
 esac
 
-mvn -q -f "$root/pom.xml" -pl "$module" -am -DskipTests $profile \
+mvn -q -f "$root/pom.xml" -pl "$module" -am -DskipTests "-P$profiles" \
   package dependency:build-classpath -Dmdep.outputFile=target/class-path
 cd "$root/$module"
 exec java -cp "$(ls "$PWD"/target/latchkey-benchmarks-*.jar):$(cat target/class-path)" "$main" "$@"

@@ -14,7 +14,7 @@
   <description>Keysets, their rotation and their stores, without any framework</description>
 
   <properties>
-    <forkCount>${forks-of-large-modules}</forkCount>
+    <forkCount>2</forkCount> <!-- All other modules wait for this one. -->
     <integration-tests>**/*IntegrationTests.java, **/simulation/*Tests.java</integration-tests>
   </properties>
 
