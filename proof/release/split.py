@@ -9,7 +9,7 @@ from zipfile import ZIP_DEFLATED, ZipFile
 
 # Without payment, Maven Central takes about 1,000 files and 80 MB a month.
 MAX_FILES = 600
-MAX_MEGABYTES = 50
+MAX_MEGABYTES = 60
 # Each file is published with a signature and two checksums.
 COMPANIONS = 3
 
