@@ -79,7 +79,7 @@ class FirstExamplesIntegrationTests {
             sections("keys/tokens.md", "Serve a JWK set"),
             sections("stores/vault.md", "AppRole"),
             sections("operate/re-encrypt.md", "Tenants", "From your own code"),
-            sections("operate/re-encrypt.md", "Destroy keys automatically", "Count other data"),
+            sections("operate/destroy.md", "Count other data"),
             sections("reference/endpoint.md", "Secure the endpoint"),
             sections("reference/performance.md", "Start faster with an AOT cache"),
             sections("internals/extend.md", "Stores and KMSs", "A source of secrets", "A client"))
