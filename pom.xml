@@ -26,6 +26,7 @@
     <module>autoconfigure</module>
     <module>module/file</module>
     <module>module/directory</module>
+    <module>module/sealed</module>
     <module>module/vault</module>
     <module>module/jdbc</module>
     <module>module/aws</module>

@@ -4,6 +4,7 @@ import com.google.crypto.tink.Aead;
 import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.SigningKeys;
+import dev.latchkey.key.document.internal.PinnedKeyEncryptionKeys;
 import dev.latchkey.secret.SecretSource;
 import java.util.List;
 import java.util.stream.Stream;
@@ -45,6 +46,7 @@ final class LatchkeyRuntimeHints implements RuntimeHintsRegistrar {
         List.of(
             KeysetStore.class,
             KeyEncryptionKeys.class,
+            PinnedKeyEncryptionKeys.class,
             SigningKeys.class,
             Aead.class,
             SecretSource.class)) {
@@ -52,6 +54,7 @@ final class LatchkeyRuntimeHints implements RuntimeHintsRegistrar {
       hints.reflection().registerType(type, MemberCategory.INVOKE_PUBLIC_METHODS);
     }
     hints.resources().registerPattern("dev/latchkey/**/*.sql");
+    hints.resources().registerPattern("**/*.sealed");
   }
 
   /** Stores are opened before there are beans, so their properties are not beans either. */

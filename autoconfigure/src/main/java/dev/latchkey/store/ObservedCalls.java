@@ -4,6 +4,7 @@ import com.google.crypto.tink.Aead;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.WriteConflictException;
 import dev.latchkey.key.document.SigningKeys;
+import dev.latchkey.key.document.internal.PinnedKeyEncryptionKeys;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.store.internal.PendingCalls;
 import io.micrometer.observation.Observation;
@@ -79,7 +80,9 @@ final class ObservedCalls {
     return port.cast(
         Proxy.newProxyInstance(
             port.getClassLoader(),
-            new Class<?>[] {port},
+            new Class<?>[] {
+              target instanceof PinnedKeyEncryptionKeys ? PinnedKeyEncryptionKeys.class : port
+            },
             (proxy, method, arguments) -> {
               if (ReflectionUtils.isEqualsMethod(method)) {
                 return proxy == arguments[0];

@@ -71,7 +71,7 @@ record StoreProviders(List<StoreProvider> stores, List<KmsProvider> kms) {
                           "the store '%s' holds keysets only, and latchkey.vault.uri is not set"
                               .formatted(store.type()),
                           "Set latchkey.vault.uri to the address of the server that has the"
-                              + " secret.")),
+                              + " secret. Without a server, set latchkey.sealed-file.")),
           policies(store, keys, context),
           context.connections());
     } catch (RuntimeException ex) {
@@ -148,6 +148,11 @@ record StoreProviders(List<StoreProvider> stores, List<KmsProvider> kms) {
               latchkey.kms.type=pkcs11
               latchkey.kms.pkcs11.library=/usr/lib/softhsm/libsofthsm2.so
               latchkey.kms.pkcs11.pin-file=/run/secrets/hsm-pin
+
+          One master key for all instances, from `latchkey secret keygen`:
+
+              latchkey.kms.type=master-key
+              latchkey.master-key-file=/run/secrets/master-key
 
           A key file, for one machine and for development:
 

@@ -161,6 +161,14 @@ public interface SecretSource {
     return Optional.empty();
   }
 
+  /**
+   * How an operator stores a random value, as a sentence for messages. If a read-only source says
+   * so, {@code ?generate} reads an existing value, and otherwise fails with this sentence.
+   */
+  default Optional<String> howToGenerate(String path, String field) {
+    return Optional.empty();
+  }
+
   /** A store's response to whether a value is still the newest. */
   public enum News {
 

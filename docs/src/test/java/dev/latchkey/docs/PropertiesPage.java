@@ -39,6 +39,8 @@ final class PropertiesPage {
           new Section("Lookups", "latchkey.lookups."),
           new Section("Rotating secrets", "latchkey.secrets."),
           new Section("Certificates", "latchkey.certificates."),
+          new Section(
+              "Sealed file and master key", "latchkey.sealed-file", "latchkey.master-key-file"),
           new Section("Mounted files", "latchkey.directory."),
           new Section("AWS Secrets Manager and Parameter Store", "latchkey.aws."),
           new Section("Refresh and rotation in general", "latchkey.refresh.", "latchkey.rotation."),

@@ -110,6 +110,7 @@ record ArchitectureRules(String root) {
             "actuate");
     house = room(house, "file", "key", "secret", "store", "autoconfigure", "internal", "property");
     house = room(house, "directory", "secret", "store", "internal");
+    house = room(house, "sealed", "key", "secret", "store", "internal", "property");
     house =
         room(
             house,
@@ -206,6 +207,7 @@ record ArchitectureRules(String root) {
             "annotation",
             "autoconfigure",
             "file",
+            "sealed",
             "vault",
             "fields");
     house = room(house, "maven", "command");

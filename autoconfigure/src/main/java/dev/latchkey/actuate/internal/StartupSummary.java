@@ -159,13 +159,22 @@ public final class StartupSummary implements ApplicationListener<ApplicationRead
             .findFirst()
             .orElseThrow();
     Instant since = active.times().get("active");
-    return "%s, active key %s%s%s%s"
+    return "%s, active key %s%s%s%s%s"
         .formatted(
             keyset.template(),
             active.id(),
             since == null ? "" : " since " + TimeText.of(since),
             active.compromised() ? " (compromised)" : "",
-            next(keyset));
+            next(keyset),
+            awaitedRewrap(keyset));
+  }
+
+  /** With any other KMS, Latchkey rewraps a keyset without a request. */
+  private static String awaitedRewrap(Keyset keyset) {
+    RotationDescriptor.Kms kms = keyset.kms();
+    return kms != null && kms.newest() != null && kms.type().equals("master-key")
+        ? ", awaits rewrap from master key %s to %s".formatted(kms.key(), kms.newest().key())
+        : "";
   }
 
   private static String next(Keyset keyset) {

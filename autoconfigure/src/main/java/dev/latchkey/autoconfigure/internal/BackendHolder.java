@@ -14,6 +14,7 @@ import dev.latchkey.secret.rotating.internal.Polling;
 import dev.latchkey.store.Backend;
 import dev.latchkey.store.Connections;
 import dev.latchkey.store.StoreContext;
+import dev.latchkey.store.internal.SecretsWithoutStore;
 import io.micrometer.observation.ObservationRegistry;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -97,7 +98,7 @@ public final class BackendHolder implements AutoCloseable {
   }
 
   private List<String> location() {
-    return Stream.of("latchkey.store.type", "latchkey.vault.uri")
+    return Stream.of("latchkey.store.type", "latchkey.vault.uri", "latchkey.sealed-file")
         .map(name -> new RawProperties(environment).resolve("${" + name + ":}"))
         .toList();
   }
@@ -181,7 +182,9 @@ public final class BackendHolder implements AutoCloseable {
 
   /** An embedded store is quick, and would be created although startup may still fail. */
   private boolean mayReadAhead(String prefix) {
-    return !SourceRegistry.storeHas(prefix) || environment.containsProperty("latchkey.vault.uri");
+    return !SourceRegistry.storeHas(prefix)
+        || environment.containsProperty("latchkey.vault.uri")
+        || SecretsWithoutStore.in(environment).isPresent();
   }
 
   private synchronized void startupIsOver() {

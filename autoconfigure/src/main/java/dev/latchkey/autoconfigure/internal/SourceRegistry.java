@@ -8,6 +8,7 @@ import dev.latchkey.secret.SecretSource;
 import dev.latchkey.store.Backend;
 import dev.latchkey.store.SecretSources;
 import dev.latchkey.store.StoreContext;
+import dev.latchkey.store.internal.SecretsWithoutStore;
 import dev.latchkey.store.internal.UnansweredReferences;
 import java.util.HashMap;
 import java.util.Map;
@@ -27,6 +28,7 @@ import org.springframework.core.env.ConfigurableEnvironment;
  *       exist
  *   <li>what a test {@linkplain SuppliedSecrets supplies}
  *   <li>a source that the application or a module {@linkplain SecretSources registers}
+ *   <li>for {@code vault@}, a {@linkplain SecretsWithoutStore sealed file}
  *   <li>for {@code vault@}, the first {@linkplain dev.latchkey.store.StoreProvider#secrets store}
  *       that has secrets: Vault if it is configured, wherever the keysets are
  * </ol>
@@ -40,6 +42,8 @@ public final class SourceRegistry {
   private final Map<String, Entry> entries = new HashMap<>();
 
   private volatile @Nullable SecretSource ofStore;
+
+  private volatile @Nullable SecretSource withoutStore;
 
   /**
    * @param contexts creates the context in which a source is opened; not that of the store, whose
@@ -102,6 +106,7 @@ public final class SourceRegistry {
   synchronized void clear() {
     entries.clear();
     ofStore = null;
+    withoutStore = null;
   }
 
   private synchronized Entry entry(String prefix) {
@@ -114,14 +119,22 @@ public final class SourceRegistry {
     return entry;
   }
 
-  private static Optional<SecretSource> open(String prefix, StoreContext context) {
+  private Optional<SecretSource> open(String prefix, StoreContext context) {
     if (SuppliedSecrets.in(context.environment()).replacesSources()) {
       return storeHas(prefix)
           ? Optional.empty()
           : Optional.of(SecretSources.inMemory(prefix, context.environment()));
     }
     return Optional.of(SecretSources.find(prefix, context))
-        .filter(found -> !(found instanceof UnansweredReferences && storeHas(prefix)));
+        .filter(found -> !(found instanceof UnansweredReferences && storeHas(prefix)))
+        .or(() -> openWithoutStore(context.environment()));
+  }
+
+  private Optional<SecretSource> openWithoutStore(ConfigurableEnvironment environment) {
+    Optional<SecretSource> source =
+        SecretsWithoutStore.in(environment).map(it -> it.open(environment));
+    withoutStore = source.orElse(null);
+    return source;
   }
 
   private SecretSource use(Supplier<Backend> backend) {
@@ -142,7 +155,7 @@ public final class SourceRegistry {
 
   /** Names the source of a prefix for the startup summary. Opens nothing. */
   public String describe(String prefix) {
-    SecretSource source = ofStore;
+    SecretSource source = withoutStore != null ? withoutStore : ofStore;
     return source != null && storeHas(prefix) ? source.description() : prefix + "@";
   }
 

@@ -9,6 +9,7 @@ import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetTemplate;
+import dev.latchkey.key.document.KekVersion;
 import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.StoredDocument;
@@ -56,7 +57,8 @@ final class KeysetRecovery {
   RecoveryStep plan() {
     StoredDocument document = store.load(id).orElse(null);
     if (document == null) {
-      return step("missing from the store: write it", Verdict.SAFE, () -> write(null, 0, Map.of()));
+      return step(
+          "missing from the store: write it", Verdict.SAFE, () -> write(null, 0, Map.of(), null));
     }
     KeysetSnapshot stored;
     try {
@@ -86,7 +88,7 @@ final class KeysetRecovery {
                 : ", and keeps the destroyed keys %s until no data needs them"
                     .formatted(kept.keySet())),
         Verdict.NEEDS_FORCE,
-        () -> write(stored, document.generation(), kept));
+        () -> write(stored, document.generation(), kept, repository.wrappedBy(id, document)));
   }
 
   /** The destroyed keys whose bytes one side has. Only an instance can count their data. */
@@ -110,7 +112,7 @@ final class KeysetRecovery {
       return step(
           cause + ": --force overwrites it",
           Verdict.NEEDS_FORCE,
-          () -> write(null, document.generation(), Map.of()));
+          () -> write(null, document.generation(), Map.of(), null));
     }
     return new RecoveryStep(
         "Keyset %s: %s, and has the keys %s, which the backup lacks. Use a running instance or a newer backup, or restore the key-encryption key. To lose the data of these keys instead, delete %s with all its versions."
@@ -159,7 +161,11 @@ final class KeysetRecovery {
     }
   }
 
-  private void write(@Nullable KeysetSnapshot stored, long generation, Map<Long, Instant> kept) {
+  private void write(
+      @Nullable KeysetSnapshot stored,
+      long generation,
+      Map<Long, Instant> kept,
+      @Nullable KekVersion wrappedBy) {
     KeysetEditor union = KeysetEditor.restore(saved, stored, generation, kept);
     // a destruction may have been canceled since
     Stream.concat(Stream.of(saved), Stream.ofNullable(stored))
@@ -169,6 +175,6 @@ final class KeysetRecovery {
       kms.createIfAbsent(id);
     }
     KeysetReading ignored =
-        repository.save(id, union.draft(saved.rejectsCompromised()), generation);
+        repository.save(id, union.draft(saved.rejectsCompromised()), generation, wrappedBy);
   }
 }

@@ -5,6 +5,7 @@ import static dev.latchkey.check.internal.KnownProperties.named;
 import static dev.latchkey.check.internal.KnownProperties.text;
 
 import dev.latchkey.key.KeysetTemplate;
+import dev.latchkey.property.internal.MasterKeyText;
 import dev.latchkey.property.internal.Modules;
 import dev.latchkey.secret.SecretReference;
 import java.util.ArrayList;
@@ -24,6 +25,9 @@ record PropertyHints(KnownProperties known) {
    * @param isOnly whether the message is about this name alone
    */
   String forUnknown(List<String> name, boolean isOnly) {
+    if (KnownProperties.letters(text(name)).equals("latchkeymasterkey")) {
+      return "Remove %s. %s".formatted(text(name), MasterKeyText.WHERE_IT_BELONGS);
+    }
     String question = isOnly ? "Did you mean" : text(name) + ": did you mean";
     return known
         .mistyped(name)

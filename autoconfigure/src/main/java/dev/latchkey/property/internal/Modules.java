@@ -26,6 +26,7 @@ public final class Modules {
           entry("latchkey.fields", "latchkey-fields"),
           entry("latchkey.kafka", "latchkey-kafka"),
           entry("latchkey.kms.aws", "latchkey-kms-aws"),
+          entry("latchkey.kms.master-key", "latchkey-sealed"),
           entry("latchkey.kms.pkcs11", "latchkey-kms-pkcs11"),
           entry("latchkey.mail", "latchkey-mail"),
           entry("latchkey.mongodb", "latchkey-mongodb"),

@@ -116,7 +116,7 @@ final class LookedUpPath {
     }
     Optional<SecretValue> current = known != null ? known : read();
     if (current.isPresent() && current.get().has(field)) {
-      if (reference.generate() != null) {
+      if (reference.generate() != null && source.howToGenerate(path, field).isEmpty()) {
         requireWritable(reference);
         current.get().deletedAt().ifPresent(this::refuseToLose);
       }
@@ -198,6 +198,13 @@ final class LookedUpPath {
    * field does not exist.
    */
   private String generate(SecretReference reference, String field, int length) {
+    Optional<String> byOperator = source.howToGenerate(path, field);
+    if (byOperator.isPresent()) {
+      throw new LatchkeyException(
+          "Cannot generate '%s': the application only reads the %s"
+              .formatted(reference, source.description()),
+          byOperator.get());
+    }
     String value = randomText(length);
     for (int conflicts = 0; conflicts < MAX_CONFLICTS; conflicts++) {
       Optional<SecretValue> current = newest;

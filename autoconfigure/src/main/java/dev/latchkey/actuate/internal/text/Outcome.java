@@ -54,11 +54,19 @@ public final class Outcome {
               : "This instance counted the data of keyset %s: each key shows its references."
                   .formatted(keyset);
       case FORGET -> "Keyset %s no longer waits for a count of %s.".formatted(keyset, subject);
-      case REWRAP ->
-          "Keyset %s is encrypted with the newest version of its key-encryption key."
-              .formatted(keyset);
+      case REWRAP -> rewrapped(keyset, after.wrapping());
       case RESTORE -> "The store holds the keys of keyset %s again.".formatted(keyset);
     };
+  }
+
+  /**
+   * The order of its keys tells a process which master key to use, so that need not be the newest.
+   */
+  private static String rewrapped(String keyset, KeysetStatus.@Nullable Wrapping wrapping) {
+    return wrapping != null && wrapping.document().kms().equals("master-key")
+        ? "Keyset %s is wrapped by master key %s.".formatted(keyset, wrapping.document().key())
+        : "Keyset %s is encrypted with the newest version of its key-encryption key."
+            .formatted(keyset);
   }
 
   private static String untilReplaced(KeysetStatus keyset) {

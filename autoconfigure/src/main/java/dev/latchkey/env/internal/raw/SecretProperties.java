@@ -2,6 +2,7 @@ package dev.latchkey.env.internal.raw;
 
 import dev.latchkey.env.internal.imports.ImportedPropertySource;
 import dev.latchkey.property.internal.EffectiveProperty;
+import dev.latchkey.property.internal.MasterKeyText;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
@@ -138,12 +139,13 @@ public final class SecretProperties {
 
   /** Returns whether text is a secret, or sets a credential as a command line or JSON does. */
   private boolean isSecretText(String text) {
-    return LOGIN.matcher(bare(text)).find() || gaveOut.test(text);
+    return LOGIN.matcher(bare(text)).find() || MasterKeyText.mayBeIn(text) || gaveOut.test(text);
   }
 
   private static boolean isCredential(String name) {
     String bare = bare(name);
-    return OF_IMPORTED_KEY.matcher(bare).matches()
+    return bare.equals("latchkeymasterkey")
+        || OF_IMPORTED_KEY.matcher(bare).matches()
         || (LOGIN.matcher(bare).lookingAt() && CREDENTIALS.stream().anyMatch(bare::endsWith));
   }
 

@@ -69,7 +69,8 @@ public final class KeysetRepository implements KeysetLoader {
     return document(keyset).claimed(stored);
   }
 
-  private @Nullable KekVersion wrappedBy(KeysetId keyset, StoredDocument stored) {
+  /** What wrapped a document that has been opened, or null if the KMS does not say. */
+  public @Nullable KekVersion wrappedBy(KeysetId keyset, StoredDocument stored) {
     return keyEncryptionKeys.versionOf(keyset, document(keyset).wrapped(stored)).orElse(null);
   }
 
@@ -79,9 +80,14 @@ public final class KeysetRepository implements KeysetLoader {
    * @throws WriteConflictException if another instance was first
    */
   public KeysetReading create(KeysetId keyset, KeysetDraft draft) {
+    return create(keyset, draft, null);
+  }
+
+  /** Writes a keyset to a store that has lost it. {@code kept} is as for {@link #save}. */
+  public KeysetReading create(KeysetId keyset, KeysetDraft draft, @Nullable KekVersion kept) {
     keyEncryptionKeys.createIfAbsent(keyset);
     try {
-      return save(keyset, draft, 0);
+      return save(keyset, draft, 0, kept);
     } catch (WriteConflictException ex) {
       keyEncryptionKeys.createdByAnother(keyset);
       throw ex;
@@ -96,8 +102,23 @@ public final class KeysetRepository implements KeysetLoader {
    *     succeeded
    */
   public KeysetReading save(KeysetId keyset, KeysetDraft draft, long heldGeneration) {
+    return save(keyset, draft, heldGeneration, null);
+  }
+
+  /**
+   * Writes the generation after {@code heldGeneration}.
+   *
+   * @param kept what wrapped the keys so far, and wraps them again if the KMS {@linkplain
+   *     PinnedKeyEncryptionKeys pins its keys}; null for the key that the KMS prefers
+   */
+  public KeysetReading save(
+      KeysetId keyset, KeysetDraft draft, long heldGeneration, @Nullable KekVersion kept) {
+    KeysetDocument next =
+        kept != null && keyEncryptionKeys instanceof PinnedKeyEncryptionKeys pinned
+            ? new KeysetDocument(keyset, location(keyset), pinned.keeping(keyset, kept))
+            : document(keyset);
     StoredDocument stored =
-        store.save(keyset, document(keyset).seal(draft, heldGeneration + 1), heldGeneration);
+        store.save(keyset, next.seal(draft, heldGeneration + 1), heldGeneration);
     keyEncryptionKeys.stored(keyset, document(keyset).wrapped(stored));
     return KeysetReading.of(
         stored,

@@ -36,17 +36,28 @@ public final class EnvelopeAead implements Aead {
   private final DataKeys dataKeys;
 
   /** Names of all keys that are known to have wrapped a generation, the newest one last. */
-  private final Set<String> keks = Collections.synchronizedSet(new LinkedHashSet<>());
+  private final Set<String> keks;
 
   /** The key of the document in the store, and those of later writes that may have reached it. */
-  private final Set<String> inUse = new HashSet<>();
+  private final Set<String> inUse;
 
   /** The key that opened the last document without an envelope. */
   private volatile @Nullable String direct;
 
   public EnvelopeAead(String kms, DataKeys dataKeys) {
+    this(kms, dataKeys, Collections.synchronizedSet(new LinkedHashSet<>()), new HashSet<>());
+  }
+
+  private EnvelopeAead(String kms, DataKeys dataKeys, Set<String> keks, Set<String> inUse) {
     this.kms = kms;
     this.dataKeys = dataKeys;
+    this.keks = keks;
+    this.inUse = inUse;
+  }
+
+  /** Wraps the same keyset with other data keys. Both share the names of earlier keys. */
+  public EnvelopeAead with(DataKeys other) {
+    return new EnvelopeAead(kms, other, keks, inUse);
   }
 
   @Override
@@ -109,7 +120,7 @@ public final class EnvelopeAead implements Aead {
    * The header of a generation. One without an envelope gets a version that no key has, so that it
    * is rewrapped.
    */
-  WrappedKey header(byte[] wrapped) {
+  public WrappedKey header(byte[] wrapped) {
     String kek = direct;
     if (kek != null && !WrappedKey.begins(wrapped)) {
       return new WrappedKey(kms, kek, "without a data key", List.of(), new byte[0]);
@@ -142,7 +153,7 @@ public final class EnvelopeAead implements Aead {
   }
 
   /** Names of all keys that are known to have wrapped a generation. */
-  List<String> keks() {
+  public List<String> keks() {
     return List.copyOf(keks);
   }
 

@@ -77,6 +77,9 @@ record KeyRequests(
             events.destructionForced(Objects.requireNonNull(key));
           }
           destroyer.destroy(Objects.requireNonNull(key), by, force, inquiry); // logs itself
+        } else if (action == KeyAction.REWRAP) {
+          steps.rewrap();
+          events.performed(action, key, force);
         } else {
           steps.take(step);
           events.performed(action, key, force);

@@ -187,6 +187,11 @@ record KeysetSteps(
     publicHalf.tryToFollow();
   }
 
+  void rewrap() {
+    writer.rewrap();
+    data.steps().proceed();
+  }
+
   void take(Step step) {
     try {
       if (step.promotes()) {

@@ -6,6 +6,7 @@ import dev.latchkey.ValueTooLargeException;
 import dev.latchkey.WriteConflictException;
 import dev.latchkey.internal.Durations;
 import dev.latchkey.key.KeysetMetadata;
+import dev.latchkey.key.document.KekVersion;
 import dev.latchkey.key.document.internal.KeysetReading;
 import dev.latchkey.key.document.internal.KeysetRepository;
 import dev.latchkey.key.internal.KeysetDraft;
@@ -96,10 +97,19 @@ final class KeysetWriter {
    * @throws WriteConflictException if the store holds another generation
    */
   void write(Consumer<KeysetEditor> change) {
+    write(change, keyset.wrappedBy());
+  }
+
+  /** Writes the same keys again. No other write moves a keyset off a pinned key-encryption key. */
+  void rewrap() {
+    write(editor -> {}, null);
+  }
+
+  private void write(Consumer<KeysetEditor> change, @Nullable KekVersion kept) {
     try {
-      writeInFull(change);
+      writeInFull(change, kept);
     } catch (ValueTooLargeException ex) {
-      writeInFull(change.andThen(KeysetEditor::withoutHistory));
+      writeInFull(change.andThen(KeysetEditor::withoutHistory), kept);
     }
   }
 
@@ -109,10 +119,14 @@ final class KeysetWriter {
    * @throws ValueTooLargeException if the store has no room for the document
    */
   void writeInFull(Consumer<KeysetEditor> change) {
+    writeInFull(change, keyset.wrappedBy());
+  }
+
+  private void writeInFull(Consumer<KeysetEditor> change, @Nullable KekVersion kept) {
     KeysetSnapshot before = keyset.held().snapshot();
     KeysetEditor editor = KeysetEditor.of(before);
     change.accept(editor);
-    writeOver(before.generation(), editor.forget(receipts.moved(editor.erased())));
+    writeOver(before.generation(), editor.forget(receipts.moved(editor.erased())), kept);
   }
 
   /**
@@ -122,14 +136,18 @@ final class KeysetWriter {
    * @throws WriteConflictException if the store holds another generation
    */
   void writeOver(long storedGeneration, KeysetEditor next) {
+    writeOver(storedGeneration, next, keyset.wrappedBy());
+  }
+
+  private void writeOver(long storedGeneration, KeysetEditor next, @Nullable KekVersion kept) {
     remoteKeys.complete(next);
     KeysetDraft draft = next.draft(rejectCompromised);
     Instant askedAt = clock.instant();
     try {
       keyset.accept(
           storedGeneration == 0
-              ? repository.create(keyset.id(), draft)
-              : repository.save(keyset.id(), draft, storedGeneration),
+              ? repository.create(keyset.id(), draft, kept)
+              : repository.save(keyset.id(), draft, storedGeneration, kept),
           askedAt);
     } catch (ValueTooLargeException ex) {
       tooLarge = new TooLarge(keyset.held().reading().size(), clock.instant());

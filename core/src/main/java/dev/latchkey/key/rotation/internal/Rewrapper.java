@@ -11,6 +11,7 @@ import dev.latchkey.key.document.KekVersion;
 import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.internal.KeysetLoader;
 import dev.latchkey.key.document.internal.KeysetReading;
+import dev.latchkey.key.document.internal.PinnedKeyEncryptionKeys;
 import dev.latchkey.key.document.internal.UnopenedDocumentException;
 import dev.latchkey.key.rotation.KeysetStatus.Wrapping;
 import java.time.Clock;
@@ -67,6 +68,14 @@ final class Rewrapper {
 
   /** What wrapped the document in use, or null if that is unknown. */
   @Nullable Wrapping wrapping() {
+    Wrapping wrapping = lastLook();
+    return wrapping != null && keyEncryptionKeys instanceof PinnedKeyEncryptionKeys pinned
+        ? new Wrapping(wrapping.document(), pinned.preferred().orElse(null))
+        : wrapping;
+  }
+
+  /** The same, beside the version that the next write uses without a request. */
+  private @Nullable Wrapping lastLook() {
     KekVersion wrappedBy = keyset.wrappedBy();
     Wrapping last = looked;
     if (wrappedBy == null || last == null) {
@@ -124,7 +133,7 @@ final class Rewrapper {
     wasInterrupted = false;
     try {
       look();
-      Wrapping wrapping = wrapping();
+      Wrapping wrapping = lastLook();
       if (wrapping != null
           && !wrapping.isCurrent()
           && (attempt == null || !attempt.isRecent(wrapping.newest(), now))) {
@@ -265,7 +274,7 @@ final class Rewrapper {
   }
 
   private boolean isCurrent() {
-    Wrapping wrapping = wrapping();
+    Wrapping wrapping = lastLook();
     return wrapping == null || wrapping.isCurrent();
   }
 

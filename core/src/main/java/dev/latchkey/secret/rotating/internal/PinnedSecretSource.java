@@ -158,6 +158,11 @@ public final class PinnedSecretSource implements SecretSource, AutoCloseable {
   }
 
   @Override
+  public Optional<String> howToGenerate(String path, String field) {
+    return source.howToGenerate(path, field);
+  }
+
+  @Override
   public Optional<String> howToWrite(String path, String field, boolean isFirst) {
     return source.howToWrite(path, field, isFirst);
   }

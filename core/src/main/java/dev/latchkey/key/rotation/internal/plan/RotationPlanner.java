@@ -349,7 +349,7 @@ public record RotationPlanner(
       return staging.isSplit() ? rotateInSteps(force) : rotate();
     }
     if (action == KeyAction.REWRAP) {
-      return Step.requested(editor -> {}); // every write wraps with the newest version
+      return Step.requested(editor -> {}); // no key changes
     }
     if (id == null) {
       return compromise(metadata.keys(), force);

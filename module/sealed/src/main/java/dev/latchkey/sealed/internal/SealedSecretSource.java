@@ -1,0 +1,111 @@
+package dev.latchkey.sealed.internal;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.Shell;
+import dev.latchkey.secret.SecretSource;
+import dev.latchkey.secret.SecretValue;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * Answers {@code vault@} references from a sealed file. It opens all lines at once: otherwise a
+ * line with a damaged name would count as an absent secret, and a fallback would apply.
+ */
+public final class SealedSecretSource implements SecretSource {
+
+  private final String location;
+
+  private final Supplier<String> text;
+
+  private final Supplier<MasterKeys> keys;
+
+  private volatile @Nullable Opened opened;
+
+  /** The secrets by path, and the text that they are from. */
+  private record Opened(String text, Map<String, SecretValue> secrets) {}
+
+  public SealedSecretSource(SealedFile file, MasterKeys keys) {
+    this(file.location(), file::text, () -> keys);
+  }
+
+  private SealedSecretSource(String location, Supplier<String> text, Supplier<MasterKeys> keys) {
+    this.location = location;
+    this.text = text;
+    this.keys = keys;
+  }
+
+  /** The source of a location. Rotating secrets follow the changes of a {@code file:}. */
+  public static SealedSecretSource at(String location, Supplier<MasterKeys> keys) {
+    SealedLocation file = new SealedLocation(location);
+    Supplier<String> text = file::read;
+    return new SealedSecretSource(
+        location, file.isFile() ? text : SingletonSupplier.of(text)::obtain, keys);
+  }
+
+  @Override
+  public void open() {
+    Opened ignored = newest();
+  }
+
+  @Override
+  public Optional<SecretValue> read(String path, @Nullable String version) {
+    if (version != null) {
+      throw new LatchkeyException(
+          "%s has no version %s: the %s keeps no versions".formatted(path, version, description()),
+          "Remove ?version. If you need both values, seal the older one as another field.");
+    }
+    Opened held = opened;
+    return Optional.ofNullable((held != null ? held : newest()).secrets().get(path));
+  }
+
+  @Override
+  public Optional<SecretValue> readNewest(String path) {
+    return Optional.ofNullable(newest().secrets().get(path));
+  }
+
+  @Override
+  public News check(String path, SecretValue held) {
+    return readNewest(path).filter(now -> now.values().equals(held.values())).isPresent()
+        ? News.UNCHANGED
+        : News.CHANGED;
+  }
+
+  private synchronized Opened newest() {
+    String now = text.get();
+    Opened held = opened;
+    if (held == null || !held.text().equals(now)) {
+      SealedFile file = SealedFile.parse(now, location);
+      Map<String, SecretValue> secrets = new HashMap<>();
+      file.openAll(MasterKeys.readFor(file.subject(), file.keyId(), keys))
+          .forEach((path, fields) -> secrets.put(path, SecretValue.keyValue(path, fields, 0)));
+      held = new Opened(now, secrets);
+      opened = held;
+    }
+    return held;
+  }
+
+  @Override
+  public Optional<String> howToWrite(String path, String field, boolean isFirst) {
+    return Optional.of(
+        Shell.command(
+            "Seal it, with the --profiles of this environment: `latchkey secret put %s %s`.",
+            path, field));
+  }
+
+  @Override
+  public Optional<String> howToGenerate(String path, String field) {
+    return Optional.of(
+        Shell.command(
+            "Seal a random value, with the --profiles of this environment: `openssl rand -hex 32 | latchkey secret put %s %s`.",
+            path, field));
+  }
+
+  @Override
+  public String description() {
+    return "sealed file " + location;
+  }
+}
