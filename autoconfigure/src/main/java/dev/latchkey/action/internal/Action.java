@@ -7,11 +7,13 @@ import dev.latchkey.actuate.RotationDescriptor.Keyset;
 import dev.latchkey.actuate.RotationDescriptor.Performed;
 import dev.latchkey.actuate.RotationOperations;
 import dev.latchkey.actuate.SecretDescriptor;
+import dev.latchkey.actuate.internal.text.ActionAudit;
 import dev.latchkey.actuate.internal.text.ActionRequest;
 import dev.latchkey.actuate.internal.text.InvalidRequestException;
 import dev.latchkey.actuate.internal.text.JarCommands;
 import dev.latchkey.actuate.internal.text.Outcome;
 import dev.latchkey.actuate.internal.text.PageText;
+import dev.latchkey.backup.internal.BackupSummary;
 import dev.latchkey.backup.internal.BackupWriter;
 import dev.latchkey.internal.ApplicationTime;
 import dev.latchkey.internal.AttendedRun;
@@ -77,12 +79,7 @@ final class Action {
   Report perform() {
     try {
       if (arguments.isBackup()) {
-        BackupWriter.Written backup =
-            BackupWriter.write(Path.of(arguments.get(Option.OUTPUT).orElseThrow()), context);
-        return new Report(
-            backup.attention().isEmpty() ? ExitCode.DONE : ExitCode.ATTENTION,
-            backup.text(),
-            backup);
+        return backUp(arguments.request());
       }
       start();
       if (arguments.isStatus()) {
@@ -98,6 +95,32 @@ final class Action {
     } catch (InterruptedException ex) {
       return Report.interrupted();
     }
+  }
+
+  private Report backUp(ActionRequest request) {
+    logger.info("Performing backup (requested by {})", request.by());
+    ActionAudit audit = new ActionAudit(context);
+    BackupWriter.Written backup;
+    try {
+      backup = BackupWriter.write(Path.of(arguments.get(Option.OUTPUT).orElseThrow()), context);
+    } catch (RuntimeException ex) {
+      audit.add(request, "refused");
+      throw ex;
+    }
+    BackupSummary contents = backup.contents();
+    logger.info(
+        "Saved the backup {} for key {} (SHA-256 {})",
+        backup.file(),
+        contents.recipient(),
+        contents.sha256());
+    audit.add(
+        request,
+        "performed",
+        "file=" + backup.file(),
+        "recipient=" + contents.recipient(),
+        "sha256=" + contents.sha256());
+    return new Report(
+        backup.attention().isEmpty() ? ExitCode.DONE : ExitCode.ATTENTION, backup.text(), backup);
   }
 
   /** Brings this process up to what an instance knows after its first refresh. */

@@ -110,12 +110,7 @@ final class Arguments {
       require(
           options.containsKey(Option.OUTPUT),
           "\"backup\" requires %s.".formatted(Option.OUTPUT.example()));
-      String file = get(Option.OUTPUT).orElseThrow();
-      require(
-          !new File(file).exists(),
-          "%s exists, and a backup overwrites nothing. Put the time into the name."
-              .formatted(file));
-      requireWritable("file", file);
+      checkOutput(get(Option.OUTPUT).orElseThrow());
     } else {
       refuse(Option.OUTPUT);
     }
@@ -124,6 +119,25 @@ final class Arguments {
     } else {
       List.of(Option.KEY, Option.DATA, Option.FORCE).forEach(this::refuse);
     }
+  }
+
+  private static void checkOutput(String path) {
+    File output = new File(path);
+    if (output.isDirectory()) {
+      require(
+          output.canWrite(),
+          "The directory %s is not writable. For a volume in Kubernetes, set fsGroup."
+              .formatted(path));
+      return;
+    }
+    require(
+        !path.endsWith("/") && !path.endsWith(File.separator),
+        "There is no directory %s. Create it, or mount a volume there.".formatted(path));
+    require(
+        !output.exists(),
+        "%s exists, and a backup overwrites nothing. Name a directory, and each file gets a new name."
+            .formatted(path));
+    requireWritable("file", path);
   }
 
   private static void requireWritable(String what, String path) {
@@ -184,16 +198,21 @@ final class Arguments {
         : Purpose.INSPECTION;
   }
 
-  /** Nothing verifies the actor's name, so the request also names the account and the host. */
-  ActionRequest request() {
+  /** Nothing verifies the actor's name, so this also names the account and the host. */
+  private String actor() {
     String account = "%s on %s".formatted(System.getProperty("user.name"), InstanceName.get());
     String by = get(Option.ACTOR).map(actor -> "%s (%s)".formatted(actor, account)).orElse(account);
+    return Printable.name(by);
+  }
+
+  /** The request of the command line. Its name is empty for an action on the whole application. */
+  ActionRequest request() {
     return new ActionRequest(
-        name().orElseThrow(),
+        name().orElse(""),
         action(),
         options.get(Option.KEY),
         options.get(Option.DATA),
         Boolean.parseBoolean(options.get(Option.FORCE)),
-        Printable.name(by));
+        actor());
   }
 }

@@ -20,7 +20,7 @@ enum Option {
   ACTOR("NAME", "who acts, for receipts and the log"),
   FORMAT("json", "prints JSON instead of text"),
   PAGE("FILE", "with status, saves the page"),
-  OUTPUT("FILE", "with backup, the new file");
+  OUTPUT("PATH", "with backup, a directory or a new file");
 
   static final String STATUS = "status";
   static final String BACKUP = "backup";

@@ -19,15 +19,19 @@ import java.util.stream.Collectors;
  * Describes a backup file without its keys and values.
  *
  * @param keysets the state of each key that the file contains, by keyset and ID
- * @param secrets the paths
+ * @param secrets the paths, and their pinned versions
+ * @param recipient the ID of the key that opens the file
+ * @param leftOut what the application uses and the file lacks, each with the reason
  */
 public record BackupSummary(
     Instant createdAt,
     String sha256,
     Map<String, Map<Long, KeyState>> keysets,
-    Set<String> secrets) {
+    Set<String> secrets,
+    long recipient,
+    List<String> leftOut) {
 
-  static BackupSummary of(Backup backup, String sha256) {
+  static BackupSummary of(Backup backup, String sha256, long recipient) {
     Map<String, Map<Long, KeyState>> keysets = new TreeMap<>();
     for (Backup.Keyset each : backup.keysets()) {
       Map<Long, KeyState> keys = new LinkedHashMap<>();
@@ -35,14 +39,22 @@ public record BackupSummary(
       keys.values().removeIf(state -> state == KeyState.DESTROYED);
       keysets.put(each.id().name(), keys);
     }
+    Set<String> secrets = new TreeSet<>(backup.secrets().keySet());
+    backup
+        .versions()
+        .forEach(
+            (path, pinned) -> pinned.keySet().forEach(it -> secrets.add(path + "?version=" + it)));
     return new BackupSummary(
-        backup.createdAt(), sha256, keysets, new TreeSet<>(backup.secrets().keySet()));
+        backup.createdAt(), sha256, keysets, secrets, recipient, backup.leftOut());
   }
 
   String text() {
     List<String> lines = new ArrayList<>(List.of("Created: " + createdAt, "SHA-256: " + sha256));
+    lines.add("Encrypted for: key " + recipient);
     keysets.forEach((name, keys) -> lines.add("Keys of %s: %s".formatted(name, text(keys))));
     lines.add("Secrets: " + (secrets.isEmpty() ? "none" : Printable.names(secrets)));
+    leftOut.forEach(each -> lines.add("Left out: " + Printable.text(each.replaceAll("\\R", " "))));
+    lines.add("A backup cannot see a secret whose path is computed while the application runs.");
     return String.join("\n", lines);
   }
 

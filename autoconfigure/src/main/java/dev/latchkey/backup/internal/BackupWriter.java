@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.check.internal.ConfiguredPolicies;
 import dev.latchkey.internal.ApplicationTime;
+import dev.latchkey.internal.LostKeys;
 import dev.latchkey.internal.NewFile;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeysetId;
@@ -19,25 +20,37 @@ import dev.latchkey.key.internal.KeysetSnapshot;
 import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.secret.SecretReference;
+import dev.latchkey.secret.SecretValue;
 import dev.latchkey.secret.rotating.internal.RotatingSecrets;
 import dev.latchkey.store.Backend;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /** Writes one backup of an application whose beans exist. */
 public final class BackupWriter {
 
+  private static final Logger logger = LoggerFactory.getLogger(BackupWriter.class);
+
   private final ConfigurableApplicationContext context;
+  private final Map<String, Map<String, @Nullable Object>> secrets = new HashMap<>();
+  private final Map<String, Map<Long, Map<String, @Nullable Object>>> versions = new HashMap<>();
   private final Set<String> leftOut = new TreeSet<>();
   private final List<String> attention = new ArrayList<>();
 
@@ -48,30 +61,30 @@ public final class BackupWriter {
   /**
    * A backup that was written.
    *
-   * @param leftOut what the application uses, and no backup contains
    * @param attention what has failed without preventing the backup of the keys
    */
   public record Written(
-      String file,
-      @JsonUnwrapped BackupSummary contents,
-      Set<String> leftOut,
-      List<String> attention) {
+      String file, @JsonUnwrapped BackupSummary contents, List<String> attention) {
 
     public String text() {
       List<String> lines =
           new ArrayList<>(List.of("The backup is saved as %s.".formatted(file), contents.text()));
-      leftOut.forEach(each -> lines.add("Left out: " + each));
+
       attention.forEach(each -> lines.add("\n" + each));
       return String.join("\n", lines);
     }
   }
 
-  /** Writes a new file, and only then records in the store which keys it contains. */
-  public static Written write(Path file, ConfigurableApplicationContext context) {
-    return new BackupWriter(context).write(file);
+  /**
+   * Writes a new file, and only then records in the store which keys it contains.
+   *
+   * @param output the file, or a directory for it
+   */
+  public static Written write(Path output, ConfigurableApplicationContext context) {
+    return new BackupWriter(context).write(output);
   }
 
-  private Written write(Path file) {
+  private Written write(Path output) {
     ConfigurableEnvironment environment = context.getEnvironment();
     BackupKey recipient =
         BackupProperties.recipient(environment)
@@ -82,10 +95,21 @@ public final class BackupWriter {
                         "Create a key pair with `latchkey backup keygen`, and set the property to the public key, such as classpath:backup-key.json."));
     Instant now =
         context.getBean(ApplicationTime.class).clock().instant().truncatedTo(ChronoUnit.SECONDS);
+    List<Backup.Keyset> keysets = keysets();
+    readSecrets();
     Backup backup =
-        new Backup(now, ConfiguredPolicies.owner(environment).orElse(null), keysets(), secrets());
+        new Backup(
+            now,
+            ConfiguredPolicies.owner(environment).orElse(null),
+            keysets,
+            secrets,
+            versions,
+            List.copyOf(leftOut));
     byte[] sealed = recipient.seal(backup);
+    String digest = BackupKey.digest(sealed);
+    Path file = Files.isDirectory(output) ? output.resolve(name(backup, digest)) : output;
     NewFile.write(file, sealed);
+    warnIfTemporary(file);
     for (Backup.Keyset each : backup.keysets()) {
       BackupRecord record = BackupRecord.of(each.keys().metadata(), now, recipient.id());
       attempt(
@@ -93,7 +117,28 @@ public final class BackupWriter {
           () -> record.save(backend().keysets(), each.id()));
     }
     return new Written(
-        file.toString(), BackupSummary.of(backup, BackupKey.digest(sealed)), leftOut, attention);
+        file.toString(), BackupSummary.of(backup, digest, recipient.id()), attention);
+  }
+
+  /** Names sort by time, and differ for two jobs in the same second. */
+  private static String name(Backup backup, String digest) {
+    return "%s-%s-%s.backup"
+        .formatted(
+            Objects.requireNonNullElse(backup.owner(), "latchkey").replaceAll("[^\\w-]", "_"),
+            backup.createdAt().toString().replaceAll("[-:]", ""),
+            digest.substring(0, 8));
+  }
+
+  private static void warnIfTemporary(Path file) {
+    try {
+      if (Set.of("overlay", "tmpfs").contains(Files.getFileStore(file).type())) {
+        logger.warn(
+            "{} is not on a persistent volume. Copy it before this container or machine stops",
+            file);
+      }
+    } catch (IOException ex) {
+      logger.debug("The file system of {} is unknown", file, ex);
+    }
   }
 
   private List<Backup.Keyset> keysets() {
@@ -117,7 +162,7 @@ public final class BackupWriter {
                 () ->
                     new LatchkeyException(
                         "Keyset %s is gone from %s".formatted(id.name(), store.location(id)),
-                        "DO NOT RESTART the instances. Their status shows how to restore it."))
+                        LostKeys.WARNING))
             .snapshot();
     List<KeyMetadata> receipts = new ArrayList<>();
     Map<String, ReferenceNames.Kind> data = new HashMap<>();
@@ -133,22 +178,48 @@ public final class BackupWriter {
     return new Backup.Keyset(keys.with(metadata -> metadata.with(receipts)), data);
   }
 
-  private Map<String, Map<String, @Nullable Object>> secrets() {
+  private void readSecrets() {
     UsedSecrets used =
         new UsedSecrets(context.getEnvironment(), context.getBean(RotatingSecrets.class));
-    Map<String, Map<String, @Nullable Object>> secrets = new HashMap<>();
-    for (SecretReference each : used.paths()) {
-      attempt(
-          "The file lacks " + each,
-          () ->
-              used.whyLeftOut(each)
-                  .ifPresentOrElse(
-                      reason -> leftOut.add("%s (%s)".formatted(each, reason)),
-                      () ->
-                          used.read(each)
-                              .ifPresent(value -> secrets.put(each.path(), value.values()))));
+    List<SecretReference> ofStartup = used.paths();
+    LateReferences late = LateReferences.in(context);
+    Set<SecretReference> paths = new LinkedHashSet<>(ofStartup);
+    late.references().forEach(each -> paths.add(UsedSecrets.pathOf(each)));
+    late.computed().forEach(each -> leftOut.add(each + "... (the rest is not known at startup)"));
+    for (SecretReference path : paths) {
+      try {
+        used.whyLeftOut(path)
+            .ifPresentOrElse(
+                reason -> leaveOut(path, reason),
+                () -> {
+                  Optional<SecretValue> value = used.read(path);
+                  value.ifPresent(it -> save(path, it));
+                  late.notGeneratedIn(path, value)
+                      .forEach(
+                          it ->
+                              leaveOut(it, "not generated yet: back up again after its first use"));
+                });
+      } catch (LatchkeyException ex) {
+        leaveOut(path, String.valueOf(ex.getMessage()));
+        if (ofStartup.contains(path) && path.version() == null) { // other paths may never be used
+          failed("The file lacks " + path, ex);
+        }
+      }
     }
-    return secrets;
+  }
+
+  private void save(SecretReference path, SecretValue value) {
+    if (path.version() == null) {
+      secrets.put(path.path(), value.values());
+    } else {
+      versions
+          .computeIfAbsent(path.path(), it -> new HashMap<>())
+          .put(Long.valueOf(path.version()), value.values());
+    }
+  }
+
+  private void leaveOut(SecretReference secret, String reason) {
+    leftOut.add("%s (%s)".formatted(secret, reason));
   }
 
   /** The keys are worth saving, even if another part fails. */
@@ -156,8 +227,12 @@ public final class BackupWriter {
     try {
       part.run();
     } catch (LatchkeyException ex) {
-      attention.add("%s: %s. %s".formatted(otherwise, ex.getMessage(), ex.action()));
+      failed(otherwise, ex);
     }
+  }
+
+  private void failed(String effect, LatchkeyException cause) {
+    attention.add("%s: %s. %s".formatted(effect, cause.getMessage(), cause.action()));
   }
 
   /** Opens the store on first need: an application may have neither keysets nor a store. */

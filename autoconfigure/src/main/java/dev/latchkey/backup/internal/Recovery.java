@@ -1,14 +1,19 @@
 package dev.latchkey.backup.internal;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.backup.internal.RecoveryStep.Verdict;
 import dev.latchkey.check.internal.ConfiguredPolicies;
+import dev.latchkey.env.internal.raw.RawProperties;
+import dev.latchkey.env.internal.raw.ReferenceUses;
 import dev.latchkey.internal.Printable;
 import dev.latchkey.internal.TextFiles;
 import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.document.internal.Backup;
 import dev.latchkey.key.document.internal.BackupKey;
 import dev.latchkey.key.document.internal.BackupRecord;
+import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.store.Backend;
 import java.io.IOException;
@@ -16,8 +21,15 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 
 /**
@@ -40,6 +52,16 @@ public final class Recovery {
     BackupKey.generate().save(privateKey, publicKey);
   }
 
+  /** The ID of the private or the public key in a text; empty if the text is not such a key. */
+  public static Optional<Long> keyId(String text, boolean isPrivate) {
+    try {
+      return Optional.of(
+          (isPrivate ? BackupKey.parsePrivate(text, "") : BackupKey.parsePublic(text, "")).id());
+    } catch (LatchkeyException ex) {
+      return Optional.empty();
+    }
+  }
+
   public static Recovery open(Path file, Path privateKey) throws IOException {
     String source = "The key file " + privateKey;
     BackupKey key = BackupKey.parsePrivate(TextFiles.read(privateKey, source), source);
@@ -51,7 +73,41 @@ public final class Recovery {
 
   /** The time, the digest, the keys and the paths of secrets. */
   public String contents() {
-    return BackupSummary.of(backup, digest).text();
+    return BackupSummary.of(backup, digest, recipient).text();
+  }
+
+  /**
+   * Refuses another file than the one that the job has written: anyone can encrypt for a public
+   * key.
+   */
+  public void requireDigest(String expected) {
+    if (!digest.equalsIgnoreCase(expected)) {
+      throw new LatchkeyException(
+          "The file has another SHA-256: " + digest,
+          "Nothing was written. Check that the file and --sha256 are from the same run of the job. If they are, the file was replaced: use another copy.");
+    }
+  }
+
+  /** The fields of the newest versions of secrets, as {@code PATH#FIELD}. */
+  public Set<String> fields() {
+    Set<String> names = new TreeSet<>();
+    backup
+        .secrets()
+        .forEach(
+            (path, fields) ->
+                fields.keySet().forEach(it -> names.add(SecretRecovery.name(path, it))));
+    return names;
+  }
+
+  /** The references of a project that name a version. An older file lacks those versions. */
+  public static List<SecretReference> pinnedIn(ConfigurableEnvironment project) {
+    RawProperties properties = new RawProperties(project);
+    return Stream.concat(
+            ReferenceUses.in(properties).all().stream()
+                .flatMap(it -> Stream.ofNullable(it.parsed())),
+            properties.imports().stream().map(it -> it.getSource().imported().path()))
+        .filter(it -> it.prefix().equals(SecretReference.VAULT) && it.version() != null)
+        .toList();
   }
 
   /**
@@ -81,14 +137,42 @@ public final class Recovery {
 
   /** Compares everything with a store, and writes nothing. */
   public Plan plan(Backend backend, SecretSource secrets) {
+    return plan(backend, secrets, List.of(), Set.of());
+  }
+
+  /**
+   * Compares everything with the store of a project, and writes nothing.
+   *
+   * @param pinned see {@link #pinnedIn}
+   * @param replaced those of {@link #fields()} that get the backup's value
+   */
+  public Plan plan(
+      Backend backend, SecretSource secrets, List<SecretReference> pinned, Set<String> replaced) {
     List<RecoveryStep> steps = new ArrayList<>();
     for (Backup.Keyset each : backup.keysets()) {
       BackupRecord record = BackupRecord.of(each.keys().metadata(), backup.createdAt(), recipient);
       steps.add(new KeysetRecovery(each, record, backend).plan());
     }
-    backup
-        .secrets()
-        .forEach((path, fields) -> steps.add(new SecretRecovery(secrets).plan(path, fields)));
+    Set<String> paths = new TreeSet<>(backup.secrets().keySet());
+    paths.addAll(backup.versions().keySet());
+    for (String path : paths) {
+      PinnedVersions versions =
+          new PinnedVersions(
+              backup.versions().getOrDefault(path, Map.of()),
+              pinned.stream()
+                  .filter(it -> it.path().equals(path))
+                  .map(it -> Long.valueOf(requireNonNull(it.version())))
+                  .collect(Collectors.toSet()));
+      steps.add(
+          new SecretRecovery(secrets, replaced)
+              .plan(path, backup.secrets().getOrDefault(path, Map.of()), versions));
+    }
+    pinned.stream()
+        .filter(it -> !paths.contains(it.path()))
+        .distinct()
+        .forEach(
+            it -> steps.add(new RecoveryStep("The file lacks %s.".formatted(it), Verdict.SAFE)));
+    steps.sort(Comparator.comparing(step -> step.disputed().isEmpty()));
     return new Plan(steps);
   }
 
@@ -97,6 +181,14 @@ public final class Recovery {
    */
   public List<String> advice() {
     List<String> advice = new ArrayList<>();
+    if (!backup.leftOut().isEmpty()) {
+      advice.add("Check each line 'Left out' above: the recovery does not bring those back.");
+    }
+    if (!backup.versions().isEmpty()) {
+      advice.add(
+          "Do not move %s with 'secret copy', which loses pinned versions."
+              .formatted(Printable.names(backup.versions().keySet())));
+    }
     advice.add("Before the application writes, run its action 'status', and do what that says.");
     for (Backup.Keyset each : backup.keysets()) {
       String name = each.id().name();
@@ -131,6 +223,16 @@ public final class Recovery {
 
     public List<String> lines() {
       return steps.stream().map(RecoveryStep::text).map(Printable::text).toList();
+    }
+
+    /** The fields that keep another value than the backup's, as {@code PATH#FIELD}. */
+    public List<String> disputed() {
+      return steps.stream().flatMap(step -> step.disputed().stream()).toList();
+    }
+
+    /** What else does not get its old value back. */
+    public List<String> cautions() {
+      return steps.stream().flatMap(step -> step.cautions().stream()).map(Printable::text).toList();
     }
 
     /** Fails unless every step may be taken. */

@@ -1,12 +1,17 @@
 package dev.latchkey.backup.internal;
 
+import java.util.List;
+
 /**
  * What a recovery does with one keyset or secret.
  *
  * @param text what the store has, and what happens to it
  * @param write a check-and-set against what was found
+ * @param disputed the fields that keep another value than the backup's, as {@code PATH#FIELD}
+ * @param cautions what else does not get its old value back
  */
-record RecoveryStep(String text, Verdict verdict, Runnable write) {
+record RecoveryStep(
+    String text, Verdict verdict, Runnable write, List<String> disputed, List<String> cautions) {
 
   /** Whether the recovery may proceed. */
   enum Verdict {
@@ -14,6 +19,10 @@ record RecoveryStep(String text, Verdict verdict, Runnable write) {
     NEEDS_FORCE,
     /** Keys would be lost. */
     REFUSED
+  }
+
+  RecoveryStep(String text, Verdict verdict, Runnable write) {
+    this(text, verdict, write, List.of(), List.of());
   }
 
   RecoveryStep(String text, Verdict verdict) {

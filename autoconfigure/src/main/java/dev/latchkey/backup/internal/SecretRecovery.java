@@ -1,8 +1,12 @@
 package dev.latchkey.backup.internal;
 
+import static dev.latchkey.backup.internal.PinnedVersions.areSame;
+
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
+import dev.latchkey.backup.internal.PinnedVersions.Caution;
 import dev.latchkey.backup.internal.RecoveryStep.Verdict;
+import dev.latchkey.internal.PercentEncoding;
 import dev.latchkey.internal.Printable;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretSource;
@@ -12,51 +16,102 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Compares the secrets of a backup with the store. Adds missing fields, and changes no value. */
-record SecretRecovery(SecretSource store) {
+/**
+ * Compares the secrets of a backup with the store. Adds missing fields and pinned versions, and
+ * changes a value only on request.
+ *
+ * @param replaced the fields that get the backup's value, as {@code PATH#FIELD}
+ */
+record SecretRecovery(SecretSource store, Set<String> replaced) {
 
-  RecoveryStep plan(String path, Map<String, @Nullable Object> saved) {
-    Optional<SecretValue> stored;
+  static String name(String path, String field) {
+    return path + "#" + PercentEncoding.encode(field);
+  }
+
+  RecoveryStep plan(String path, Map<String, @Nullable Object> saved, PinnedVersions pinned) {
     try {
-      stored = read(path);
+      return compare(path, saved, pinned);
     } catch (StoreUnavailableException ex) {
       throw ex;
     } catch (LatchkeyException ex) {
-      return new RecoveryStep(
+      String text =
           "Secret %s: cannot be recovered, and --force leaves it out. %s. %s"
-              .formatted(Printable.name(path), ex.getMessage(), ex.action()),
-          Verdict.NEEDS_FORCE);
+              .formatted(Printable.name(path), ex.getMessage(), ex.action());
+      return new RecoveryStep(text, Verdict.NEEDS_FORCE, () -> {}, List.of(), List.of(text));
     }
-    Map<String, @Nullable Object> all =
-        new LinkedHashMap<>(stored.map(SecretValue::values).orElse(Map.of()));
-    List<String> missing = new ArrayList<>();
-    List<String> different = new ArrayList<>();
-    saved.forEach(
-        (field, value) -> {
-          if (!all.containsKey(field)) {
-            missing.add(field);
-            all.put(field, value);
-          } else if (!String.valueOf(value).equals(String.valueOf(all.get(field)))) {
-            different.add(field);
-          }
-        });
+  }
+
+  private RecoveryStep compare(
+      String path, Map<String, @Nullable Object> saved, PinnedVersions pinned) {
+    Optional<SecretValue> stored = read(path);
+    long newest = stored.map(SecretValue::version).orElse(0L);
+    Map<String, @Nullable Object> held = stored.map(SecretValue::values).orElse(Map.of());
+    // an interrupted recovery has left an older, pinned version as the newest
+    boolean isOlder = pinned.has(newest, held) && !areSame(held, saved);
+    Merge merge = new Merge(isOlder ? Map.of() : held);
+    saved.forEach((field, value) -> merge.add(field, value, replaced.contains(name(path, field))));
+
+    List<Map<String, @Nullable Object>> writes = new ArrayList<>(pinned.after(newest));
     String text =
-        "Secret %s: %s.%s"
+        "Secret %s: %s%s"
             .formatted(
                 path,
-                missing.isEmpty() ? "no field is missing" : "add " + Printable.names(missing),
-                different.isEmpty()
-                    ? ""
-                    : " The store keeps its different value of %s."
-                        .formatted(Printable.names(different)));
-    return missing.isEmpty()
-        ? new RecoveryStep(text, Verdict.SAFE)
-        : new RecoveryStep(
-            text,
-            Verdict.SAFE,
-            () -> store.write(path, all, stored.map(SecretValue::version).orElse(0L)));
+                merge.text(),
+                writes.isEmpty() ? "" : " Pinned versions get their old numbers.");
+    if (!merge.fields.isEmpty()
+        && !areSame(merge.fields, writes.isEmpty() ? held : writes.get(writes.size() - 1))) {
+      writes.add(merge.fields);
+    }
+    List<Caution> cautions = pinned.cautions(store, path, newest, newest + writes.size());
+    return new RecoveryStep(
+        cautions.stream().map(it -> " " + it.text()).collect(Collectors.joining("", text, "")),
+        cautions.stream().anyMatch(Caution::changesMeaning) ? Verdict.NEEDS_FORCE : Verdict.SAFE,
+        () ->
+            IntStream.range(0, writes.size())
+                .forEach(i -> store.write(path, writes.get(i), newest + i)),
+        merge.kept.stream().map(field -> name(path, field)).toList(),
+        cautions.stream().map(it -> "Secret %s: %s".formatted(path, it.text())).toList());
+  }
+
+  /** The fields of the store, together with those of the backup. */
+  private static final class Merge {
+
+    private final Map<String, @Nullable Object> fields;
+    private final List<String> added = new ArrayList<>();
+    private final List<String> kept = new ArrayList<>();
+    private final List<String> changed = new ArrayList<>();
+
+    Merge(Map<String, @Nullable Object> stored) {
+      fields = new LinkedHashMap<>(stored);
+    }
+
+    void add(String field, @Nullable Object value, boolean replaces) {
+      boolean differs = !String.valueOf(value).equals(String.valueOf(fields.get(field)));
+      if (!fields.containsKey(field)) {
+        added.add(field);
+        fields.put(field, value);
+      } else if (differs && replaces) {
+        changed.add(field);
+        fields.put(field, value);
+      } else if (differs) {
+        kept.add(field);
+      }
+    }
+
+    String text() {
+      return (added.isEmpty()
+              ? "no field is missing."
+              : "add %s.".formatted(Printable.names(added)))
+          + (changed.isEmpty() ? "" : " Replace %s.".formatted(Printable.names(changed)))
+          + (kept.isEmpty()
+              ? ""
+              : " The store keeps its different value of %s.".formatted(Printable.names(kept)));
+    }
   }
 
   /** A forged file must not send an operator's token to another engine, not even to read. */

@@ -3,6 +3,7 @@ package dev.latchkey.backup.internal;
 import dev.latchkey.env.internal.ConfiguredReferences;
 import dev.latchkey.env.internal.PropertyLookups;
 import dev.latchkey.secret.SecretReference;
+import dev.latchkey.secret.SecretSource;
 import dev.latchkey.secret.SecretStatus;
 import dev.latchkey.secret.SecretValue;
 import dev.latchkey.secret.SecretValue.Kind;
@@ -13,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.util.StringUtils;
 
 /** The secrets that an application refers to, and which of them belong in a backup. */
 record UsedSecrets(ConfigurableEnvironment environment, RotatingSecrets rotating) {
@@ -29,9 +31,13 @@ record UsedSecrets(ConfigurableEnvironment environment, RotatingSecrets rotating
                 .orElse(List.of()),
             rotating.status().values().stream().map(SecretStatus::reference).toList())
         .flatMap(Collection::stream)
-        .map(each -> new SecretReference(each.prefix(), each.path(), each.version(), null, null))
+        .map(UsedSecrets::pathOf)
         .distinct()
         .toList();
+  }
+
+  static SecretReference pathOf(SecretReference field) {
+    return new SecretReference(field.prefix(), field.path(), field.version(), null, null);
   }
 
   /** Decides without reading the path, since a read of leased credentials creates new ones. */
@@ -39,8 +45,8 @@ record UsedSecrets(ConfigurableEnvironment environment, RotatingSecrets rotating
     if (!path.prefix().equals(SecretReference.VAULT)) {
       return Optional.of("another source");
     }
-    if (path.version() != null) {
-      return Optional.of("a pinned version");
+    if (StringUtils.hasText(environment.getProperty("latchkey.sealed-file"))) {
+      return Optional.empty(); // it is read-only, but has no leases
     }
     boolean isKeyValue =
         kindAtStartup(path)
@@ -62,8 +68,13 @@ record UsedSecrets(ConfigurableEnvironment environment, RotatingSecrets rotating
                     .findFirst());
   }
 
-  /** Reads the newest version; empty if the path does not exist, as with a fallback. */
+  /**
+   * Reads the pinned or the newest version; empty if the path does not exist, as with a fallback.
+   */
   Optional<SecretValue> read(SecretReference path) {
-    return rotating.source(path.prefix()).readNewest(path.path());
+    SecretSource source = rotating.source(path.prefix());
+    return path.version() == null
+        ? source.readNewest(path.path())
+        : source.read(path.path(), path.version());
   }
 }

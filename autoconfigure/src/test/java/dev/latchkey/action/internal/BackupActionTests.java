@@ -3,13 +3,18 @@ package dev.latchkey.action.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.AdditionalAnswers.delegatesTo;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.anyLong;
 import static org.mockito.Mockito.doReturn;
+import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.verify;
 
+import dev.latchkey.LatchkeyException;
 import dev.latchkey.action.internal.Shop.Result;
 import dev.latchkey.backup.internal.Recovery;
+import dev.latchkey.backup.late.LateBeans;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.internal.Backup;
 import dev.latchkey.key.document.internal.BackupKey;
@@ -20,6 +25,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +33,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.actuate.audit.AuditEvent;
+import org.springframework.boot.actuate.audit.listener.AuditApplicationEvent;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.annotation.Lazy;
 
 final class BackupActionTests {
 
@@ -67,9 +79,104 @@ final class BackupActionTests {
         .containsExactly("orders", "tokens");
     assertThat(backup.secrets())
         .containsOnlyKeys("secret/generated", "secret/rotating", "secret/imported");
+    assertThat(backup.versions())
+        .isEqualTo(Map.of("secret/pinned", Map.of(1L, Map.of("value", "canary"))));
     assertThat(shop.written)
         .extracting(KeysetId::name)
         .containsOnly("orders.backup", "tokens.backup");
+  }
+
+  @Test
+  void namesEachFileInADirectoryAndAuditsIt() throws IOException {
+    Path volume = Files.createDirectory(directory.resolve("volume"));
+    List<AuditEvent> events = new ArrayList<>();
+    shop.deploy();
+    String[] job = {
+      "--latchkey.action=backup", "--latchkey.output=" + volume, "--latchkey.actor=nightly"
+    };
+    ApplicationListener<ApplicationEvent> trail =
+        event -> {
+          if (event instanceof AuditApplicationEvent audit) {
+            events.add(audit.getAuditEvent());
+          }
+        };
+
+    for (int night = 0; night < 2; night++) {
+      assertThat(Shop.run(shop.application().listeners(trail), "", job).code()).isZero();
+    }
+
+    assertThat(volume.toFile().list())
+        .hasSize(2)
+        .allMatch(it -> it.matches("shop-\\d{8}T\\d{6}Z-\\w{8}\\.backup"));
+    assertThat(events)
+        .filteredOn(it -> it.getType().equals("LATCHKEY_ACTION"))
+        .hasSize(2)
+        .allSatisfy(
+            event -> {
+              assertThat(event.getPrincipal()).startsWith("nightly (");
+              assertThat(event.getData())
+                  .containsEntry("action", "backup")
+                  .containsEntry("outcome", "performed")
+                  .containsEntry("recipient", String.valueOf(key().id()))
+                  .containsEntry(
+                      "sha256",
+                      BackupKey.digest(
+                          Files.readAllBytes(Path.of(event.getData().get("file").toString()))));
+            });
+  }
+
+  @Test
+  void savesWhatIsResolvedAfterStartupAndNamesTheRest() throws IOException {
+    List<String> used =
+        Stream.of(
+                "field",
+                "parameter",
+                "inherited",
+                "shop",
+                "fallback",
+                "hidden",
+                "literal",
+                "fields",
+                "library")
+            .map("secret/"::concat)
+            .toList();
+    Stream.concat(used.stream(), Stream.of("secret/inactive"))
+        .forEach(path -> shop.secrets.write(path, Map.of("value", "canary"), 0));
+    shop.source = mock(SecretSource.class, delegatesTo(shop.secrets));
+    doReturn(false).when(shop.source).mayWrite("database/creds/late");
+    doThrow(new LatchkeyException("Permission denied", ""))
+        .when(shop.source)
+        .readNewest("secret/denied");
+    shop.sources.addAll(List.of(LateBeans.class, OfLibrary.class));
+    shop.deploy();
+
+    Result result = backUp();
+
+    assertThat(result.code()).isZero();
+    assertThat(key().open(Files.readAllBytes(directory.resolve("1")), "file").secrets())
+        .containsOnlyKeys(used);
+    assertThat(
+            List.of(
+                result.out(),
+                Recovery.open(directory.resolve("1"), directory.resolve("private")).contents()))
+        .allSatisfy(
+            text ->
+                assertThat(text)
+                    .contains(
+                        "Left out: vault@secret/new?generate=32#value (not generated yet",
+                        "Left out: vault@secret/denied (Permission denied)",
+                        "Left out: vault@database/creds/late (a lease",
+                        "Left out: vault@secret/tenants/...")
+                    .doesNotContain("canary"));
+    verify(shop.source, never()).write(any(), any(), anyLong());
+    verify(shop.source, never()).readNewest("database/creds/late");
+  }
+
+  @Lazy
+  record OfLibrary(@Value("${vault@secret/library#value}") String value) {}
+
+  private BackupKey key() throws IOException {
+    return BackupKey.parsePrivate(Files.readString(directory.resolve("private")), "key");
   }
 
   @Test
@@ -122,6 +229,7 @@ final class BackupActionTests {
     assertThat(
             List.of(
                 shop.act("action=backup"),
+                shop.act("action=backup", "output=" + directory.resolve("unmounted") + "/"),
                 shop.act("action=backup", "output=" + directory.resolve("private")),
                 shop.act("action=backup", "output=" + directory.resolve("absent/file")),
                 shop.act("action=status", "output=" + directory.resolve("file")),

@@ -63,6 +63,7 @@ class RecoveryTests {
   private final MutableClock clock = new MutableClock(Instant.parse("2026-01-01T00:00:00Z"));
   private final Map<String, Map<String, Object>> savedSecrets =
       new HashMap<>(Map.of("secret/shop", Map.of("pepper", "saved", "user", "shop")));
+  private final Map<String, Map<Long, Map<String, Object>>> savedVersions = new HashMap<>();
   private final KeysetSnapshot first = created();
   private final long firstKey = first.metadata().active().id();
   private KeysetStore store = new MemoryKeysetStore(clock);
@@ -214,6 +215,59 @@ class RecoveryTests {
     assertThat(secrets.readNewest("secret/shop")).isPresent();
   }
 
+  @ParameterizedTest
+  @ValueSource(longs = {0, 1, 2, 3})
+  void returnsPinnedVersionsToTheirNumbersDespiteAnInterruption(long written) throws IOException {
+    savedVersions.put(
+        "secret/shop", Map.of(1L, Map.of("pepper", "first"), 3L, Map.of("pepper", "third")));
+    SecretSource working = secrets;
+    secrets = mock(SecretSource.class, delegatesTo(working));
+    doThrow(new StoreUnavailableException("Sealed", "Unseal it."))
+        .when(secrets)
+        .write(any(), any(), eq(written));
+    assertThatThrownBy(() -> plan(first).apply(false)).hasMessage("Sealed");
+    secrets = working;
+
+    plan(first).apply(false);
+    plan(first).apply(false);
+
+    assertThat(List.of("1", "2", "3", "4"))
+        .map(it -> secrets.read("secret/shop", it).orElseThrow().values().get("pepper"))
+        .containsExactly("first", null, "third", "saved");
+    assertThat(secrets.readNewest("secret/shop").orElseThrow().version()).isEqualTo(4);
+  }
+
+  @Test
+  void writesAPinnedVersionOnceIfItIsTheNewest() throws IOException {
+    savedVersions.put("secret/shop", Map.of(1L, savedSecrets.get("secret/shop")));
+    savedVersions.put("secret/only-pinned", Map.of(1L, Map.of("pepper", "first")));
+
+    plan(first).apply(false);
+    plan(first).apply(false);
+
+    assertThat(savedVersions.keySet())
+        .allMatch(it -> secrets.readNewest(it).orElseThrow().version() == 1);
+    assertThat(plan(first).cautions()).isEmpty();
+  }
+
+  @Test
+  void needsForceIfAStartupHasTakenThePinnedVersion() throws IOException {
+    savedVersions.put("secret/shop", Map.of(1L, Map.of("pepper", "first")));
+    secrets.write("secret/shop", Map.of("pepper", "generated"), 0);
+
+    Recovery.Plan plan = plan(first);
+
+    assertThatThrownBy(() -> plan.apply(false)).hasMessageContaining("conflicts");
+    assertThat(plan.cautions()).singleElement().asString().contains("version 1 has other values");
+  }
+
+  @Test
+  void refusesAVersionThatNeedsEndlessWrites() {
+    savedVersions.put("secret/shop", Map.of(Long.MAX_VALUE, Map.of()));
+
+    assertRefused(first, false, "conflicts");
+  }
+
   private void assertRefused(KeysetSnapshot saved, boolean force, String reason) {
     Optional<String> before = store.load(ID).map(StoredDocument::content);
     assertThatThrownBy(() -> plan(saved).apply(force)).hasMessageContaining(reason);
@@ -227,7 +281,12 @@ class RecoveryTests {
     key.save(files.resolve("private"), files.resolve("public"));
     Backup backup =
         new Backup(
-            saved.createdAt(), "shop", List.of(new Backup.Keyset(saved, DATA)), savedSecrets);
+            saved.createdAt(),
+            "shop",
+            List.of(new Backup.Keyset(saved, DATA)),
+            savedSecrets,
+            savedVersions,
+            List.of());
     return Recovery.open(
             Files.write(files.resolve("file"), key.seal(backup)), files.resolve("private"))
         .plan(new Backend("test", true, store, kms, secrets), secrets);

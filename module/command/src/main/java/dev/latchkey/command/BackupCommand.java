@@ -4,12 +4,20 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.backup.internal.Recovery;
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.Environments;
+import dev.latchkey.command.internal.InvalidArgumentException;
 import dev.latchkey.command.internal.OperatorStore;
 import dev.latchkey.command.internal.Project;
+import dev.latchkey.command.internal.scan.GitHistory;
 import dev.latchkey.store.Backend;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -54,6 +62,14 @@ final class BackupCommand {
     console.line(
         "Wrote %s. Add it to the application, and name it in latchkey.backup.public-key.",
         publicKey);
+    Path written = privateKey.toRealPath();
+    if (GitHistory.ignores(written).equals(Optional.of(false))
+        || (Files.isDirectory(project.directory().resolve("src"))
+            && written.startsWith(project.directory().toRealPath()))) {
+      console.note(
+          "Warning: %s is in a project or a Git work tree, where it can be committed or deployed. Move it out now: it opens every backup."
+              .formatted(privateKey));
+    }
   }
 
   @Command(description = "Shows a backup, and writes the keysets and secrets that the store lacks.")
@@ -78,15 +94,28 @@ final class BackupCommand {
               names = "--force",
               description =
                   "Also merges a keyset that differs, and overwrites one that does not open.")
-          boolean force)
+          boolean force,
+      @Option(
+              names = "--sha256",
+              paramLabel = "DIGEST",
+              description = "Refuses a file with another SHA-256. Take it from the job's log.")
+          @Nullable String digest,
+      @Option(
+              names = "--replace",
+              paramLabel = "PATH#FIELD",
+              description = "Gives a field that differs the value of the backup.")
+          @Nullable Set<String> replace)
       throws IOException {
     Recovery recovery = Recovery.open(file, privateKey);
+    Set<String> replaced = Objects.requireNonNullElse(replace, Set.of());
+    checkOptions(recovery, digest, replaced);
     console.line("%s%n", recovery.contents());
     project.requireApplication();
     ConfigurableEnvironment environment = project.environment();
     Store type = store != null ? store : configured(environment);
     recovery.requireOwner(environment, type == Store.vault);
     console.line("Store: %s", project.describe(type.name(), environment));
+    List<String> next = new ArrayList<>();
     if (!apply
         && type == Store.file
         && ObjectUtils.isEmpty(project.embeddedStore(environment).toFile().list())) {
@@ -96,22 +125,65 @@ final class BackupCommand {
           store != null
               ? project.open(store.name(), apply, console::note)
               : project.openAsOperator(type.name(), apply, console::note)) {
-        Function<Backend, Recovery.Plan> plan = backend -> recovery.plan(backend, target.secrets());
+        Function<Backend, Recovery.Plan> plan =
+            backend ->
+                recovery.plan(backend, target.secrets(), Recovery.pinnedIn(environment), replaced);
         Recovery.Plan shown = target.call(plan);
         shown.lines().forEach(each -> console.line("%s", each));
         shown.check(force);
+        shown.disputed().forEach(each -> next.add(choice(each, project, file)));
+        next.addAll(shown.cautions());
         if (apply) { // plans again, since a refused write is repeated with the application's login
           target.run(backend -> plan.apply(backend).apply(force));
         }
       }
     }
     if (apply) {
-      console.line("%nRecovered. Next:");
-      recovery.advice().forEach(each -> console.line("- %s", each));
+      console.line(
+          "%nRecovered%s. Next:",
+          next.isEmpty() ? "" : ", but some secrets may not have their old values");
+      next.addAll(recovery.advice());
+      next.forEach(each -> console.line("- %s", each));
     } else {
-      console.line("%nNothing was written. If the SHA-256 is in the log of your backup job, run:");
+      next.forEach(each -> console.line("%n%s", each));
+      console.line(
+          "%nNothing was written. %s, run:",
+          digest == null
+              ? "If the SHA-256 is in the log of your backup job"
+              : "The SHA-256 is right. To recover");
       console.line("    %s", project.advice().with("--apply").again(file.toString()));
     }
+  }
+
+  private static void checkOptions(
+      Recovery recovery, @Nullable String digest, Set<String> replaced) {
+    if (digest != null) {
+      if (!digest.strip().matches("\\p{XDigit}{64}")) {
+        throw new InvalidArgumentException(
+            "Invalid --sha256: expected 64 hexadecimal digits",
+            "Copy them from the line 'SHA-256' in the log of the backup job.");
+      }
+      recovery.requireDigest(digest.strip());
+    }
+    for (String each : replaced) {
+      if (!recovery.fields().contains(each)) {
+        throw new InvalidArgumentException(
+            "Invalid --replace: the backup has no field " + each,
+            "Run the command without --replace. It names the fields that differ.");
+      }
+    }
+  }
+
+  /** A value that was generated again looks the same as a password that was changed on purpose. */
+  private static String choice(String field, Project project, Path file) {
+    return """
+        %s differs between the store and the backup. Either value may be right.
+          If it was changed on purpose after the backup, do nothing. Risk: what depends on the old value, such as hashes with a pepper, no longer works.
+          If a startup has generated it again, run this, and restart the instances. Risk: what depends on the store's value, such as a login, no longer works.
+            %s"""
+        .formatted(
+            field,
+            project.advice().with("--apply").with("--replace", field).again(file.toString()));
   }
 
   /** A forgotten profile must not put the keys of production into a developer's store. */

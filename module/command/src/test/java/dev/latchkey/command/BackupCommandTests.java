@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -148,6 +149,105 @@ class BackupCommandTests {
     assertRefused("Add --store file");
 
     assertThat(recover("--store", "file", "--apply").code()).isZero();
+  }
+
+  @Test
+  void readsAKeyThatAPasswordManagerHasWrapped() throws IOException {
+    String key = Files.readString(privateKey);
+    for (String inserted : List.of("\n", "\r\n  ", " ", "\u00a0", "\u200b")) {
+      Files.writeString(privateKey, key.replaceAll(".{40}", "$0" + inserted));
+      assertThat(recover().code()).isZero();
+    }
+    Files.writeString(privateKey, key.replace('"', '”'));
+    assertThat(recover().code()).isZero();
+  }
+
+  @Test
+  void saysThatACopyOfTheKeyIsDamaged() throws IOException {
+    String key = Files.readString(privateKey);
+    int secret = key.indexOf("keyMaterialType") - 15;
+    String typo =
+        key.substring(0, secret)
+            + (key.charAt(secret) == 'A' ? 'B' : 'A')
+            + key.substring(secret + 1);
+    for (String copy : List.of(key.substring(0, 255), key.substring(20), typo)) {
+      Files.writeString(privateKey, copy);
+      assertRefused("is a damaged copy");
+    }
+  }
+
+  @Test
+  void checksTheDigestBeforeItWrites() throws IOException {
+    assertThat(recover("--apply", "--sha256", "0".repeat(64)).err()).contains("another SHA-256");
+    assertThat(recover("--apply", "--sha256", "").err()).contains("64 hexadecimal digits");
+    assertThat(project.directory().resolve(".latchkey")).doesNotExist();
+
+    String digest = BackupKey.digest(Files.readAllBytes(file)).toUpperCase(Locale.ROOT);
+    assertThat(recover("--apply", "--sha256", digest).code()).isZero();
+  }
+
+  @Test
+  void namesDifferentFieldsFirstAndReplacesOnlyTheChosenOne() throws IOException {
+    recover("--apply");
+    Backup other =
+        new Backup(
+            Instant.EPOCH,
+            "shop",
+            List.of(),
+            Map.of("secret/shop", Map.of("password", "older", "port", 6543)));
+    Files.write(file, BackupKey.parsePublic(Files.readString(publicKey), "key").seal(other));
+
+    Run kept = recover("--apply");
+
+    assertThat(kept.code()).isZero();
+    assertThat(kept.out())
+        .containsPattern("Next:\\R- secret/shop#\\w+ differs")
+        .contains("Either value may be right", "Risk:", "--replace 'secret/shop#port'")
+        .doesNotContain(CANARY);
+    assertThat(recover("--apply", "--replace", "secret/shop#prot").err()).contains("has no field");
+    assertThat(recover("--apply", "--replace", "secret/shop#port").code()).isZero();
+    assertThat(project.run("secret", "get", "secret/shop", "--reveal").out())
+        .contains(CANARY, "6543");
+  }
+
+  @Test
+  void needsForceToWriteAPinnedVersionThatTheFileLacks() {
+    configure("latchkey.store.type=file\nold=${vault@secret/shop?version=1#password}");
+
+    Run refused = recover("--apply");
+
+    assertThat(refused.code()).isOne();
+    assertThat(refused.out()).contains("The file lacks version 1");
+    assertThat(recover("--apply", "--force").out()).containsPattern("Next:\\R- .*lacks version 1");
+  }
+
+  @Test
+  void warnsOfAPrivateKeyInTheProjectAndFailsTheAuditOnlyForTheConfiguredOne() throws Exception {
+    Path inProject = project.directory().resolve("offline.json");
+    assertThat(
+            new ProcessBuilder("git", "init", "-q", project.directory().toString())
+                .start()
+                .waitFor())
+        .isZero();
+    assertThat(keygen(directory.resolve("a"), directory.resolve("b")).err()).isEmpty();
+    assertThat(keygen(inProject, project.directory().resolve("src/main/resources/key.json")).err())
+        .contains("Warning:");
+    assertAuditNamesKey(0);
+
+    project.resource(
+        "application-prod.yml", "latchkey:\n  backup:\n    publicKey: classpath:key.json\n");
+    assertAuditNamesKey(1);
+    Files.writeString(inProject, "Our key:\n" + Files.readString(inProject));
+    assertAuditNamesKey(1);
+
+    Files.writeString(project.directory().resolve(".gitignore"), "offline.json\n");
+    assertAuditNamesKey(0);
+  }
+
+  private void assertAuditNamesKey(int code) {
+    Run audit = project.run("audit", "--fail-on-findings");
+    assertThat(audit.out()).containsPattern("offline.json is .*private key");
+    assertThat(audit.code()).as(audit.out()).isEqualTo(code);
   }
 
   private void assertRefused(String reason) {

@@ -88,11 +88,9 @@ public record JarCommands(String launcher) implements Commands {
     return command + (request.property() == null ? "" : Shell.command(" --%s", request.property()));
   }
 
-  /** The command that writes a backup. The time makes the name of its file new. */
+  /** The command that writes a backup into the working directory. */
   public String backup() {
-    String time = File.separatorChar == '/' ? "$(date +%s)" : "$(Get-Date -UFormat %s)";
-    return launcher
-        + " --latchkey.action=backup --latchkey.output=latchkey-%s.backup".formatted(time);
+    return launcher + " --latchkey.action=backup --latchkey.output=.";
   }
 
   private String command(String action, String keyset) {

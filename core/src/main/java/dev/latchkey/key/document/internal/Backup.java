@@ -13,12 +13,25 @@ import org.jspecify.annotations.Nullable;
  *
  * @param owner the name of the application; null if it has none
  * @param secrets the fields of each path
+ * @param versions the fields of the versions that the application pins, by path and number
+ * @param leftOut what the application uses and the file lacks, each with the reason
  */
 public record Backup(
     Instant createdAt,
     @Nullable String owner,
     List<Keyset> keysets,
-    Map<String, Map<String, @Nullable Object>> secrets) {
+    Map<String, Map<String, @Nullable Object>> secrets,
+    Map<String, Map<Long, Map<String, @Nullable Object>>> versions,
+    List<String> leftOut) {
+
+  /** A backup without pinned versions and omissions. */
+  public Backup(
+      Instant createdAt,
+      @Nullable String owner,
+      List<Keyset> keysets,
+      Map<String, Map<String, @Nullable Object>> secrets) {
+    this(createdAt, owner, keysets, secrets, Map.of(), List.of());
+  }
 
   /**
    * One keyset.

@@ -2,6 +2,7 @@ package dev.latchkey.key.document.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.latchkey.LatchkeyException;
@@ -38,12 +39,16 @@ final class BackupDocument {
 
   private BackupDocument() {}
 
+  /** Its last two fields are absent from a file if they are empty. */
   private record Content(
       int format,
       Instant createdAt,
       @Nullable String owner,
       Map<String, Entry> keysets,
-      Map<String, Map<String, @Nullable Object>> secrets) {
+      Map<String, Map<String, @Nullable Object>> secrets,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY)
+          Map<String, Map<Long, Map<String, @Nullable Object>>> versions,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> leftOut) {
 
     Content {
       if (format != FORMAT) {
@@ -52,6 +57,9 @@ final class BackupDocument {
       createdAt = Instant.ofEpochMilli(createdAt.toEpochMilli()); // the range of stored times
       keysets = new TreeMap<>(Map.copyOf(keysets));
       secrets = new TreeMap<>(Map.copyOf(secrets));
+      versions = new TreeMap<>(requireNonNullElse(versions, Map.of()));
+      versions.replaceAll((path, pinned) -> new TreeMap<>(Map.copyOf(pinned)));
+      leftOut = List.copyOf(requireNonNullElse(leftOut, List.of()));
     }
   }
 
@@ -92,7 +100,14 @@ final class BackupDocument {
               each.data()));
     }
     return JSON.writeValueAsBytes(
-        new Content(FORMAT, backup.createdAt(), backup.owner(), keysets, backup.secrets()));
+        new Content(
+            FORMAT,
+            backup.createdAt(),
+            backup.owner(),
+            keysets,
+            backup.secrets(),
+            backup.versions(),
+            backup.leftOut()));
   }
 
   /** Failures have no cause, since the messages of parsers quote their input. */
@@ -103,7 +118,13 @@ final class BackupDocument {
       for (Map.Entry<String, Entry> each : content.keysets().entrySet()) {
         keysets.add(keyset(each.getKey(), each.getValue(), content.createdAt()));
       }
-      return new Backup(content.createdAt(), content.owner(), keysets, content.secrets());
+      return new Backup(
+          content.createdAt(),
+          content.owner(),
+          keysets,
+          content.secrets(),
+          content.versions(),
+          content.leftOut());
     } catch (JacksonException ex) {
       throw DocumentJson.isNewer(new String(json, UTF_8), ex)
           ? new LatchkeyException(

@@ -23,6 +23,7 @@ import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.regex.Pattern;
 
 /**
  * The key of backup files: the public half seals them, and the private half opens them. A file is
@@ -36,6 +37,15 @@ public final class BackupKey {
 
   private static final String TEMPLATE = "DHKEM_X25519_HKDF_SHA256_HKDF_SHA256_AES_256_GCM";
   private static final byte[] CONTEXT = "latchkey-backup".getBytes(UTF_8);
+
+  /**
+   * What password managers and mail programs insert into a long line. A key has no such character.
+   */
+  private static final Pattern INSERTED = Pattern.compile("[\\s\\p{Z}\\p{Cf}]+");
+
+  private static final Pattern PART_OF_KEY = Pattern.compile("primaryKeyId|outputPrefixType");
+  private static final Pattern OTHER_TYPE =
+      Pattern.compile("\"SYMMETRIC\"|tink\\.(?:Jwt|Ecdsa|Ed25519|Rsa)");
 
   private final KeysetHandle keys;
 
@@ -76,7 +86,8 @@ public final class BackupKey {
     return key;
   }
 
-  private static BackupKey parse(String json, String source) {
+  private static BackupKey parse(String text, String source) {
+    String json = INSERTED.matcher(text).replaceAll("").replaceAll("[“”„]", "\"");
     TinkKeys.register(PrimitiveFamily.HYBRID);
     try {
       KeysetHandle keys =
@@ -85,6 +96,11 @@ public final class BackupKey {
       HybridEncrypt ignored = TinkKeys.primitive(keys, HybridEncrypt.class);
       return new BackupKey(keys);
     } catch (GeneralSecurityException | RuntimeException ex) { // its message may quote the key
+      if (PART_OF_KEY.matcher(json).find() && !OTHER_TYPE.matcher(json).find()) {
+        throw new LatchkeyException(
+            source + " is a damaged copy of a key: characters are missing, added or changed",
+            "Copy the key again, from its first { to its last }, or use your second copy. Line breaks do no harm.");
+      }
       throw new LatchkeyException(
           source + " is not a key for backups", "Use a file that `latchkey backup keygen` wrote.");
     }

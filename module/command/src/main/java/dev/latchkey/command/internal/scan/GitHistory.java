@@ -102,6 +102,28 @@ public final class GitHistory {
     }
   }
 
+  /**
+   * Whether Git ignores a file, which it never does once the file is tracked.
+   *
+   * @return empty if the file is not in a Git repository, or Git is not installed
+   */
+  public static Optional<Boolean> ignores(Path file) {
+    try {
+      int code =
+          git(
+              file.toAbsolutePath().resolveSibling("."),
+              List.of("check-ignore", "--quiet", "--"),
+              List.of("./" + file.getFileName()),
+              line -> {});
+      return code > 1 ? Optional.empty() : Optional.of(code == 0);
+    } catch (IOException ex) {
+      return Optional.empty();
+    } catch (InterruptedException ex) {
+      Thread.currentThread().interrupt();
+      return Optional.empty();
+    }
+  }
+
   private static String path(Hit hit) {
     return ":(literal)" + hit.file();
   }

@@ -32,6 +32,16 @@ public record Hit(
     return new Hit(file.name(), setting, found, before, Traces.of(secret, setting, file, lines));
   }
 
+  /** A file that is a secret as a whole. */
+  static Hit ofFile(String name, String why, boolean isExample) {
+    return new Hit(
+        name,
+        new Setting(Setting.Form.TEXT, 0, FILE, "", 1, 0, 0),
+        new PlaintextSecret(0, 0, why, isExample),
+        "",
+        "");
+  }
+
   public String secret() {
     return setting.value().substring(found.start(), found.end());
   }

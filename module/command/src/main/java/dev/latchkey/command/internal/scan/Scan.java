@@ -3,9 +3,7 @@ package dev.latchkey.command.internal.scan;
 import dev.latchkey.command.internal.file.FileKind;
 import dev.latchkey.command.internal.file.ProjectFiles;
 import dev.latchkey.command.internal.file.Setting;
-import dev.latchkey.command.internal.file.Setting.Form;
 import dev.latchkey.command.internal.file.TextFile;
-import dev.latchkey.command.internal.rule.PlaintextSecret;
 import dev.latchkey.command.internal.rule.SecretRules;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -76,10 +74,13 @@ public record Scan(
     Map<String, String> notes = new TreeMap<>();
     Set<String> invalid = new HashSet<>();
     Map<FileKind, Integer> read = new EnumMap<>(FileKind.class);
+    BackupKeys backupKeys = new BackupKeys();
     project.read(
         name -> true,
         file -> {
-          found.addAll(FileScan.of(file, settings(file, notes, invalid), rules));
+          List<Setting> settings = settings(file, notes, invalid);
+          found.addAll(FileScan.of(file, settings, rules));
+          backupKeys.read(file, settings);
           read.merge(file.kind(), 1, Integer::sum);
           if (file.kind() != FileKind.OTHER && !FileKind.isExample(file.name())) {
             files.put(file.name(), file.path());
@@ -94,6 +95,7 @@ public record Scan(
               found.add(keyStore(name));
               read.merge(FileKind.KEY_STORE, 1, Integer::sum);
             });
+    found.addAll(backupKeys.report(notes));
     found.sort(Comparator.comparing(Hit::file));
     notes.putAll(project.skipped());
     return new Scan(
@@ -147,11 +149,6 @@ public record Scan(
 
   /** A trust store usually holds only certificates. */
   private static Hit keyStore(String name) {
-    return new Hit(
-        name,
-        new Setting(Form.TEXT, 0, Hit.FILE, "", 1, 0, 0),
-        new PlaintextSecret(0, 0, "key store", TRUST_STORE.matcher(name).find()),
-        "",
-        "");
+    return Hit.ofFile(name, "key store", TRUST_STORE.matcher(name).find());
   }
 }
