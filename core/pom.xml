@@ -237,7 +237,35 @@
                     <glob>dev.latchkey.key.rotation.internal.RestoreTests</glob>
                     <glob>dev.latchkey.key.rotation.internal.RotatorTests</glob>
                     <glob>dev.latchkey.key.internal.KeyLifeTests</glob>
+                    <glob>dev.latchkey.key.rotation.internal.FailingChoreTests</glob>
                     <glob>dev.latchkey.key.internal.KeysInKmsTests</glob>
+                  </targetTests>
+                </configuration>
+              </execution>
+              <execution>
+                <id>keyset-owner</id>
+                <phase>process-test-classes</phase>
+                <goals>
+                  <goal>mutationCoverage</goal>
+                </goals>
+                <configuration>
+                  <reportsDirectory>${project.build.directory}/mutation/keyset-owner</reportsDirectory>
+                  <targetClasses>
+                    <glob>dev.latchkey.key.rotation.internal.KeysetOwner</glob>
+                    <glob>dev.latchkey.key.rotation.internal.Chores</glob>
+                    <glob>dev.latchkey.key.rotation.internal.SpareSupply</glob>
+                  </targetClasses>
+                  <targetTests>
+                    <glob>dev.latchkey.key.rotation.internal.*ChoreTests</glob>
+                    <glob>dev.latchkey.key.rotation.internal.FollowedKeysetTests</glob>
+                    <glob>dev.latchkey.key.rotation.internal.KeyActionTests</glob>
+                    <glob>dev.latchkey.key.rotation.internal.KeyRequestsTests</glob>
+                    <glob>dev.latchkey.key.rotation.internal.KeysetDataTests</glob>
+                    <glob>dev.latchkey.key.rotation.internal.RegisteredDataTests</glob>
+                    <glob>dev.latchkey.key.rotation.internal.RestoreTests</glob>
+                    <glob>dev.latchkey.key.rotation.internal.RewrapTests</glob>
+                    <glob>dev.latchkey.key.rotation.internal.RotatorTests</glob>
+                    <glob>dev.latchkey.key.rotation.internal.SharedKeysetTests</glob>
                   </targetTests>
                 </configuration>
               </execution>

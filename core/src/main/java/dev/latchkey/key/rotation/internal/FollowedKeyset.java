@@ -2,7 +2,6 @@ package dev.latchkey.key.rotation.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
-import dev.latchkey.WriteConflictException;
 import dev.latchkey.internal.DeletedException;
 import dev.latchkey.internal.NewerFormatException;
 import dev.latchkey.internal.problem.Remedy;
@@ -25,7 +24,6 @@ import dev.latchkey.key.rotation.RotationRefusedException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -55,6 +53,7 @@ final class FollowedKeyset {
   private volatile BiConsumer<KeysetSnapshot, KeysetMetadata> replaced = (before, next) -> {};
   private volatile @Nullable KekVersion wrappedBy;
   private volatile @Nullable Frozen frozen;
+  private volatile boolean wasProven;
 
   /**
    * Why nothing is written: the store holds no successor of what is held, or none that can be read.
@@ -158,27 +157,42 @@ final class FollowedKeyset {
    * Loads the newest generation, brings it into use, and reports the outcome. Never throws because
    * of the store.
    *
-   * @param chores run only if that generation is proven to be the store's newest
+   * @param work runs the chores, only if that generation is proven to be the store's newest
    * @return false if the read or a chore failed
    */
-  boolean refresh(List<Runnable> chores) {
+  boolean refresh(Consumer<Chores> work) {
     registry.usage(name()).recordLastUses(clock.instant());
-    try {
-      if (follow().proved()) {
-        chores.forEach(Runnable::run);
-      }
-    } catch (WriteConflictException ex) {
+    Chores chores = new Chores(() -> frozen != null);
+    Optional<LatchkeyException> failure = followWith(work, chores);
+    if (chores.wereOvertaken()) {
       events.overtaken();
-    } catch (LatchkeyException ex) {
-      events.failed(ex);
-      reportFreshness();
-      return false;
     }
-    if (frozen == null) { // only a response that is proven ends that
+    failure.ifPresent(events::failed);
+    chores.throwUnexpected();
+    if (failure.isEmpty() && frozen == null) { // only a response that is proven ends that
       events.succeeded();
     }
     reportFreshness();
-    return true;
+    return failure.isEmpty();
+  }
+
+  private Optional<LatchkeyException> followWith(Consumer<Chores> work, Chores chores) {
+    try {
+      wasProven = follow().proved();
+    } catch (LatchkeyException ex) {
+      wasProven = false;
+      return Optional.of(ex);
+    }
+    if (!wasProven) {
+      return Optional.empty();
+    }
+    work.accept(chores);
+    return Optional.ofNullable(frozen).map(Frozen::failure).or(chores::firstFailure);
+  }
+
+  /** Whether the last refresh has read the store's newest keys, whatever became of its chores. */
+  boolean isConfirmed() {
+    return wasProven && frozen == null && freshness().state() == Freshness.State.PROVEN;
   }
 
   private void reportFreshness() {

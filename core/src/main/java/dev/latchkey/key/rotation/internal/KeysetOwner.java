@@ -3,7 +3,6 @@ package dev.latchkey.key.rotation.internal;
 import com.google.crypto.tink.Parameters;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.WriteConflictException;
-import dev.latchkey.internal.NewerFormatException;
 import dev.latchkey.internal.Purpose;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.Remedy;
@@ -22,10 +21,8 @@ import dev.latchkey.key.internal.TinkKeys;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus;
-import dev.latchkey.key.rotation.KeysetStatus.NextStep;
 import dev.latchkey.key.rotation.RotationEvent;
 import dev.latchkey.key.rotation.internal.FollowedKeyset.Frozen;
-import dev.latchkey.key.rotation.internal.data.CompromisedKeys;
 import dev.latchkey.key.rotation.internal.data.Inquiry;
 import dev.latchkey.key.rotation.internal.data.KeysetData;
 import dev.latchkey.key.rotation.internal.data.RecentUses;
@@ -36,7 +33,6 @@ import dev.latchkey.key.rotation.internal.plan.PromotionRule;
 import dev.latchkey.key.rotation.internal.remote.RemoteKeys;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -74,9 +70,11 @@ public final class KeysetOwner implements Rotator {
   private final SpareSupply spares;
 
   private final KeyRequests requests;
+  private final KeysetReport report;
   private final RestoreFile restoreFile = new RestoreFile();
   private volatile @Nullable BackupWatch backups;
   private @Nullable KeysetEditor first;
+  private boolean stepMetOutage;
 
   /**
    * @param clock this instance's clock
@@ -169,6 +167,21 @@ public final class KeysetOwner implements Rotator {
             definition, keyset, writer, rule, publicHalf, usage, data, remoteKeys, trust, events);
     spares = new SpareSupply(steps);
     requests = new KeyRequests(keyset, steps, spares, data, destroyer, uses, events);
+    report =
+        new KeysetReport(
+            definition,
+            purpose,
+            keyset,
+            registry,
+            steps,
+            data,
+            stranded,
+            receipts,
+            destroyer,
+            oldGenerations,
+            rewrapper,
+            restorer,
+            restoreFile);
   }
 
   @Override
@@ -317,12 +330,13 @@ public final class KeysetOwner implements Rotator {
   /** The refresh of a process that leaves the steps that are due to the instances. */
   private void look(Inquiry inquiry) {
     keyset.refresh(
-        List.of(
-            remoteKeys::check,
-            inquiry::follow,
-            destroyer::look,
-            () -> receipts.follow(keyset.metadata()),
-            oldGenerations::look));
+        chores ->
+            chores.run(
+                remoteKeys::check,
+                inquiry::follow,
+                destroyer::look,
+                () -> receipts.follow(keyset.metadata()),
+                oldGenerations::look));
   }
 
   private synchronized void refresh(Inquiry inquiry) {
@@ -330,34 +344,8 @@ public final class KeysetOwner implements Rotator {
       look(inquiry);
       return;
     }
-    Runnable countStranded =
-        () -> stranded.follow(keyset.metadata(), signsOfStrandedData(), inquiry);
-    List<Runnable> chores =
-        List.of(
-            restorer::forgetFailure,
-            this::followBackups,
-            remoteKeys::check,
-            remoteKeys::cleanUp,
-            spares::tryToSupply,
-            inquiry::follow,
-            countStranded,
-            steps::announce,
-            () -> steps.prepare(inquiry),
-            () -> steps.takeDue(inquiry),
-            spares::followStep,
-            () -> {
-              if (trust.doubt() == null) {
-                destroyer.resume(inquiry);
-              }
-            },
-            countStranded, // a write has discarded the postponed counts
-            rewrapper::follow,
-            () -> receipts.follow(keyset.metadata()),
-            oldGenerations::follow, // may fail for a long time, and nothing else waits for it
-            spares::requireSupplied,
-            publicHalf::requireFollowed);
     rewrapper.refreshBegins();
-    boolean succeeded = keyset.refresh(chores);
+    boolean succeeded = keyset.refresh(chores -> run(chores, inquiry));
     if (!succeeded) {
       rewrapper.checkIfWriteWasRefused();
     }
@@ -365,6 +353,48 @@ public final class KeysetOwner implements Rotator {
       remoteKeys.check(); // whether the keyset signs does not depend on the store
     }
     restoreIfRequested();
+  }
+
+  /** The chores after a proven read. Those that may end a key wait for the checks they rely on. */
+  private void run(Chores chores, Inquiry inquiry) {
+    Runnable countStranded =
+        () -> stranded.follow(keyset.metadata(), signsOfStrandedData(), inquiry);
+    chores.run(restorer::forgetFailure, this::followBackups);
+    boolean knowsKms = chores.run(remoteKeys::check);
+    if (knowsKms) {
+      chores.run(remoteKeys::cleanUp, spares::tryToSupply);
+    }
+    boolean knowsData = chores.run(inquiry::follow, countStranded);
+    if (knowsKms && knowsData) {
+      takeSteps(chores, inquiry);
+    }
+    chores.run(countStranded); // a write has discarded the postponed counts
+    chores.run(() -> followWrapping(chores), () -> receipts.follow(keyset.metadata()));
+    if (!chores.metOutage()) { // it has no backoff, and would wait for the same server again
+      chores.run(oldGenerations::follow);
+    }
+    chores.run(spares::requireSupplied, publicHalf::requireFollowed);
+  }
+
+  private void takeSteps(Chores chores, Inquiry inquiry) {
+    chores.run(steps::announce);
+    if (chores.run(() -> steps.prepare(inquiry)) && chores.run(() -> steps.takeDue(inquiry))) {
+      chores.run(spares::followStep);
+    }
+    if (trust.doubt() == null) {
+      chores.run(() -> destroyer.resume(inquiry));
+    }
+  }
+
+  private void followWrapping(Chores chores) {
+    if (stepMetOutage && !chores.metOutage()) {
+      rewrapper.outageEnded();
+    }
+    stepMetOutage = chores.metOutage();
+    if (chores.firstFailure().isPresent()) {
+      rewrapper.checkIfWriteWasRefused(); // first, so that a KMS that refuses is asked once
+    }
+    rewrapper.follow();
   }
 
   private void restoreIfRequested() {
@@ -396,6 +426,12 @@ public final class KeysetOwner implements Rotator {
   private Set<Long> signsOfStrandedData() {
     return Stream.concat(data.neededKeys().stream(), registry.rejections(name()).keySet().stream())
         .collect(Collectors.toSet());
+  }
+
+  @Override
+  public boolean confirmKeys() {
+    refreshKeys();
+    return keyset.isConfirmed();
   }
 
   @Override
@@ -563,152 +599,11 @@ public final class KeysetOwner implements Rotator {
 
   @Override
   public KeysetStatus status() {
-    KeysetSnapshot held = keyset.inUse();
-    Frozen frozen = keyset.frozen();
-    List<Problem> newer = newerFormats();
-    NextStep next = steps.shown();
-    return new KeysetStatus(
-        definition.id(),
-        definition.access(),
-        definition.template(),
-        steps.policy(),
-        definition.createIfAbsent(),
-        held.generation(),
-        receipts.in(held.metadata()),
-        next,
-        keyset.freshness(),
-        frozen != null || !newer.isEmpty(),
-        KeysetProblems.text(keyProblems(frozen, newer, next, warnings().findFirst())),
-        events.counts(),
-        usage.counters().usage(),
-        usage.total(held.metadata().active().id()),
-        destroyer.open(),
-        oldGenerations.commands(),
-        rewrapper.wrapping(),
-        data.reencryptionStatus(),
-        dataProblems().stream().map(Problem::asText).toList(),
-        data.status(),
-        data.lastCounts(),
-        remoteKeys.status());
+    return report.status();
   }
 
   @Override
   public List<Problem> problems() {
-    KeysetStatus status = status();
-    return KeysetProblems.of(
-        status,
-        Stream.concat(
-                keyProblems(keyset.frozen(), newerFormats(), status.next(), Optional.empty())
-                    .stream(),
-                Stream.concat(warnings(), backupProblem().stream()))
-            .toList(),
-        dataProblems(),
-        new Replacement(
-            data.mayBeUnique(),
-            data.rotatesInSteps(),
-            data.rotatesInSteps() && steps.attention().isPresent(),
-            data.isReencryptedAfterRotation()));
-  }
-
-  /** A backup reads the store, so it does not help while the keyset is frozen. */
-  private Optional<Problem> backupProblem() {
-    return Optional.ofNullable(backups)
-        .filter(it -> keyset.frozen() == null)
-        .flatMap(BackupWatch::problem);
-  }
-
-  /** Lists the problems of the keys. No other problem may hide that the keyset does not sign. */
-  private List<Problem> keyProblems(
-      @Nullable Frozen frozen,
-      List<Problem> newer,
-      NextStep next,
-      Optional<Problem> unlessFailing) {
-    List<Problem> problems = new ArrayList<>();
-    if (frozen != null) {
-      Problem problem = restorer.withFailure(KeysetProblems.FROZEN.failure(frozen.failure()));
-      problems.add(data.rotatesInSteps() ? problem.risking(Replacement.DUPLICATES) : problem);
-    } else {
-      problems.addAll(failures(newer));
-    }
-    if (purpose == Purpose.SERVICE) {
-      problems.replaceAll(restoreFile::offerIn);
-    }
-    if (problems.isEmpty()) {
-      unlessFailing.ifPresent(problems::add);
-    }
-    problems.addAll(
-        remoteKeys.problems(next.action() == NextStep.Action.PROMOTE ? next.at() : null));
-    return problems;
-  }
-
-  /**
-   * Lists the problems of compromised keys. Without data to decrypt or to search, a compromised key
-   * that was replaced needs nothing.
-   */
-  private List<Problem> compromisedKeys() {
-    return registry.encrypts(name()) || data.isReencrypted()
-        ? CompromisedKeys.problems(keyset.inUse(), data)
-        : List.of();
-  }
-
-  /** A failed decryption is shown until a count says more about its key. */
-  private List<Problem> dataProblems() {
-    Set<Long> counted = data.neededKeys();
-    return Stream.of(
-            data.attention().stream(),
-            steps.attention().stream(),
-            compromisedKeys().stream(),
-            stranded.attention(keyset.metadata()).stream(),
-            registry.rejections(name()).entrySet().stream()
-                .filter(
-                    each ->
-                        !counted.contains(each.getKey())
-                            && !stranded.hasUncountedData(each.getKey()))
-                .map(each -> each.getValue()))
-        .flatMap(problems -> problems)
-        .toList();
-  }
-
-  /**
-   * The documents next to the keyset that only a newer version can read. They hold back what
-   * depends on them, but no other write: anyone with write access could prevent the replacement of
-   * a key.
-   */
-  private List<Problem> newerFormats() {
-    return Stream.concat(
-            Stream.of(publicHalf.failure(), usage.failure(), receipts.failure()),
-            data.failures().stream())
-        .filter(NewerFormatException.class::isInstance)
-        .map(NewerFormatException.class::cast)
-        .map(KeysetProblems.FROZEN::failure)
-        .toList();
-  }
-
-  private List<Problem> failures(List<Problem> newerFormats) {
-    return Stream.of(
-            stranded.problems(keyset.metadata()).stream(),
-            rewrapper.problemsWith(events.problem()).stream()
-                .filter(
-                    it ->
-                        newerFormats.stream()
-                            .map(Problem::finding)
-                            .noneMatch(it.finding()::equals)),
-            newerFormats.stream())
-        .flatMap(problems -> problems)
-        .distinct()
-        .toList();
-  }
-
-  private Stream<Problem> warnings() {
-    return Stream.concat(
-            Stream.ofNullable(trust.doubt())
-                .map(
-                    doubt ->
-                        KeysetProblems.WRONG_CLOCK
-                            .of("%s", doubt)
-                            .act(
-                                "Correct the clocks (NTP). No key is disabled or destroyed automatically while clocks differ, or for 24 hours after a clock has jumped.")),
-            writer.size().warning().stream())
-        .map(problem -> problem.about(Subject.keyset(name())));
+    return report.problems(backups);
   }
 }

@@ -81,11 +81,17 @@ public final class KeysetReader implements Rotator {
 
   @Override
   public synchronized void refreshKeys() {
-    keyset.refresh(List.of(this::reportErasedKeys));
+    keyset.refresh(chores -> chores.run(this::reportErasedKeys));
   }
 
   private void reportErasedKeys() {
     events.erased(keyset.metadata(), List.of());
+  }
+
+  @Override
+  public boolean confirmKeys() {
+    refreshKeys();
+    return keyset.isConfirmed();
   }
 
   @Override

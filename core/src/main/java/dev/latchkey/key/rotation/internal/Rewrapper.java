@@ -109,6 +109,11 @@ final class Rewrapper {
     isRefreshing = true;
   }
 
+  /** Called when the server responds again to a step. It may have restarted meanwhile. */
+  void outageEnded() {
+    wasInterrupted = true;
+  }
+
   /**
    * Looks for a newer version if it is time, and rewraps the document.
    *

@@ -61,10 +61,5 @@ public interface Rotator {
   List<Problem> problems();
 
   /** Refreshes the keys, and returns whether nothing suggests that the store has newer ones. */
-  default boolean confirmKeys() {
-    refreshKeys();
-    KeysetStatus status = status();
-    return status.problem() == null
-        && status.freshness().state() == KeysetStatus.Freshness.State.PROVEN;
-  }
+  boolean confirmKeys();
 }
