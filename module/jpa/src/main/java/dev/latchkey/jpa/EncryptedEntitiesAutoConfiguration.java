@@ -104,7 +104,7 @@ public final class EncryptedEntitiesAutoConfiguration {
     @Bean
     static RepositoryMethods latchkeyRepositoryMethods(
         ObjectProvider<EncryptedEntitiesAutoConfiguration> entities) {
-      return new RepositoryMethods(entity -> entities.getObject().factories.columnsBeside(entity));
+      return new RepositoryMethods(() -> entities.getObject().factories);
     }
   }
 }

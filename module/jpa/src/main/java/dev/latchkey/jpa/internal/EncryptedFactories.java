@@ -5,6 +5,8 @@ import dev.latchkey.fields.internal.watch.EncryptedColumns;
 import dev.latchkey.reencryption.Reencryption;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.hibernate.engine.spi.SessionFactoryImplementor;
 
 /**
  * The session factories that encrypt attributes. Each adds itself, so that whatever encrypts is
@@ -56,10 +58,17 @@ public final class EncryptedFactories {
 
   /** The encrypted columns of the factories that map an entity. */
   public List<AttributeColumn> columnsBeside(Class<?> entity) {
+    return mapping(entity).flatMap(each -> each.stored().stream()).toList();
+  }
+
+  /** The factories that map an entity. */
+  public Stream<SessionFactoryImplementor> of(Class<?> entity) {
+    return mapping(entity).map(EncryptedFactory::factory);
+  }
+
+  private Stream<EncryptedFactory> mapping(Class<?> entity) {
     return factories.stream()
-        .filter(each -> each.factory().getMappingMetamodel().findEntityDescriptor(entity) != null)
-        .flatMap(each -> each.stored().stream())
-        .toList();
+        .filter(each -> each.factory().getMappingMetamodel().findEntityDescriptor(entity) != null);
   }
 
   /** Empties the caches of entities and plans that depend on the keys of a keyset. */

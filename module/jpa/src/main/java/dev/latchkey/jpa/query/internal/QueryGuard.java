@@ -86,16 +86,23 @@ final class QueryGuard extends BaseSemanticQueryWalker {
 
   private final Findings findings = new Findings();
   private final EncryptedAttributes attributes;
+  private final boolean logsRefusal;
 
-  private QueryGuard(SessionFactoryImplementor factory) {
+  private QueryGuard(SessionFactoryImplementor factory, boolean logsRefusal) {
+    this.logsRefusal = logsRefusal;
     this.attributes = requireNonNull(EncryptedAttributes.of(factory));
   }
 
   /** Returns what must be rewritten before the statement is translated. */
   static Findings check(SqmStatement<?> statement, SessionFactoryImplementor factory) {
-    QueryGuard guard = new QueryGuard(factory);
+    QueryGuard guard = new QueryGuard(factory, /* logsRefusal= */ true);
     statement.accept(guard);
     return guard.findings;
+  }
+
+  /** Fails as the statement will, and leaves the log to its first execution. */
+  static void preview(SqmStatement<?> statement, SessionFactoryImplementor factory) {
+    statement.accept(new QueryGuard(factory, /* logsRefusal= */ false));
   }
 
   @Override
@@ -456,7 +463,7 @@ final class QueryGuard extends BaseSemanticQueryWalker {
 
   /** Callers hide a refusal: Spring Security reports only a failed login. */
   private LatchkeyException logged(String attribute, LatchkeyException refusal) {
-    if (attributes.isFirstRefusal(attribute)) {
+    if (logsRefusal && attributes.isFirstRefusal(attribute)) {
       logger.warn("A query is refused. {}. {}", refusal.getMessage(), refusal.action());
     }
     return refusal;

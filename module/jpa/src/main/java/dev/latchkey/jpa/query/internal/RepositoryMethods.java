@@ -11,6 +11,7 @@ import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemKind;
 import dev.latchkey.internal.problem.ProblemList;
 import dev.latchkey.internal.problem.ProblemSource;
+import dev.latchkey.jpa.internal.EncryptedFactories;
 import dev.latchkey.sql.internal.catalog.SqlName;
 import jakarta.persistence.Entity;
 import jakarta.persistence.NamedNativeQuery;
@@ -22,7 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,9 +45,9 @@ import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
 
 /**
- * Names at startup the repository methods that ciphertexts break. A derived query is refused when
- * it is called, so it is only logged. A native query gives wrong results without an error, so it is
- * also a problem of the application.
+ * Names at startup the repository methods that ciphertexts break. A derived query or JPQL is
+ * refused when it is called, so it is only logged. A native query gives wrong results without an
+ * error, so it is also a problem of the application.
  */
 public final class RepositoryMethods
     implements BeanPostProcessor,
@@ -58,17 +59,13 @@ public final class RepositoryMethods
 
   private static final ProblemKind NATIVE_QUERY = ProblemKind.warning("native-query");
 
-  private final Function<Class<?>, List<AttributeColumn>> columns;
+  private final Supplier<EncryptedFactories> factories;
   private final Set<Problem> problems = new CopyOnWriteArraySet<>();
   private volatile boolean isListed;
 
-  /**
-   * Creates the check, before any session factory exists.
-   *
-   * @param columns the encrypted columns in the database of an entity
-   */
-  public RepositoryMethods(Function<Class<?>, List<AttributeColumn>> columns) {
-    this.columns = columns;
+  /** Creates the check, before any session factory exists. */
+  public RepositoryMethods(Supplier<EncryptedFactories> factories) {
+    this.factories = factories;
   }
 
   @Override
@@ -77,6 +74,8 @@ public final class RepositoryMethods
       repositories.addRepositoryFactoryCustomizer(
           each -> {
             each.addQueryCreationListener(this);
+            each.addQueryCreationListener(
+                new DeclaredQueries(repositories.getObjectType(), factories));
             each.addRepositoryProxyPostProcessor(
                 (proxy, repository) ->
                     repository.getQueryMethods().forEach(method -> checkSql(method, repository)));
@@ -124,7 +123,7 @@ public final class RepositoryMethods
   private void checkSql(Method method, RepositoryInformation repository) {
     for (String sql : sql(method, repository.getDomainType())) {
       Class<?> result = repository.getReturnedDomainClass(method);
-      for (AttributeColumn column : columns.apply(repository.getDomainType())) {
+      for (AttributeColumn column : factories.get().columnsBeside(repository.getDomainType())) {
         AttributeColumn.Index index = column.index();
         Set<Use> uses =
             MethodUses.inSql(
