@@ -10,8 +10,10 @@ import dev.latchkey.sql.internal.catalog.ForeignKey;
 import dev.latchkey.sql.internal.catalog.TableIndex;
 import dev.latchkey.sql.internal.catalog.Trigger;
 import dev.latchkey.sql.internal.catalog.Trigger.Effect;
+import dev.latchkey.sql.internal.ddl.Change;
 import dev.latchkey.sql.internal.ddl.NewType;
 import java.sql.SQLException;
+import java.util.List;
 
 /** Judges the triggers, foreign keys, default, generated columns and views of a column. */
 record DependentRules(Examination table, TypeRules types) {
@@ -120,10 +122,10 @@ record DependentRules(Examination table, TypeRules types) {
         // the column may be a copy of ciphertexts that the application does not write
         Weight weight = key.isIncoming() ? column.failing() : Weight.BLOCKS;
         table.add(
-            unsuitable(column, column.needs().name(), weight, what(key))
-                .droppedIn(
-                    preventsAltering ? Step.PREPARE : Step.CONSTRAIN,
-                    table.ddl().dropForeignKey(key)));
+            dropping(
+                key,
+                unsuitable(column, column.needs().name(), weight, what(key)),
+                preventsAltering ? Step.PREPARE : Step.CONSTRAIN));
         continue;
       }
       sees(
@@ -138,10 +140,31 @@ record DependentRules(Examination table, TypeRules types) {
                 Weight.PROBLEM,
                 Step.PREPARE,
                 ("the database cannot alter column %s while the foreign key %s uses it. Let"
-                        + " %s refer to the primary key instead")
-                    .formatted(column.needs(), key.name(), key.table())));
+                        + " %s refer to the primary key instead. The foreign key has %s")
+                    .formatted(column.needs(), key.name(), key.table(), actions(key))));
       }
     }
+  }
+
+  /** The migration names the actions too, since its reviewer may not see the report. */
+  private Finding dropping(ForeignKey key, Finding cause, Step step) {
+    String sql = table.ddl().dropForeignKey(key);
+    if (key.actions().isEmpty()) {
+      return cause.droppedIn(step, sql);
+    }
+    String text =
+        "%s, or its %s: the rows of %s stay as they are. Let the application delete or change them, or let them refer to the primary key"
+            .formatted(cause.text(), actions(key), key.table());
+    String effect =
+        "Without the foreign key %s, its %s no longer applies to the rows of %s."
+            .formatted(key.name(), actions(key), key.table());
+    return Finding.of(cause.column(), cause.weight(), text)
+        .correctedIn(
+            step, List.of(Change.statement(Change.Phase.CLEAR, sql).withEffects(List.of(effect))));
+  }
+
+  private static String actions(ForeignKey key) {
+    return String.join(" and ", key.actions());
   }
 
   private void judgeDefault(Column column) throws SQLException {
@@ -170,9 +193,7 @@ record DependentRules(Examination table, TypeRules types) {
     String name = index.entry().storedName().text();
     for (ForeignKey key : index.entry().foreignKeys()) {
       if (key.isIncoming() && !key.cascades()) {
-        table.add(
-            unsuitable(column, name, Weight.FATAL, what(key))
-                .droppedIn(Step.PREPARE, table.ddl().dropForeignKey(key)));
+        table.add(dropping(key, unsuitable(column, name, Weight.FATAL, what(key)), Step.PREPARE));
       }
     }
     index

@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Queries of a catalog, and of the metadata that every driver offers. */
@@ -184,7 +185,20 @@ public record Queries(Connection connection) {
         String.valueOf(row.getString("FK_NAME")),
         portable(table),
         isIncoming,
-        row.getInt("UPDATE_RULE") == DatabaseMetaData.importedKeyCascade);
+        row.getInt("UPDATE_RULE") == DatabaseMetaData.importedKeyCascade,
+        Stream.concat(
+                action("on delete", row.getInt("DELETE_RULE")),
+                action("on update", row.getInt("UPDATE_RULE")))
+            .toList());
+  }
+
+  private static Stream<String> action(String event, int rule) {
+    return switch (rule) {
+      case DatabaseMetaData.importedKeyCascade -> Stream.of(event + " cascade");
+      case DatabaseMetaData.importedKeySetNull -> Stream.of(event + " set null");
+      case DatabaseMetaData.importedKeySetDefault -> Stream.of(event + " set default");
+      default -> Stream.empty();
+    };
   }
 
   /** A name without the current schema, which may differ wherever else a migration runs. */
