@@ -11,12 +11,10 @@ import dev.latchkey.fields.internal.rollout.MigrationFile;
 import dev.latchkey.fields.internal.rollout.Rollout;
 import dev.latchkey.secret.SecretReference;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.ConfigurableEnvironment;
 import picocli.CommandLine.Command;
@@ -40,8 +38,8 @@ public final class EncryptColumnCommand implements Callable<Integer> {
   @Option(
       names = "--classes",
       paramLabel = "DIRECTORY",
-      description = "Compiled classes of the application. Default: the build's output.")
-  private @Nullable String classes;
+      description = "Compiled entities. Default: the build's output, with its modules.")
+  private List<String> classes = List.of();
 
   @Option(
       names = "--username",
@@ -56,6 +54,11 @@ public final class EncryptColumnCommand implements Callable<Integer> {
       paramLabel = "FILE",
       description = "Saves the statements of the next step to a new file, for Flyway or Liquibase.")
   private @Nullable Path migration;
+
+  @Option(
+      names = "--with-pause",
+      description = "Plans one migration and one deployment, for a stopped application.")
+  private boolean withPause;
 
   @Option(
       names = "--concurrently",
@@ -75,9 +78,16 @@ public final class EncryptColumnCommand implements Callable<Integer> {
           "--remove-next-column cannot be combined with --apply or --decrypt",
           "It changes no rows. To save its statements, add --migration FILE.");
     }
+    if (withPause && (concurrently || decrypt || removed != null)) {
+      throw new LatchkeyException(
+          "--with-pause cannot be combined with --concurrently, --decrypt or --remove-next-column",
+          "It prepares the tables of a stopped application for encryption. Remove one of the options.");
+    }
     project.requireApplication();
     ConfigurableEnvironment environment = project.environment();
-    List<AttributeDescription> attributes = attributes(environment);
+    List<AttributeDescription> attributes =
+        new ApplicationClasses(project.directory(), classes, console)
+            .attributes(environment, withPause);
     OperatorStore backend = open(environment);
 
     Rollout.Outcome outcome;
@@ -95,7 +105,7 @@ public final class EncryptColumnCommand implements Callable<Integer> {
                   new ApplicationDatabase(project, console).open(environment, username),
                   backend == null ? null : new StoredKeysets(environment, backend),
                   environment,
-                  new Rollout.Options(apply, concurrently),
+                  new Rollout.Options(apply, concurrently, withPause),
                   line -> console.line("%s", line)));
     } catch (SQLException ex) {
       throw new LatchkeyException(
@@ -119,7 +129,12 @@ public final class EncryptColumnCommand implements Callable<Integer> {
     if (removed != null) {
       return rollout.removeNextColumn(removed);
     }
-    return decrypt ? rollout.decrypt() : rollout.encrypt();
+    if (decrypt) {
+      return rollout.decrypt();
+    }
+    console.line(
+        "The command cannot judge all JPQL, such as subqueries, nor queries that code builds. Start the application before you deploy: it logs each @Query that will fail.");
+    return rollout.encrypt();
   }
 
   private void save(@Nullable MigrationFile next, Path file) throws IOException {
@@ -129,23 +144,6 @@ public final class EncryptColumnCommand implements Callable<Integer> {
     }
     next.save(project.directory().resolve(file).toAbsolutePath());
     console.line("%nSaved to %s: %s", file, next.heading());
-  }
-
-  private List<AttributeDescription> attributes(ConfigurableEnvironment environment)
-      throws IOException {
-    List<Path> directories =
-        classes == null
-            ? EncryptedAttributes.buildOutput(project.directory())
-            : Stream.of(project.directory().resolve(classes)).filter(Files::exists).toList();
-    List<AttributeDescription> attributes = EncryptedAttributes.in(directories, environment);
-    if (attributes.isEmpty()) {
-      throw new LatchkeyException(
-          "No attribute in %s is annotated with @Encrypted"
-              .formatted(classes == null ? "target/classes or build/classes" : classes),
-          "Annotate the attribute, and compile the project. If the entities are in another module,"
-              + " name its classes with --classes.");
-    }
-    return attributes;
   }
 
   /** Opens the store; null if there is no store, and none is needed to count the rows. */

@@ -1,6 +1,10 @@
 package dev.latchkey.command.migrate.internal;
 
-import java.io.IOException;
+import static dev.latchkey.command.internal.file.PomXml.all;
+import static dev.latchkey.command.internal.file.PomXml.children;
+import static dev.latchkey.command.internal.file.PomXml.read;
+import static dev.latchkey.command.internal.file.PomXml.text;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -8,15 +12,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import javax.xml.parsers.DocumentBuilder;
-import javax.xml.parsers.DocumentBuilderFactory;
-import javax.xml.parsers.ParserConfigurationException;
 import org.w3c.dom.Element;
-import org.w3c.dom.NodeList;
-import org.xml.sax.SAXException;
-import org.xml.sax.helpers.DefaultHandler;
 
 /**
  * The POM of a project, and its parents as far as they are files of the build or in the local
@@ -122,37 +119,5 @@ record MavenBuild(List<Element> poms) {
         .findFirst()
         .filter(each -> depth > 0)
         .flatMap(each -> resolved(each, depth - 1));
-  }
-
-  private static Optional<String> text(Element parent, String name) {
-    return children(parent, name).map(each -> each.getTextContent().strip()).findFirst();
-  }
-
-  private static Stream<Element> children(Element parent, String name) {
-    return all(parent.getChildNodes()).filter(each -> each.getTagName().equals(name));
-  }
-
-  private static Stream<Element> all(NodeList nodes) {
-    return IntStream.range(0, nodes.getLength())
-        .mapToObj(nodes::item)
-        .filter(Element.class::isInstance)
-        .map(Element.class::cast);
-  }
-
-  private static Optional<Element> read(Path file) {
-    if (!Files.isRegularFile(file)) {
-      return Optional.empty();
-    }
-    try {
-      DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultInstance();
-      factory.setFeature("http://xml.org/sax/features/external-general-entities", false);
-      factory.setFeature("http://xml.org/sax/features/external-parameter-entities", false);
-      factory.setFeature("http://apache.org/xml/features/nonvalidating/load-external-dtd", false);
-      DocumentBuilder builder = factory.newDocumentBuilder();
-      builder.setErrorHandler(new DefaultHandler()); // the default one prints
-      return Optional.of(builder.parse(file.toFile()).getDocumentElement());
-    } catch (IOException | SAXException | ParserConfigurationException ex) {
-      return Optional.empty(); // the migration says that the version is unknown
-    }
   }
 }

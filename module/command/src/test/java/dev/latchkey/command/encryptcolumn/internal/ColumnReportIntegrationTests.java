@@ -6,55 +6,23 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.example.club.Club;
 import dev.latchkey.command.DocumentedOutput;
-import dev.latchkey.command.FirstStartup;
 import dev.latchkey.command.Run;
-import dev.latchkey.fields.BlindIndex;
-import dev.latchkey.fields.BlindIndexes;
-import dev.latchkey.fields.annotation.Normalization;
-import dev.latchkey.key.PrimitiveFamily;
-import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.test.internal.database.MariaDbServer;
 import dev.latchkey.test.internal.database.MySqlServer;
-import dev.latchkey.test.internal.database.PostgresServer;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.regex.Pattern;
-import org.flywaydb.core.Flyway;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.springframework.dao.DuplicateKeyException;
-import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** The report before the first deployment, tested by following it. */
-class ColumnReportIntegrationTests {
-
-  private static final String MEMBERS =
-      "create table club_member (id bigint primary key, email varchar(191) unique)";
-
-  private final String schema = "s" + UUID.randomUUID().toString().replace("-", "");
-
-  @TempDir private Path home;
-  private Path project;
-  private Path migrations;
-  private JdbcTemplate jdbc;
-  private BlindIndex index;
-
-  @BeforeEach
-  void createProject() throws IOException {
-    project = Files.createDirectory(home.resolve("club"));
-    migrations = project.resolve("db/migration");
-  }
+class ColumnReportIntegrationTests extends ClubProject {
 
   @Test
   void leadsAUniqueColumnOfPostgresThroughItsSteps() throws IOException {
@@ -546,92 +514,5 @@ class ColumnReportIntegrationTests {
 
   private void index(int id, String email) {
     jdbc.update("update club_member set email_index = ? where id = ?", index.toStore(email), id);
-  }
-
-  private Run save(String name) {
-    return Run.in(project, "encrypt-column", "--migration", "db/migration/" + name);
-  }
-
-  private void migrate() {
-    migrate(Map.of());
-  }
-
-  /** In another time zone than the application's, if that has one. */
-  private void migrate(Map<String, String> settings) {
-    DriverManagerDataSource application = (DriverManagerDataSource) jdbc.getDataSource();
-    Flyway.configure()
-        .configuration(settings)
-        .dataSource(application.getUrl().replace("+03:00", "-08:00"), application.getUsername(), "")
-        .locations("filesystem:" + migrations)
-        .baselineOnMigrate(true)
-        .baselineVersion("0")
-        .load()
-        .migrate();
-  }
-
-  private List<String> emails() {
-    return jdbc.queryForList(
-        "select email from club_member where email is not null order by id", String.class);
-  }
-
-  private void setMode(String mode) throws IOException {
-    Files.write(
-        project.resolve("application.properties"),
-        List.of("latchkey.fields.plaintext.club_member.email=" + mode),
-        StandardOpenOption.APPEND);
-  }
-
-  private void usePostgres() throws IOException {
-    PostgresServer.shared().execute("create schema " + schema);
-    configure(PostgresServer.shared().url() + "?currentSchema=" + schema, "postgres");
-  }
-
-  private void use(String server, String options) throws IOException {
-    new JdbcTemplate(
-            new DriverManagerDataSource(server.replace("jdbc:mysql:", "jdbc:mariadb:"), "root", ""))
-        .execute("create database " + schema);
-    configure(server.replace("/shop", "/" + schema) + options, "root");
-  }
-
-  private void configure(String url, String user) throws IOException {
-    Map<String, Object> properties =
-        Map.of(
-            "spring.application.name",
-            "shop",
-            "spring.datasource.url",
-            url,
-            "spring.datasource.username",
-            user,
-            "latchkey.store.type",
-            "file",
-            "latchkey.store.file.directory",
-            project.resolve("store").toString(),
-            "latchkey.store.file.key",
-            home.resolve("store.key").toString(),
-            "latchkey.keysets.customers.template",
-            "AES256_GCM",
-            "latchkey.keysets.index.template",
-            "HMAC_SHA256_PRF");
-    Files.write(
-        project.resolve("application.properties"),
-        properties.entrySet().stream().map(each -> each.getKey() + "=" + each.getValue()).toList());
-    FirstStartup.createKeysets(properties, "customers");
-    KeysetRegistry keysets = new KeysetRegistry(Map.of("index", PrimitiveFamily.PRF));
-    keysets.publish(
-        "index", FirstStartup.createKeyset(properties, "index", "HMAC_SHA256_PRF").snapshot());
-    index = new BlindIndexes(keysets).of("index", Normalization.CASE_FOLD);
-    jdbc =
-        new JdbcTemplate(
-            new DriverManagerDataSource(url.replace("jdbc:mysql:", "jdbc:mariadb:"), user, ""));
-  }
-
-  private void compile(Class<?>... types) throws IOException {
-    Path classes = Files.createDirectories(project.resolve("target/classes"));
-    for (Class<?> type : types) {
-      String name = type.getSimpleName() + ".class";
-      try (InputStream compiled = type.getResourceAsStream("Club$" + name)) {
-        Files.copy(compiled, classes.resolve(name));
-      }
-    }
   }
 }

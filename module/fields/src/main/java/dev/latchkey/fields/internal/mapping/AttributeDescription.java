@@ -115,6 +115,17 @@ public record AttributeDescription(
         name, type, place, encryption, storage, index, history, review, refusedMethods, what);
   }
 
+  /** This attribute with further sentences for the report, which do not count as problems. */
+  public AttributeDescription withWarnings(List<String> sentences) {
+    Review longer =
+        new Review(
+            review.refusal,
+            review.unexamined,
+            Stream.concat(review.warnings.stream(), sentences.stream()).toList());
+    return new AttributeDescription(
+        name, type, place, encryption, storage, index, history, longer, refusedMethods, doubt);
+  }
+
   /** The table as SQL names it. */
   public String qualifiedTable() {
     return place.schema == null ? place.table : place.schema + "." + place.table;

@@ -106,9 +106,10 @@ record IndexAndHistory(
       return false;
     }
     out.line(
-        "  The blind index%s differs from the value in %s of the rows, which holds back step 3 and --apply: id %s%s.",
+        "  The blind index%s differs from the value in %s of the rows, which holds back %s--apply: id %s%s.",
         column.equals(declared.column()) ? "" : " in " + column,
         stale.count(),
+        plan.hasPause() ? "" : "step 3 and ",
         String.join(", ", stale.ids()),
         stale.count() > stale.ids().size() ? ", and more" : "");
     out.line("  Let the application correct the indexes: %s", plan.request(keyset, false));

@@ -34,8 +34,9 @@ public final class Rollout {
    *
    * @param apply whether to rewrite the rows
    * @param concurrently whether the statements build indexes without blocking writes
+   * @param withPause whether the application stops, so that one migration and one deployment do
    */
-  public record Options(boolean apply, boolean concurrently) {}
+  public record Options(boolean apply, boolean concurrently, boolean withPause) {}
 
   /**
    * The result of a call.
@@ -73,7 +74,7 @@ public final class Rollout {
     this.keysets = keysets;
     this.environment = environment;
     this.options = options;
-    this.plan = new RolloutPlan(options.concurrently, List.of(environment.getActiveProfiles()));
+    this.plan = new RolloutPlan(options, List.of(environment.getActiveProfiles()));
     this.out = new Lines(lines);
   }
 

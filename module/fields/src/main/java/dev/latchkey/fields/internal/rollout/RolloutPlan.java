@@ -19,16 +19,20 @@ final class RolloutPlan {
 
   private final Map<String, TablePlan> tables = new LinkedHashMap<>();
   private final Instructions steps = new Instructions();
-  private final boolean isConcurrent;
+  private final Rollout.Options options;
   private final List<String> profiles;
 
-  RolloutPlan(boolean isConcurrent, List<String> profiles) {
+  RolloutPlan(Rollout.Options options, List<String> profiles) {
     this.profiles = profiles;
-    this.isConcurrent = isConcurrent;
+    this.options = options;
+  }
+
+  boolean hasPause() {
+    return options.withPause();
   }
 
   TablePlan table(String name) {
-    return tables.computeIfAbsent(name, it -> new TablePlan());
+    return tables.computeIfAbsent(name, it -> new TablePlan(hasPause()));
   }
 
   /** The command with which the application rewrites all data of a keyset. */
@@ -43,8 +47,59 @@ final class RolloutPlan {
             decrypts ? " --latchkey.force=true" : "");
   }
 
-  /** One deployment can encrypt some columns, and give others a next column. */
   Instructions encrypting() {
+    if (hasPause() && all().anyMatch(TablePlan::isInSteps)) {
+      alterInPause();
+    } else {
+      alterWhileRunning();
+    }
+    if (isLeft(Stage.ENCRYPT)) {
+      steps.step(Stage.ENCRYPT.heading(), toEncrypt());
+    } else if (steps.hasMigration()) {
+      return steps; // every row is encrypted, so the last steps can wait for the next report
+    }
+    if (isLeft(Stage.REFUSE)) {
+      steps.step(Stage.REFUSE.heading(), before(Stage.REFUSE).map(RolloutPlan::toRefuse));
+    }
+    cleanUp();
+    return steps;
+  }
+
+  private void alterInPause() {
+    steps.migration(
+        PauseMigration.of(all().flatMap(TablePlan::verdicts).toList()),
+        all().anyMatch(TablePlan::hasObstacle));
+    List<String> runs =
+        all()
+            .flatMap(TablePlan::alteredIndexes)
+            .map(each -> afterwards("fill the index", each.keyset()))
+            .toList();
+    if (!runs.isEmpty()) {
+      steps.step(
+          "Columns that are already encrypted keep their mode. After you deploy, keep their writes paused until these runs are complete.",
+          runs.stream());
+    }
+  }
+
+  private Stream<String> toEncrypt() {
+    return Stream.of(
+            before(Stage.ENCRYPT)
+                .filter(each -> hasPause() && !each.isEncrypting())
+                .map(each -> "Scale to zero first, and turn off automatic rollbacks."),
+            before(Stage.ENCRYPT).map(each -> "Set %s=accept".formatted(each.property())),
+            before(Stage.ENCRYPT)
+                .map(each -> afterwards("encrypt the rows", each.attribute().keyset())),
+            all()
+                .flatMap(TablePlan::uniqueAfterRun)
+                .map(
+                    each ->
+                        "Keep writes to %s paused until that run is complete: before that, its unique key does not compare new rows with old ones."
+                            .formatted(each.attribute())))
+        .flatMap(each -> each);
+  }
+
+  /** One deployment can encrypt some columns, and give others a next column. */
+  private void alterWhileRunning() {
     List<TablePlan> inSteps = all().filter(TablePlan::isInSteps).toList();
     if (inSteps.stream().anyMatch(each -> each.needs(Step.PREPARE))) {
       migration(
@@ -71,21 +126,6 @@ final class RolloutPlan {
     if (!faulty.isEmpty()) {
       correct(faulty);
     }
-    if (isLeft(Stage.ENCRYPT)) {
-      steps.step(
-          Stage.ENCRYPT.heading(),
-          Stream.concat(
-              before(Stage.ENCRYPT).map(each -> "Set %s=accept".formatted(each.property())),
-              before(Stage.ENCRYPT)
-                  .map(each -> afterwards("encrypt the rows", each.attribute().keyset()))));
-    } else if (steps.hasMigration()) {
-      return steps; // every row is encrypted, so the last steps can wait for the next report
-    }
-    if (isLeft(Stage.REFUSE)) {
-      steps.step(Stage.REFUSE.heading(), before(Stage.REFUSE).map(RolloutPlan::toRefuse));
-    }
-    cleanUp();
-    return steps;
   }
 
   /** The one script for tables with ciphertexts. A key can move only to an index that is filled. */
@@ -216,7 +256,7 @@ final class RolloutPlan {
 
   private Script script(Collection<TablePlan> some, Step... parts) {
     return Stream.of(parts)
-        .flatMap(step -> some.stream().map(each -> each.script(step, isConcurrent)))
+        .flatMap(step -> some.stream().map(each -> each.script(step, options.concurrently())))
         .reduce(Script.EMPTY, Script::then);
   }
 

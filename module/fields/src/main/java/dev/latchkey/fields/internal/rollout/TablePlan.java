@@ -27,9 +27,14 @@ final class TablePlan {
   private final List<Verdict> verdicts = new ArrayList<>();
   private final Set<Step> heldBack = EnumSet.noneOf(Step.class);
   private final List<Change> rewrites = new ArrayList<>();
+  private final boolean hasPause;
   private Script leftovers = Script.EMPTY;
   private boolean awaitsIndexes;
   private boolean hasPlainHistory;
+
+  TablePlan(boolean hasPause) {
+    this.hasPause = hasPause;
+  }
 
   void put(Position column) {
     columns.put(column.attribute(), column);
@@ -47,19 +52,27 @@ final class TablePlan {
     verdicts.add(verdict);
   }
 
+  Stream<Verdict> verdicts() {
+    return verdicts.stream();
+  }
+
   /** Notes that the statements of a step would fail or do harm now. */
   void holdBack(Step step) {
     heldBack.add(step);
   }
 
   boolean isHeldBack(Step step) {
-    return heldBack.contains(step);
+    return heldBack.contains(step) || (step == Step.CONSTRAIN && awaitsIndexes);
+  }
+
+  /** Whether a step waits for anything but the blind indexes. */
+  boolean hasObstacle() {
+    return !heldBack.isEmpty();
   }
 
   /** Notes that blind indexes are missing or stale. */
   void awaitIndexes() {
     awaitsIndexes = true;
-    holdBack(Step.CONSTRAIN);
   }
 
   void notePlainHistory() {
@@ -115,6 +128,26 @@ final class TablePlan {
         .filter(each -> columns().stream().anyMatch(it -> it.counts().total() > 0));
   }
 
+  /** The blind indexes of the encrypted columns that have statements. */
+  Stream<ColumnNeeds.Index> alteredIndexes() {
+    return scripted()
+        .map(Finding::column)
+        .filter(ColumnNeeds::isEncrypting)
+        .flatMap(each -> Stream.ofNullable(each.index()));
+  }
+
+  /** The columns whose unique key misses the old rows until they are encrypted. */
+  Stream<Position> uniqueAfterRun() {
+    boolean lacksIndexes = isInSteps() ? hasPause : awaitsIndexes;
+    return before(Stage.ENCRYPT).filter(each -> lacksIndexes && isUnique(each));
+  }
+
+  private boolean isUnique(Position column) {
+    return verdicts()
+        .flatMap(each -> each.unique().stream())
+        .anyMatch(each -> each.name().equals(column.attribute().column()));
+  }
+
   /** The columns that need a deployment only for their next column. */
   Stream<Position> deployingNext() {
     return gettingNext()
@@ -147,6 +180,23 @@ final class TablePlan {
     if (needs(Step.PREPARE)) {
       return Stage.PREPARE;
     }
+    if (!hasPause && !wasAlteredInPause(column) && needsWriteMode(column)) {
+      return Stage.WRITE;
+    }
+    return needs(Step.CONSTRAIN) ? Stage.CONSTRAIN : Stage.ENCRYPT;
+  }
+
+  /** No statement is left, and the mode or a key that has moved shows that WRITE is skipped. */
+  private boolean wasAlteredInPause(Position column) {
+    return !needs(Step.CONSTRAIN)
+        && switch (column.mode()) {
+          case ACCEPT -> true;
+          case REFUSE -> columns().stream().anyMatch(it -> !it.isEncrypting() && isUnique(it));
+          case WRITE -> false;
+        };
+  }
+
+  private boolean needsWriteMode(Position column) {
     boolean hasIndexes =
         columns().stream()
             .anyMatch(
@@ -154,10 +204,7 @@ final class TablePlan {
                     !each.isEncrypting()
                         && each.attribute().index() != null
                         && each.counts().plain() > 0);
-    if (awaitsIndexes || (column.mode() == Plaintext.REFUSE && !hasIndexes)) {
-      return Stage.WRITE;
-    }
-    return needs(Step.CONSTRAIN) ? Stage.CONSTRAIN : Stage.ENCRYPT;
+    return awaitsIndexes || (column.mode() == Plaintext.REFUSE && !hasIndexes);
   }
 
   boolean needs(Step step) {

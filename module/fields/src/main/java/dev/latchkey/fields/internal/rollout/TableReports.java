@@ -34,6 +34,7 @@ import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.StringUtils;
 
 /** Lets {@link TableJudge} judge each table once, and adds what only the rows show. */
 final class TableReports {
@@ -198,6 +199,9 @@ final class TableReports {
     findings.addAll(ofRows);
     findings.addAll(ofIndexes(columns, verdict, connection));
     findings.addAll(ofNextColumns(columns, connection));
+    if (plan.hasPause()) {
+      findings.addAll(PauseMigration.obstacles(verdict));
+    }
     findings.stream().filter(Finding::isObstacle).forEach(each -> steps.holdBack(each.step()));
     for (AttributeDescription each : attributes) {
       if (each.review().refusal() != null) {
@@ -301,13 +305,13 @@ final class TableReports {
           && ColumnDefinition.find(connection, each.table(), next).isPresent()
           && new RowScan(connection).lacksIndexes(each, next)) {
         plan.table(each.table()).awaitIndexes();
+        String text =
+            "some rows have no index in %s. Once all instances have nextColumn, let the application fill it: %s"
+                .formatted(next, plan.request(requireNonNull(each.index()).keyset(), false));
         findings.add(
-            Finding.obstacle(
-                each,
-                Weight.PROBLEM,
-                Step.CONSTRAIN,
-                "some rows have no index in %s. Once all instances have nextColumn, let the application fill it: %s"
-                    .formatted(next, plan.request(requireNonNull(each.index()).keyset(), false))));
+            !plan.hasPause() && plan.table(each.table()).needs(Step.CONSTRAIN)
+                ? Finding.obstacle(each, Weight.PROBLEM, Step.CONSTRAIN, text)
+                : Finding.of(each, Weight.PROBLEM, StringUtils.capitalize(text)));
       }
     }
     return findings;

@@ -89,8 +89,8 @@ final class WayForward {
     print(report);
     if (counts.total() == 0 && position.isEstablished() && position.mode() == Plaintext.REFUSE) {
       out.line(
-          "  %s has no values, and is taken for encrypted. If its annotation is new, give it the mode of step 2, and run the command again.",
-          attribute.name());
+          "  %s has no values, and is taken for encrypted. If its annotation is new, give it the mode %s, and run the command again.",
+          attribute.name(), related.plan().hasPause() ? "accept" : "of step 2");
     }
     Indexes indexes = related.reportIndexes(stored, run);
     if (indexes == Indexes.STALE) {

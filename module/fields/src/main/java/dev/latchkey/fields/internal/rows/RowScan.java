@@ -93,7 +93,7 @@ public record RowScan(Connection connection) {
         return List.of(); // creating the key shows them
       }
       if (column == null) {
-        stored.add(part.prefix() == 0 ? sql : "left(%s, %s)".formatted(sql, part.prefix()));
+        stored.add(part.value());
       } else {
         values.put(
             CatalogExpressions.replaced(sql, indexOf(column), column.name()),

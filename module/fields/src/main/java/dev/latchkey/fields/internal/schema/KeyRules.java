@@ -84,6 +84,15 @@ final class KeyRules {
         .toList();
   }
 
+  /** The columns whose blind index is in one of the resulting keys. */
+  List<ColumnNeeds> unique() {
+    return table.columns().stream()
+        .filter(Column::isIndexed)
+        .filter(each -> resulting().stream().anyMatch(key -> key.covers(each.indexName().name())))
+        .map(Column::needs)
+        .toList();
+  }
+
   private void judgeSchema() throws SQLException {
     KeyTranslation translation = KeyTranslation.of(table);
     // an original comes before its half-moved copies, so that its name is the one that stays

@@ -37,6 +37,7 @@ public final class TableJudge {
     return new Verdict(
         table.findings(),
         keys.created(),
+        keys.unique(),
         withoutIndex,
         types.largeObjects(),
         unguarded,
@@ -86,6 +87,7 @@ public final class TableJudge {
     Map<ColumnNeeds, List<String>> unguarded =
         IndexRotationRules.judge(
             columns, table, new KeyRules(table, table.indexes(), names), names);
-    return new Verdict(table.findings(), List.of(), List.of(), List.of(), unguarded, table.ddl());
+    return new Verdict(
+        table.findings(), List.of(), List.of(), List.of(), List.of(), unguarded, table.ddl());
   }
 }

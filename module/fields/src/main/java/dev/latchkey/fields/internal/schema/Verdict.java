@@ -12,6 +12,7 @@ import java.util.function.Predicate;
  * What the judge has found in a table.
  *
  * @param newKeys the unique keys that the statements create
+ * @param unique the columns whose blind index is in a unique key once the statements have run
  * @param withoutIndex the columns whose index column is missing or cannot store indexes
  * @param largeObjects the columns that contain the numbers of large objects instead of values
  * @param unguarded for each column whose index has a next column, why a step of its rotation could
@@ -20,6 +21,7 @@ import java.util.function.Predicate;
 public record Verdict(
     List<Finding> findings,
     List<TableIndex> newKeys,
+    List<ColumnNeeds> unique,
     List<ColumnNeeds> withoutIndex,
     List<ColumnNeeds> largeObjects,
     Map<ColumnNeeds, List<String>> unguarded,
@@ -27,7 +29,7 @@ public record Verdict(
 
   /** A verdict that has only findings. */
   public static Verdict of(List<Finding> findings, Ddl ddl) {
-    return new Verdict(findings, List.of(), List.of(), List.of(), Map.of(), ddl);
+    return new Verdict(findings, List.of(), List.of(), List.of(), List.of(), Map.of(), ddl);
   }
 
   /** The same verdict with only some of its findings. */
@@ -35,6 +37,7 @@ public record Verdict(
     return new Verdict(
         findings.stream().filter(wanted).toList(),
         newKeys,
+        unique,
         withoutIndex,
         largeObjects,
         unguarded,

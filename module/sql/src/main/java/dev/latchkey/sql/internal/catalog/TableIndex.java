@@ -62,6 +62,11 @@ public record TableIndex(
       return new Part(expression, length, comparison, order, operator);
     }
 
+    /** The expression for what is indexed, which may be only a prefix. */
+    public String value() {
+      return prefix == 0 ? expression : "left(%s, %s)".formatted(expression, prefix);
+    }
+
     /** The name of its column without quotes; null for an expression. */
     public @Nullable String column() {
       return expression.matches(SqlName.PART) ? SqlName.of(expression).name() : null;

@@ -37,6 +37,11 @@ public record Change(Phase phase, @Nullable SqlName table, String text, List<Str
     return new Change(phase, table, clause, List.of());
   }
 
+  /** Whether this only verifies the rows. */
+  public boolean isCheck() {
+    return phase == Phase.VERIFY || phase == Phase.VERIFY_BUILD;
+  }
+
   public Change withEffects(List<String> sentences) {
     return new Change(phase, table, text, sentences);
   }

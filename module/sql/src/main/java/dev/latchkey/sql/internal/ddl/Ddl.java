@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -211,6 +212,34 @@ public class Ddl {
         "These statements fail while the blind indexes have different keys. Then request reencrypt first.");
   }
 
+  /**
+   * Fails if rows would violate a key that ignores case.
+   *
+   * @param translation turns the key's parts and its filter into expressions of existing columns
+   */
+  public List<Change> requireDistinct(TableIndex key, UnaryOperator<String> translation) {
+    if (!key.parts().stream().allMatch(part -> List.of("", " with =").contains(part.operator()))) {
+      return List.of();
+    }
+    List<String> parts = key.parts().stream().map(TableIndex.Part::value).map(translation).toList();
+    String rows =
+        Stream.concat(
+                parts.stream().map(part -> part + " is not null"),
+                Stream.ofNullable(key.filter()).map(translation))
+            .collect(joining(") and (", "(", ")"));
+    return verify(
+        Phase.VERIFY,
+        "exists (select 1 from %s where %s group by %s having count(*) > 1)"
+            .formatted(key.table(), rows, String.join(", ", parts)),
+        "Duplicates that differ only in case",
+        "These statements fail before they change anything if unique values differ only in case. Then encrypt-column names the rows.");
+  }
+
+  /** The value of a column, to be compared exactly or in lower case, whatever its collation. */
+  public String comparable(String column, boolean ignoresCase) {
+    return ignoresCase ? "lower(%s)".formatted(column) : column;
+  }
+
   private List<Change> requireFilled(Phase phase, SqlName table, SqlName value, SqlName index) {
     String condition =
         ("exists (select 1 from %1$s where %2$s is not null and %3$s is null)"
@@ -310,6 +339,14 @@ public class Ddl {
    */
   public Script script(List<Change> changes) {
     return Script.of(changes, List.of(), statements(changes));
+  }
+
+  /**
+   * The statements of several steps, for tables that no application uses meanwhile. They share one
+   * transaction if the database can roll them back.
+   */
+  public Script offlineScript(List<List<Change>> steps) {
+    return steps.stream().map(this::script).reduce(Script.EMPTY, Script::then);
   }
 
   /** A {@link #script} that does not block writes while it builds indexes, if that is possible. */

@@ -188,6 +188,11 @@ final class MySqlDdl extends Ddl {
     return "add %s (%s)%s".formatted(what, parts(index), index.options().storage());
   }
 
+  @Override
+  public String comparable(String column, boolean ignoresCase) {
+    return "cast(%s as binary)".formatted(super.comparable(column, ignoresCase));
+  }
+
   /** A subquery fails with its second row. */
   @Override
   protected String failIf(String condition, String error) {

@@ -135,6 +135,11 @@ final class PostgresDdl extends Ddl {
   }
 
   @Override
+  public String comparable(String column, boolean ignoresCase) {
+    return "(%s collate \"C\")".formatted(super.comparable(column + "::text", ignoresCase));
+  }
+
+  @Override
   protected String failIf(String condition, String error) {
     return "do "
         + SqlText.quoted(
@@ -250,6 +255,19 @@ final class PostgresDdl extends Ddl {
     return inPhases(changes, true);
   }
 
+  @Override
+  public Script offlineScript(List<List<Change>> steps) {
+    Script script =
+        Script.of(
+            steps.stream().flatMap(List::stream).toList(),
+            List.of(TIMEOUT),
+            inTransaction(steps.stream().flatMap(each -> statements(each).stream()).toList()));
+    return new Script(
+        script.effects().stream().filter(each -> !each.equals(STALE_PLANS)).toList(),
+        script.statements(),
+        false);
+  }
+
   private static Script inPhases(List<Change> changes, boolean isConcurrent) {
     Script script = Script.EMPTY;
     for (Phase phase : Phase.values()) {
@@ -279,12 +297,16 @@ final class PostgresDdl extends Ddl {
   }
 
   /** Inside of a migration tool's transaction, {@code start transaction} only warns. */
-  private static Script transaction(Phase phase, List<Change> changes) {
+  private static List<String> inTransaction(List<String> work) {
     List<String> statements = new ArrayList<>();
     statements.add("start transaction");
     statements.add("set local lock_timeout = '%ss'".formatted(LOCK_SECONDS));
-    statements.addAll(statements(changes));
+    statements.addAll(work);
     statements.add("commit");
+    return statements;
+  }
+
+  private static Script transaction(Phase phase, List<Change> changes) {
     String builds = "While an index is built, reads continue and writes wait.";
     List<String> effects =
         switch (phase) {
@@ -293,7 +315,7 @@ final class PostgresDdl extends Ddl {
           case BUILD_PARTITIONS -> List.of(builds, TIMEOUT);
           default -> List.of(TIMEOUT);
         };
-    return Script.of(changes, effects, statements);
+    return Script.of(changes, effects, inTransaction(statements(changes)));
   }
 
   /**

@@ -1,0 +1,100 @@
+package dev.latchkey.command.encryptcolumn.internal;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.command.internal.Console;
+import dev.latchkey.command.internal.Launcher;
+import dev.latchkey.fields.internal.mapping.AttributeDescription;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.springframework.core.env.Environment;
+
+/**
+ * Reads the encrypted attributes of an application that may have several modules. If its own
+ * classes or the named ones have such attributes, they decide the work and the exit code, and the
+ * other modules only add to the report.
+ *
+ * @param named the values of {@code --classes}
+ */
+record ApplicationClasses(Path project, List<String> named, Console console) {
+
+  /**
+   * Returns at least one attribute.
+   *
+   * @param needsAll whether one migration must serve the entities of all modules
+   */
+  List<AttributeDescription> attributes(Environment environment, boolean needsAll)
+      throws IOException {
+    List<Path> chosen =
+        named.isEmpty()
+            ? EncryptedAttributes.buildOutput(project)
+            : named.stream()
+                .map(it -> project.resolve(it).normalize())
+                .filter(Files::exists)
+                .toList();
+    List<Path> all = Stream.concat(chosen.stream(), ofBuild().stream()).distinct().toList();
+    List<AttributeDescription> own = EncryptedAttributes.in(chosen, environment);
+    List<AttributeDescription> every =
+        all.equals(chosen) ? own : EncryptedAttributes.in(all, environment);
+    if (named.isEmpty() && !every.isEmpty() && (own.isEmpty() || needsAll)) {
+      return every;
+    }
+    if (own.isEmpty()) {
+      throw new LatchkeyException(
+          "No attribute in %s is annotated with @Encrypted"
+              .formatted(
+                  named.isEmpty() ? "target/classes or build/classes" : String.join(" or ", named)),
+          "Annotate the attribute, and compile the project with all its modules. If the command does"
+              + " not find a module with entities or repositories, add --classes for each such module.");
+    }
+    noteOthers(every.stream().filter(each -> same(each, own).findAny().isEmpty()).toList(), all);
+    return own.stream()
+        .map(each -> same(each, every).findFirst().map(it -> completed(each, it)).orElse(each))
+        .toList();
+  }
+
+  private List<Path> ofBuild() throws IOException {
+    List<Path> directories = new ArrayList<>(EncryptedAttributes.buildOutput(project));
+    for (Path module : BuildModules.of(project)) {
+      List<Path> output = EncryptedAttributes.buildOutput(module);
+      directories.addAll(output);
+      if (output.isEmpty()
+          && (Files.exists(module.resolve("src/main")) || Files.notExists(module))) {
+        console.line(
+            "Not examined: the module %s has no classes. Compile it, or name them with --classes.",
+            project.relativize(module));
+      }
+    }
+    return directories;
+  }
+
+  private void noteOthers(List<AttributeDescription> others, List<Path> all) {
+    if (!others.isEmpty()) {
+      console.line(
+          "Not examined: %s, in other modules. To examine all, use %s",
+          String.join(", ", others.stream().map(AttributeDescription::toString).toList()),
+          Launcher.line(all.stream().map(each -> "--classes=" + each).toList()));
+      others.forEach(each -> each.refusedMethods().forEach(it -> console.line("  %s.", it)));
+    }
+  }
+
+  private static Stream<AttributeDescription> same(
+      AttributeDescription one, List<AttributeDescription> others) {
+    return others.stream()
+        .filter(each -> each.name().equals(one.name()) && each.toString().equals(one.toString()));
+  }
+
+  /** The ID of an entity can be in a superclass of another module. */
+  private static AttributeDescription completed(
+      AttributeDescription alone, AttributeDescription withModules) {
+    return !alone.place().isCertain() && withModules.place().isCertain()
+        ? withModules
+        : alone.withWarnings(
+            withModules.refusedMethods().stream()
+                .filter(each -> !alone.refusedMethods().contains(each))
+                .toList());
+  }
+}

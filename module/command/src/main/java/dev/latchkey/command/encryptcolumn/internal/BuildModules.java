@@ -1,0 +1,116 @@
+package dev.latchkey.command.encryptcolumn.internal;
+
+import static dev.latchkey.command.internal.file.PomXml.all;
+import static dev.latchkey.command.internal.file.PomXml.children;
+import static dev.latchkey.command.internal.file.PomXml.read;
+import static dev.latchkey.command.internal.file.PomXml.text;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.w3c.dom.Element;
+
+/** Finds the modules of a Maven or Gradle build on which an application depends at run time. */
+final class BuildModules {
+
+  private static final Pattern GRADLE_PROJECT =
+      Pattern.compile(
+          "(?m)^(?!\\s*(?://|\\w*[tT]est)).*?\\b(?:project\\s*\\(\\s*(?:path\\s*[:=]\\s*)?[\"']:?|projects\\.)([\\w.:-]+)");
+
+  private final Map<Path, Element> poms = new LinkedHashMap<>();
+
+  private BuildModules() {}
+
+  /** The directories of its direct and transitive dependencies. */
+  static List<Path> of(Path application) throws IOException {
+    BuildModules build = new BuildModules();
+    upFrom(application).forEach(build::addPom);
+    List<Path> found = new ArrayList<>(List.of(application));
+    for (int i = 0; i < found.size(); i++) {
+      Element pom = build.poms.get(found.get(i));
+      (pom == null ? ofGradle(found.get(i)) : build.ofMaven(pom))
+          .filter(each -> !found.contains(each))
+          .forEachOrdered(found::add);
+    }
+    return found.subList(1, found.size());
+  }
+
+  private void addPom(Path path) {
+    Path directory = (Files.isRegularFile(path) ? path.resolve("..") : path).normalize();
+    Element pom =
+        poms.containsKey(directory) ? null : read(directory.resolve("pom.xml")).orElse(null);
+    if (pom != null) {
+      poms.put(directory, pom);
+      Stream.of("module", "subproject", "relativePath")
+          .flatMap(name -> all(pom.getElementsByTagName(name)))
+          .forEach(each -> addPom(directory.resolve(each.getTextContent().strip())));
+    }
+  }
+
+  /** A parent counts too, since its dependencies are inherited. */
+  private Stream<Path> ofMaven(Element pom) {
+    return Stream.concat(
+            children(pom, "parent"),
+            children(pom, "dependencies").flatMap(each -> children(each, "dependency")))
+        .filter(each -> !text(each, "scope").orElse("").equals("test"))
+        .flatMap(each -> poms.entrySet().stream().filter(it -> names(each, it.getValue())).limit(1))
+        .map(Map.Entry::getKey);
+  }
+
+  private static boolean names(Element dependency, Element pom) {
+    String wanted = text(dependency, "groupId").orElse("");
+    Optional<String> group =
+        text(pom, "groupId")
+            .or(() -> children(pom, "parent").findFirst().flatMap(it -> text(it, "groupId")));
+    return text(dependency, "artifactId").equals(text(pom, "artifactId"))
+        && (wanted.contains("${") || wanted.equals(group.orElse("")));
+  }
+
+  private static Stream<Path> ofGradle(Path module) throws IOException {
+    Optional<Path> build = script(module, "build");
+    Optional<Path> root =
+        upFrom(module).filter(it -> script(it, "settings").isPresent()).findFirst();
+    return build.isEmpty() || root.isEmpty()
+        ? Stream.empty()
+        : GRADLE_PROJECT
+            .matcher(Files.readString(build.get(), ISO_8859_1))
+            .results()
+            .map(each -> below(root.get(), each.group(1)));
+  }
+
+  /** Resolves {@code libs:shop-domain}, and the accessor {@code libs.shopDomain}. */
+  private static Path below(Path root, String project) {
+    Path directory = root;
+    for (String name : project.split("[:.]", -1)) {
+      directory =
+          Stream.of(Objects.requireNonNullElse(directory.toFile().listFiles(), new File[0]))
+              .filter(each -> each.getName().replaceAll("[-_]", "").equalsIgnoreCase(name))
+              .map(File::toPath)
+              .findFirst()
+              .orElse(directory.resolve(name));
+    }
+    return directory;
+  }
+
+  private static Optional<Path> script(Path directory, String name) {
+    return Stream.of(".gradle", ".gradle.kts")
+        .map(each -> directory.resolve(name + each))
+        .filter(Files::isRegularFile)
+        .findFirst();
+  }
+
+  private static Stream<Path> upFrom(Path directory) {
+    Path parent = directory.getParent();
+    return Stream.concat(Stream.of(directory), parent == null ? Stream.empty() : upFrom(parent));
+  }
+}

@@ -1,0 +1,54 @@
+package dev.latchkey.command.internal.file;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javax.xml.parsers.DocumentBuilder;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.parsers.ParserConfigurationException;
+import org.w3c.dom.Element;
+import org.w3c.dom.NodeList;
+import org.xml.sax.SAXException;
+import org.xml.sax.helpers.DefaultHandler;
+
+/** Reads the elements of a POM. */
+public final class PomXml {
+
+  private PomXml() {}
+
+  public static Optional<String> text(Element parent, String name) {
+    return children(parent, name).map(each -> each.getTextContent().strip()).findFirst();
+  }
+
+  public static Stream<Element> children(Element parent, String name) {
+    return all(parent.getChildNodes()).filter(each -> each.getTagName().equals(name));
+  }
+
+  public static Stream<Element> all(NodeList nodes) {
+    return IntStream.range(0, nodes.getLength())
+        .mapToObj(nodes::item)
+        .filter(Element.class::isInstance)
+        .map(Element.class::cast);
+  }
+
+  /** The root element; empty if the file is missing or cannot be read. */
+  public static Optional<Element> read(Path file) {
+    if (!Files.isRegularFile(file)) {
+      return Optional.empty();
+    }
+    try {
+      DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultInstance();
+      factory.setFeature("http://xml.org/sax/features/external-general-entities", false);
+      factory.setFeature("http://xml.org/sax/features/external-parameter-entities", false);
+      factory.setFeature("http://apache.org/xml/features/nonvalidating/load-external-dtd", false);
+      DocumentBuilder builder = factory.newDocumentBuilder();
+      builder.setErrorHandler(new DefaultHandler()); // the default one prints
+      return Optional.of(builder.parse(file.toFile()).getDocumentElement());
+    } catch (IOException | SAXException | ParserConfigurationException ex) {
+      return Optional.empty();
+    }
+  }
+}

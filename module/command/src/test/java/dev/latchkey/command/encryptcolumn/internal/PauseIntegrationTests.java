@@ -1,0 +1,171 @@
+package dev.latchkey.command.encryptcolumn.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import com.example.club.Club;
+import dev.latchkey.command.Run;
+import dev.latchkey.test.internal.database.MariaDbServer;
+import dev.latchkey.test.internal.database.MySqlServer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Map;
+import org.flywaydb.core.api.FlywayException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The one migration of {@code --with-pause}. Tests with an application are in proof/advice. */
+class PauseIntegrationTests extends ClubProject {
+
+  private static final String FILE = "db/migration/V1__encrypt.sql";
+
+  @Test
+  void changesNothingOnPostgresIfADuplicateHasArrived() throws IOException {
+    usePostgres();
+    jdbc.execute(MEMBERS);
+
+    failsOnlyForDuplicates();
+  }
+
+  @Test
+  void changesNothingOnMariaDbIfADuplicateHasArrived() throws IOException {
+    use(MariaDbServer.shared().url(), "");
+    jdbc.execute(MEMBERS.replace(" unique", "") + " collate utf8mb4_general_ci");
+
+    failsOnlyForDuplicates();
+  }
+
+  @Tag("mysql")
+  @Test
+  void changesNothingOnMySqlIfADuplicateHasArrived() throws IOException {
+    use(MySqlServer.shared().url(), "");
+    jdbc.execute(MEMBERS + " collate utf8mb4_0900_bin");
+
+    failsOnlyForDuplicates();
+  }
+
+  private void failsOnlyForDuplicates() throws IOException {
+    compile(Club.Member.class);
+    jdbc.execute(
+        "insert into club_member values (1, 'rene@a'), (2, 'rené@a'), (3, 'rene@a '), (4, null), (5, null)");
+    assertThat(saveWithPause().out())
+        .contains("Saved to", "email=accept", "Keep writes to club_member.email paused")
+        .doesNotContain("=write", "Plaintext.WRITE");
+    assertThat(Files.readAllLines(project.resolve(FILE)).get(2)).contains("to zero", "way back");
+    jdbc.execute("insert into club_member values (6, 'Rene@a')");
+
+    assertThatExceptionOfType(FlywayException.class).isThrownBy(this::migrate);
+    assertThat(columnsOfMembers()).containsOnlyKeys("id", "email");
+    assertThat(saveWithPause().out()).contains("id 1 = 6", "No statement can run now");
+
+    jdbc.execute("delete from club_member where id = 6");
+    jdbc.execute("delete from flyway_schema_history where not success");
+    migrate();
+    assertThat(columnsOfMembers()).containsKey("email_index");
+  }
+
+  @Test
+  void looksForDuplicatesOnlyWhereTheKeyDoes() throws IOException {
+    usePostgres();
+    compile(Club.RotatingMember.class);
+    jdbc.execute("create table club_member (id int, club int, gone boolean, email text)");
+    jdbc.execute("create unique index on club_member (club, email) where not gone");
+    jdbc.execute(
+        "insert into club_member values (1, 1, false, 'a'), (2, 2, false, 'A'), (3, 1, true, 'A'),"
+            + " (4, null, false, 'a'), (5, null, false, 'A')");
+
+    saveWithPause();
+    migrate();
+
+    assertThat(columnsOfMembers()).containsKeys("email_index", "email_next");
+  }
+
+  @Test
+  void altersAllTablesOfPostgresInOneTransaction() throws IOException {
+    createMembers();
+    compile(Club.Visit.class);
+    jdbc.execute("create table club_visit (id bigint primary key, began timestamptz)");
+    saveWithPause();
+    jdbc.execute("create table letter (email text references club_member (email))");
+
+    assertThatExceptionOfType(FlywayException.class).isThrownBy(this::migrate);
+
+    assertThat(columnsOfMembers()).containsOnlyKeys("id", "email");
+    assertThat(project.resolve(FILE)).content().contains("club_visit").containsOnlyOnce("commit;");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"accept", "refuse"})
+  void neverSendsAnAlteredTableToTheModeWrite(String mode) throws IOException {
+    createMembers();
+    setMode(mode);
+    saveWithPause();
+    migrate();
+
+    assertThat(save("V2__more.sql").out())
+        .contains("-- 4.", "--latchkey.keyset=customers", "Keep writes", "No statement can run now")
+        .doesNotContain("=write", "Plaintext.WRITE");
+    assertThat(Run.in(project, "encrypt-column", "--apply").code()).isOne();
+    assertThat(emails()).noneMatch(each -> each.startsWith("lk:"));
+  }
+
+  @Test
+  void savesTheRestIfTheFirstStepHasRun() throws IOException {
+    createMembers();
+    save("V0.1__prepare.sql");
+    migrate();
+
+    assertThat(saveWithPause().out()).contains("Saved to").doesNotContain("set data type");
+    migrate();
+
+    assertThat(saveWithPause().out()).contains("No statement can run now", "Keep writes");
+  }
+
+  @Test
+  void pausesNoWritesWithoutAUniqueKey() throws IOException {
+    usePostgres();
+    compile(Club.Guest.class);
+    jdbc.execute("create table club_guest as select 1 id, 'a' login, 'b' address, 'c' phone");
+
+    assertThat(saveWithPause().out()).contains("Saved to").doesNotContain("Keep writes", "=write");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "create view addresses as select email from club_member",
+        "create unique index on club_member (reverse(email))",
+        "create unique index on club_member (email, id) nulls not distinct"
+      })
+  void savesNothingBeforeAnObstacleOfEitherStep(String obstacle) throws IOException {
+    createMembers();
+    jdbc.execute(obstacle);
+
+    assertThat(saveWithPause().out()).contains("Before step", "No statement can run now");
+    assertThat(migrations).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--concurrently", "--decrypt", "--remove-next-column=a.b"})
+  void refusesTheOptionsOfOtherWays(String option) {
+    assertThat(Run.in(project, "encrypt-column", "--with-pause", option).err())
+        .contains("--with-pause cannot be combined");
+  }
+
+  private void createMembers() throws IOException {
+    usePostgres();
+    compile(Club.Member.class);
+    jdbc.execute(MEMBERS);
+    jdbc.execute("insert into club_member select n, n || '@a' from generate_series(1, 200) n");
+  }
+
+  private Map<String, Object> columnsOfMembers() {
+    return jdbc.queryForMap("select * from club_member where id = 1");
+  }
+
+  private Run saveWithPause() {
+    return Run.in(project, "encrypt-column", "--with-pause", "--migration", FILE);
+  }
+}
