@@ -108,7 +108,9 @@
     <spring-vault.version>4.0.5</spring-vault.version>
     <tink.version>1.24.0</tink.version>
     <jjwt.version>0.13.0</jjwt.version>
-    <bouncycastle.version>1.84</bouncycastle.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
+    <!-- The command contains this driver. Remove the entry when Spring Boot's version has caught up. -->
+    <postgresql.version>42.7.15</postgresql.version>
     <aws-sdk.version>2.59.7</aws-sdk.version>
     <google-iamcredentials.version>2.80.0</google-iamcredentials.version>
     <spring-cloud-vault.version>5.0.2</spring-cloud-vault.version>
@@ -217,6 +219,11 @@
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcutil-jdk18on</artifactId>
         <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.postgresql</groupId>
+        <artifactId>postgresql</artifactId>
+        <version>${postgresql.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>
