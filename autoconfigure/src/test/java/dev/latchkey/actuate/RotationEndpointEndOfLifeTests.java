@@ -2,23 +2,21 @@ package dev.latchkey.actuate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.crypto.tink.Aead;
 import dev.latchkey.actuate.internal.RotationHealthIndicator;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.Closing;
 import dev.latchkey.key.document.Erased;
 import dev.latchkey.key.document.KekVersion;
-import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.OperatorNeededException;
 import dev.latchkey.key.document.internal.ReferenceNames;
 import dev.latchkey.key.rotation.RotationEvent;
 import dev.latchkey.key.rotation.internal.RotationService;
-import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
 import dev.latchkey.memory.internal.MemoryKeysetStore;
 import dev.latchkey.memory.internal.MemorySecretSource;
 import dev.latchkey.store.Backend;
 import dev.latchkey.test.MutableClock;
+import dev.latchkey.test.internal.ScriptedKms;
 import dev.latchkey.test.internal.TestKeysets;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.servlet.Filter;
@@ -34,7 +32,6 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -200,7 +197,7 @@ class RotationEndpointEndOfLifeTests {
     assertThat(send("GET", null, 200).at("/kms"))
         .isEqualTo(
             json.readTree("{\"type\":\"transit\",\"key\":\"transit/orders\",\"version\":\"1\"}"));
-    application.getBean(Erasure.class).version = 2;
+    application.getBean(Erasure.class).useVersion("2");
 
     assertThat(act("rewrap", null, 200).at("/keyset/kms"))
         .isEqualTo(
@@ -300,41 +297,21 @@ class RotationEndpointEndOfLifeTests {
   }
 
   /** Requires an operator. */
-  static class Erasure implements KeyEncryptionKeys {
+  static class Erasure extends ScriptedKms {
 
-    private final KeyEncryptionKeys keys = new MemoryKeyEncryptionKeys();
     private volatile boolean done;
-    private volatile int version = 1;
 
-    @Override
-    public Aead forKeyset(KeysetId keyset) {
-      return keys.forKeyset(keyset);
+    Erasure() {
+      useVersion("1");
     }
 
-    @Override
-    public void createIfAbsent(KeysetId keyset) {
-      keys.createIfAbsent(keyset);
-    }
-
-    /** Asked right after the document was written. */
-    @Override
-    public Optional<KekVersion> versionOf(KeysetId keyset, byte[] wrapped) {
-      return newestVersion(keyset);
-    }
-
-    @Override
-    public Optional<KekVersion> newestVersion(KeysetId keyset) {
-      return Optional.of(new KekVersion("transit", "transit/orders", Integer.toString(version)));
+    private void useVersion(String version) {
+      reportVersion(new KekVersion("transit", "transit/orders", version));
     }
 
     @Override
     public Closing closing(KeysetId keyset, Instant before, byte[] wrapped) {
       return new Closing(false, done ? List.of() : List.of("first", "second"));
-    }
-
-    @Override
-    public boolean isBeyond(String retained, byte[] wrapped) {
-      return true;
     }
 
     @Override

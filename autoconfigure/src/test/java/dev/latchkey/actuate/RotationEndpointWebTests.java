@@ -10,21 +10,17 @@ import com.google.crypto.tink.aead.AesGcmKey;
 import com.google.crypto.tink.jwt.JwtPublicKeySign;
 import com.google.crypto.tink.jwt.RawJwt;
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.ValueTooLargeException;
 import dev.latchkey.internal.TimeText;
-import dev.latchkey.key.KeysetId;
-import dev.latchkey.key.document.KeysetStore;
-import dev.latchkey.key.document.StoredDocument;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.RotationEvent;
 import dev.latchkey.key.rotation.RotationRefusedException;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
-import dev.latchkey.memory.internal.MemoryKeysetStore;
 import dev.latchkey.memory.internal.MemorySecretSource;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.store.Backend;
+import dev.latchkey.test.internal.ScriptedStore;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -39,7 +35,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -121,7 +116,7 @@ class RotationEndpointWebTests {
 
     String key = well.at("/keysets/orders/keys/0/id").asString();
     post("/actuator/rotation/orders", "{\"action\":\"compromise\"}", 200);
-    Outage.of(application()).begin();
+    store().beginOutage();
     application().getBean(RotationService.class).refresh();
 
     JsonNode troubled = get("/actuator/rotation", 200);
@@ -371,7 +366,7 @@ class RotationEndpointWebTests {
   @Test
   void staysUpWhileStoreIsUnavailable() throws Exception {
     start(UNRESTRICTED, "management.endpoint.health.show-details=always");
-    Outage.of(application()).begin();
+    store().beginOutage();
 
     JsonNode refusal = post("/actuator/rotation/orders", "{\"action\":\"rotate\"}", 503);
     assertThat(refusal.at("/error").asString()).isEqualTo("The store is out");
@@ -391,7 +386,7 @@ class RotationEndpointWebTests {
   @Test
   void respondsWithReasonWhenStoreRefuses() throws Exception {
     start(UNRESTRICTED);
-    Outage.of(application()).failure = new LatchkeyException("It is denied", "Allow it.");
+    store().fail(new LatchkeyException("It is denied", "Allow it."));
 
     JsonNode refusal = post("/actuator/rotation/orders", "{\"action\":\"rotate\"}", 502);
 
@@ -402,7 +397,7 @@ class RotationEndpointWebTests {
   @Test
   void respondsWithReasonWhenDocumentIsTooLarge() throws Exception {
     start(UNRESTRICTED);
-    Outage.of(application()).failure = new ValueTooLargeException("It is too large", "Write less.");
+    store().fail(new ValueTooLargeException("It is too large", "Write less."));
 
     JsonNode refusal = post("/actuator/rotation/orders", "{\"action\":\"rotate\"}", 409);
 
@@ -433,7 +428,7 @@ class RotationEndpointWebTests {
   @Test
   void showsUnprovenFreshnessWhenReadsAreNotProven() throws Exception {
     start(UNRESTRICTED, "management.endpoint.health.show-details=always");
-    Outage.of(application()).proveNothing();
+    store().proveUntil(null);
     application().getBean(RotationService.class).refresh();
 
     JsonNode rotation = get("/actuator/rotation", 200);
@@ -479,7 +474,7 @@ class RotationEndpointWebTests {
         .isBeforeOrEqualTo(Instant.now());
     assertThat(keys.at("/1/operations/protected").asLong()).isEqualTo(1);
     assertThat(keys.at("/1/operations").has("lastProcessed")).isFalse();
-    Outage.of(application()).begin();
+    store().beginOutage();
     application().getBean(RotationService.class).refresh();
 
     System.gc(); // clears weak references of the meters
@@ -676,7 +671,7 @@ class RotationEndpointWebTests {
       return new Backend(
           "memory",
           false,
-          new Outage(new MemoryKeysetStore(Clock.systemUTC())),
+          new ScriptedStore(Clock.systemUTC()),
           new MemoryKeyEncryptionKeys(),
           new MemorySecretSource());
     }
@@ -692,56 +687,7 @@ class RotationEndpointWebTests {
     }
   }
 
-  /** A store that is unavailable, or whose reads are not proven, when a test requests it. */
-  private static final class Outage implements KeysetStore {
-
-    private final KeysetStore store;
-    private volatile @Nullable LatchkeyException failure;
-    private volatile boolean provesNothing;
-
-    private Outage(KeysetStore store) {
-      this.store = store;
-    }
-
-    private static Outage of(ConfigurableApplicationContext application) {
-      return (Outage) application.getBean(Backend.class).keysets();
-    }
-
-    private void begin() {
-      failure = new StoreUnavailableException("The store is out", "Wait.");
-    }
-
-    private void proveNothing() {
-      provesNothing = true;
-    }
-
-    @Override
-    public Optional<StoredDocument> load(KeysetId keyset) {
-      requireAnswer();
-      return store.load(keyset).map(stored -> provesNothing ? unproved(stored) : stored);
-    }
-
-    private static StoredDocument unproved(StoredDocument stored) {
-      return new StoredDocument(
-          stored.content(), stored.generation(), stored.createdAt(), stored.readAt(), false);
-    }
-
-    @Override
-    public StoredDocument save(KeysetId keyset, String content, long expectedGeneration) {
-      requireAnswer();
-      return store.save(keyset, content, expectedGeneration);
-    }
-
-    @Override
-    public String location(KeysetId keyset) {
-      return store.location(keyset);
-    }
-
-    private void requireAnswer() {
-      LatchkeyException refusal = failure;
-      if (refusal != null) {
-        throw refusal;
-      }
-    }
+  private ScriptedStore store() {
+    return (ScriptedStore) application().getBean(Backend.class).keysets();
   }
 }

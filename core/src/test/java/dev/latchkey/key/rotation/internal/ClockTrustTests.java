@@ -8,8 +8,6 @@ import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetTemplate;
-import dev.latchkey.key.document.KeysetStore;
-import dev.latchkey.key.document.StoredDocument;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus;
@@ -20,13 +18,13 @@ import dev.latchkey.key.rotation.internal.plan.ClockTrust;
 import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
 import dev.latchkey.memory.internal.MemoryKeysetStore;
 import dev.latchkey.test.MutableClock;
+import dev.latchkey.test.internal.ScriptedStore;
 import dev.latchkey.test.internal.TestKeysets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -219,9 +217,7 @@ class ClockTrustTests {
 
   @Test
   void endsNoKeyForADayAfterTheClockOfADatabaseInThisProcessJumped() {
-    repository =
-        new TestKeysets(
-            new InThisProcess(new MemoryKeysetStore(storeClock)), new MemoryKeyEncryptionKeys());
+    repository = new TestKeysets(new InThisProcess(), new MemoryKeyEncryptionKeys());
     KeysetOwner rotator = rotator(storeClock, this::elapsed);
     advance(DAY.multipliedBy(2));
     rotator.perform(KeyAction.ROTATE, null, false, "unknown");
@@ -234,26 +230,15 @@ class ClockTrustTests {
     assertThat(states(rotator)).contains(KeyState.RETIRED).doesNotContain(DESTROY_SCHEDULED);
   }
 
-  private record InThisProcess(KeysetStore store) implements KeysetStore {
+  private final class InThisProcess extends ScriptedStore {
 
-    @Override
-    public Optional<StoredDocument> load(KeysetId keyset) {
-      return store.load(keyset);
-    }
-
-    @Override
-    public StoredDocument save(KeysetId keyset, String content, long expectedGeneration) {
-      return store.save(keyset, content, expectedGeneration);
+    InThisProcess() {
+      super(storeClock);
     }
 
     @Override
     public boolean hasOwnClock() {
       return false;
-    }
-
-    @Override
-    public String location(KeysetId keyset) {
-      return store.location(keyset);
     }
   }
 

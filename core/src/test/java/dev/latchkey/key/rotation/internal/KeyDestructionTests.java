@@ -13,7 +13,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import com.google.crypto.tink.Aead;
 import com.google.crypto.tink.KeysetHandle;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.internal.TimeText;
@@ -23,10 +22,8 @@ import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.Erased;
-import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.OperatorNeededException;
-import dev.latchkey.key.document.StoredDocument;
 import dev.latchkey.key.document.internal.DestructionReceipts;
 import dev.latchkey.key.document.internal.KeysetErasure;
 import dev.latchkey.key.internal.KeysetEditor;
@@ -39,9 +36,9 @@ import dev.latchkey.key.rotation.RotationEvent.KeyDestroyed;
 import dev.latchkey.key.rotation.RotationPolicy;
 import dev.latchkey.key.rotation.RotationRefusedException;
 import dev.latchkey.key.rotation.internal.data.KeysetData;
-import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
-import dev.latchkey.memory.internal.MemoryKeysetStore;
 import dev.latchkey.test.MutableClock;
+import dev.latchkey.test.internal.ScriptedKms;
+import dev.latchkey.test.internal.ScriptedStore;
 import dev.latchkey.test.internal.TestKeysets;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
@@ -49,7 +46,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -65,7 +61,13 @@ class KeyDestructionTests {
 
   private final MutableClock clock = new MutableClock(START);
   private final ScriptedErasure erasure = new ScriptedErasure();
-  private final KeysetStore store = new ErasedStore(new MemoryKeysetStore(clock));
+  private final KeysetStore store =
+      new ScriptedStore(clock) {
+        @Override
+        public Erased erase(KeysetId keyset, long generation) {
+          return new Erased(List.of("erased before generation " + generation), List.of());
+        }
+      };
   private final TestKeysets repository =
       new TestKeysets(store, erasure).filingIn(DestructionReceipts.nextTo(store));
 
@@ -607,24 +609,12 @@ class KeyDestructionTests {
   }
 
   /** Denies, fails and lags as a test requires. */
-  private static final class ScriptedErasure implements KeyEncryptionKeys {
-
-    private final KeyEncryptionKeys keys = new MemoryKeyEncryptionKeys();
+  private static final class ScriptedErasure extends ScriptedKms {
 
     private final List<String> retained = new ArrayList<>();
     private String denied = "";
     private int behind;
     private int failsAfter = Integer.MAX_VALUE;
-
-    @Override
-    public Aead forKeyset(KeysetId keyset) {
-      return keys.forKeyset(keyset);
-    }
-
-    @Override
-    public void createIfAbsent(KeysetId keyset) {
-      keys.createIfAbsent(keyset);
-    }
 
     @Override
     public String fence(KeysetId keyset, byte[] wrapped) {
@@ -652,29 +642,6 @@ class KeyDestructionTests {
       if (what.equals(denied)) {
         throw new OperatorNeededException(what + " is denied", List.of("do " + what));
       }
-    }
-  }
-
-  private record ErasedStore(KeysetStore store) implements KeysetStore {
-
-    @Override
-    public Optional<StoredDocument> load(KeysetId keyset) {
-      return store.load(keyset);
-    }
-
-    @Override
-    public StoredDocument save(KeysetId keyset, String content, long expectedGeneration) {
-      return store.save(keyset, content, expectedGeneration);
-    }
-
-    @Override
-    public Erased erase(KeysetId keyset, long generation) {
-      return new Erased(List.of("erased before generation " + generation), List.of());
-    }
-
-    @Override
-    public String location(KeysetId keyset) {
-      return store.location(keyset);
     }
   }
 }

@@ -12,7 +12,6 @@ import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.document.KeysetStore;
-import dev.latchkey.key.document.StoredDocument;
 import dev.latchkey.key.document.internal.PublicHalves;
 import dev.latchkey.key.document.internal.UsageTotals;
 import dev.latchkey.key.live.internal.KeysetRegistry;
@@ -20,6 +19,8 @@ import dev.latchkey.key.rotation.RotationPolicy;
 import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
 import dev.latchkey.memory.internal.MemoryKeysetStore;
 import dev.latchkey.test.MutableClock;
+import dev.latchkey.test.internal.ScriptedStore;
+import dev.latchkey.test.internal.ScriptedStore.Request;
 import dev.latchkey.test.internal.TestKeysets;
 import java.security.GeneralSecurityException;
 import java.time.Clock;
@@ -27,7 +28,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -295,23 +295,9 @@ class RefreshScheduleTests {
   }
 
   private static KeysetStore watched(KeysetStore store, Runnable beforeLoad) {
-    return new KeysetStore() {
-      @Override
-      public Optional<StoredDocument> load(KeysetId keyset) {
-        beforeLoad.run();
-        return store.load(keyset);
-      }
-
-      @Override
-      public StoredDocument save(KeysetId keyset, String content, long expected) {
-        return store.save(keyset, content, expected);
-      }
-
-      @Override
-      public String location(KeysetId keyset) {
-        return store.location(keyset);
-      }
-    };
+    ScriptedStore watched = new ScriptedStore(store);
+    watched.beforeEach(Request.LOAD, beforeLoad);
+    return watched;
   }
 
   /** One keyset, whose rotator has opened it. */

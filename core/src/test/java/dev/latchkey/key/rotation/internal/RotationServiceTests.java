@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetTemplate;
-import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.StoredDocument;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.KeysetStatus.Freshness;
@@ -14,6 +13,7 @@ import dev.latchkey.key.rotation.RotationEvent;
 import dev.latchkey.key.rotation.RotationPolicy;
 import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
 import dev.latchkey.memory.internal.MemoryKeysetStore;
+import dev.latchkey.test.internal.ScriptedStore;
 import dev.latchkey.test.internal.TestKeysets;
 import java.time.Clock;
 import java.time.Duration;
@@ -40,29 +40,11 @@ class RotationServiceTests {
 
   private final TestKeysets repository =
       new TestKeysets(
-          new KeysetStore() {
+          new ScriptedStore(store) {
             @Override
             public Optional<StoredDocument> load(KeysetId keyset) {
-              return store
-                  .load(keyset)
-                  .map(
-                      it ->
-                          new StoredDocument(
-                              it.content(),
-                              it.generation(),
-                              it.createdAt(),
-                              it.readAt(),
-                              unproven.contains(keyset) ? null : it.provedAt()));
-            }
-
-            @Override
-            public StoredDocument save(KeysetId keyset, String content, long expectedGeneration) {
-              return store.save(keyset, content, expectedGeneration);
-            }
-
-            @Override
-            public String location(KeysetId keyset) {
-              return store.location(keyset);
+              return super.load(keyset)
+                  .map(it -> unproven.contains(keyset) ? provedAt(null, it) : it);
             }
           },
           new MemoryKeyEncryptionKeys());

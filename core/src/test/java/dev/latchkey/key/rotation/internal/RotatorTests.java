@@ -16,7 +16,6 @@ import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetTemplate;
-import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.StoredDocument;
 import dev.latchkey.key.internal.KeysetSnapshot;
 import dev.latchkey.key.live.internal.KeysetRegistry;
@@ -29,8 +28,9 @@ import dev.latchkey.key.rotation.RotationPolicy;
 import dev.latchkey.key.rotation.RotationRefusedException;
 import dev.latchkey.key.rotation.internal.data.DataReencryption;
 import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
-import dev.latchkey.memory.internal.MemoryKeysetStore;
 import dev.latchkey.test.MutableClock;
+import dev.latchkey.test.internal.ScriptedStore;
+import dev.latchkey.test.internal.ScriptedStore.Request;
 import dev.latchkey.test.internal.TestKeysets;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -45,7 +45,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -60,7 +59,7 @@ class RotatorTests {
   private static final KeysetId ORDERS = new KeysetId("shop", "orders");
 
   private final MutableClock clock = new MutableClock(START);
-  private final TroubledStore store = new TroubledStore(new MemoryKeysetStore(clock));
+  private final ScriptedStore store = new ScriptedStore(clock);
   private final TestKeysets repository = new TestKeysets(store, new MemoryKeyEncryptionKeys());
 
   @Test
@@ -76,7 +75,7 @@ class RotatorTests {
   void knowsThatAStepIsDueWithoutTheStore() {
     Instance instance = instance("AES256_GCM", DAY);
     instance.rotator.open();
-    store.failure = RotatorTests::unavailable;
+    store.beginOutage();
     assertThat(instance.rotator.isStepDue()).isFalse();
     clock.advance(Duration.ofDays(90));
     assertThat(instance.rotator.isStepDue()).isTrue();
@@ -102,10 +101,10 @@ class RotatorTests {
 
   @Test
   void createsNothingWhenTheStoreFails() {
-    store.failure = RotatorTests::unavailable;
+    store.beginOutage();
     Instance instance = instance("AES256_GCM", DAY);
     assertThatExceptionOfType(StoreUnavailableException.class).isThrownBy(instance.rotator::open);
-    store.failure = null;
+    store.recover();
     assertThat(store.load(ORDERS)).isEmpty();
   }
 
@@ -284,7 +283,7 @@ class RotatorTests {
   void recognizesItsWriteWhenTheResponseWasLost() {
     Instance instance = instance("AES256_GCM", Duration.ZERO);
     instance.rotator.open();
-    store.lostAnswer = true;
+    store.loseNextResponse(unavailable());
     instance.rotator.perform(KeyAction.ROTATE, null, false, "unknown");
     assertThat(instance.snapshot().generation()).isEqualTo(2);
     assertThat(store.load(ORDERS).orElseThrow().generation()).isEqualTo(2);
@@ -293,7 +292,7 @@ class RotatorTests {
   @Test
   void recognizesTheKeysetThatItCreatedWhenTheResponseWasLost() {
     Instance instance = instance("AES256_GCM", Duration.ZERO);
-    store.lostAnswer = true;
+    store.loseNextResponse(unavailable());
     instance.rotator.open();
     assertThat(instance.snapshot().generation()).isEqualTo(1);
     assertThat(store.load(ORDERS).orElseThrow().generation()).isEqualTo(1);
@@ -305,7 +304,8 @@ class RotatorTests {
     Instance other = instance("AES256_GCM", Duration.ZERO);
     one.rotator.open();
     other.rotator.open();
-    store.beforeSave = () -> other.rotator.perform(KeyAction.ROTATE, null, false, "unknown");
+    store.beforeNext(
+        Request.SAVE, () -> other.rotator.perform(KeyAction.ROTATE, null, false, "unknown"));
     one.rotator.perform(KeyAction.ROTATE, null, false, "unknown");
     assertThat(store.load(ORDERS).orElseThrow().generation()).isEqualTo(2);
     assertThat(one.snapshot().metadata()).isEqualTo(other.snapshot().metadata());
@@ -317,13 +317,13 @@ class RotatorTests {
     Instance other = instance("AES256_GCM", DAY);
     one.rotator.open();
     other.rotator.open();
-    store.failure = RotatorTests::unavailable;
+    store.beginOutage();
     one.rotator.refresh();
     assertThat(one.rotator.status().problem()).isNotNull();
 
-    store.failure = null;
+    store.recover();
     clock.advance(Duration.ofDays(90));
-    store.beforeSave = other.rotator::refresh;
+    store.beforeNext(Request.SAVE, other.rotator::refresh);
     one.rotator.refresh();
     assertThat(one.rotator.status().problem()).isNull();
     assertThat(store.load(ORDERS).orElseThrow().generation()).isEqualTo(2);
@@ -334,7 +334,7 @@ class RotatorTests {
     Instance instance = instance("AES256_GCM", Duration.ZERO);
     instance.rotator.open();
     byte[] before = instance.aead().encrypt("before".getBytes(UTF_8), new byte[0]);
-    store.failure = RotatorTests::unavailable;
+    store.beginOutage();
     clock.advance(DAY);
 
     instance.rotator.refresh();
@@ -346,7 +346,7 @@ class RotatorTests {
     assertThatExceptionOfType(StoreUnavailableException.class)
         .isThrownBy(() -> instance.rotator.perform(KeyAction.ROTATE, null, false, "unknown"));
 
-    store.failure = null;
+    store.recover();
     instance.rotator.refresh();
     assertThat(instance.rotator.status().problem()).isNull();
     assertThat(instance.rotator.status().freshness())
@@ -384,7 +384,8 @@ class RotatorTests {
     instance.rotator.open();
     CountDownLatch asked = new CountDownLatch(1);
     CountDownLatch answer = new CountDownLatch(1);
-    store.answer =
+    store.beforeEach(
+        Request.LOAD,
         () -> {
           asked.countDown();
           try {
@@ -393,7 +394,7 @@ class RotatorTests {
             throw new IllegalStateException(ex);
           }
           throw unavailable();
-        };
+        });
     Thread refresh = new Thread(instance.rotator::refresh, "refresh");
     refresh.start();
     asked.await();
@@ -415,10 +416,11 @@ class RotatorTests {
     Instance instance = instance("AES256_GCM", Duration.ZERO);
     instance.rotator.open();
     clock.advance(Duration.ofDays(90));
-    store.beforeSave =
+    store.beforeNext(
+        Request.SAVE,
         () -> {
           throw unavailable();
-        };
+        });
 
     instance.rotator.refresh();
     assertThat(instance.rotator.status().counts())
@@ -437,7 +439,7 @@ class RotatorTests {
     instance.rotator.perform(KeyAction.ROTATE, null, false, "unknown");
     KeysetSnapshot held = instance.snapshot();
 
-    store.answer = () -> old;
+    store.respond(found -> old);
     instance.rotator.refresh();
     assertThat(instance.snapshot()).isSameAs(held);
     assertThat(instance.rotator.status().problem()).contains("rolled back", "DO NOT RESTART");
@@ -446,7 +448,7 @@ class RotatorTests {
         .isThrownBy(() -> instance.rotator.perform(KeyAction.ROTATE, null, true, "unknown"))
         .withMessageContaining("rolled back");
 
-    store.answer = Optional::empty;
+    store.respond(found -> Optional.empty());
     instance.rotator.refresh();
     assertThat(instance.snapshot()).isSameAs(held);
     assertThat(instance.rotator.status().problem())
@@ -498,10 +500,10 @@ class RotatorTests {
             new RotationEvent.KeyStateChanged(ORDERS, spare, null, KeyState.PENDING));
 
     other.events.clear();
-    store.failure = RotatorTests::unavailable;
+    store.beginOutage();
     other.rotator.refresh();
     other.rotator.refresh();
-    store.failure = null;
+    store.recover();
     other.rotator.refresh();
     assertThat(other.events)
         .containsExactly(
@@ -596,51 +598,6 @@ class RotatorTests {
 
     private List<KeyState> states() {
       return snapshot().metadata().keys().stream().map(KeyMetadata::state).toList();
-    }
-  }
-
-  /** A store that does what no store should, when a test says so. */
-  private static final class TroubledStore implements KeysetStore {
-
-    private final KeysetStore store;
-    private @Nullable Supplier<LatchkeyException> failure;
-    private @Nullable Supplier<Optional<StoredDocument>> answer;
-    private @Nullable Runnable beforeSave;
-    private boolean lostAnswer;
-
-    private TroubledStore(KeysetStore store) {
-      this.store = store;
-    }
-
-    @Override
-    public Optional<StoredDocument> load(KeysetId keyset) {
-      if (failure != null) {
-        throw failure.get();
-      }
-      return answer != null ? answer.get() : store.load(keyset);
-    }
-
-    @Override
-    public StoredDocument save(KeysetId keyset, String content, long expectedGeneration) {
-      if (failure != null) {
-        throw failure.get();
-      }
-      Runnable first = beforeSave;
-      beforeSave = null;
-      if (first != null) {
-        first.run();
-      }
-      StoredDocument saved = store.save(keyset, content, expectedGeneration);
-      if (lostAnswer) {
-        lostAnswer = false;
-        throw unavailable();
-      }
-      return saved;
-    }
-
-    @Override
-    public String location(KeysetId keyset) {
-      return store.location(keyset);
     }
   }
 }

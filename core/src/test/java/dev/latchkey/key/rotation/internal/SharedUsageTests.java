@@ -14,7 +14,6 @@ import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.KeysetStore;
-import dev.latchkey.key.document.StoredDocument;
 import dev.latchkey.key.document.internal.UsageTotals;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.KeyAction;
@@ -24,6 +23,7 @@ import dev.latchkey.key.rotation.RotationPolicy;
 import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
 import dev.latchkey.memory.internal.MemoryKeysetStore;
 import dev.latchkey.test.MutableClock;
+import dev.latchkey.test.internal.ScriptedStore;
 import dev.latchkey.test.internal.TestKeysets;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -113,32 +113,19 @@ class SharedUsageTests {
   void opensTheKeysetThatAnotherInstanceCreatesDuringStartup() {
     MemoryKeysetStore keysets = new MemoryKeysetStore(clock);
     AtomicReference<@Nullable TestInstance> other = new AtomicReference<>();
+    ScriptedStore overtaken = new ScriptedStore(keysets);
+    overtaken.respond(
+        found -> {
+          if (found.isEmpty()) {
+            TestInstance first = start(keysets);
+            first.encrypt();
+            first.rotator.usage().share();
+            other.set(first);
+          }
+          return found;
+        });
 
-    TestInstance late =
-        start(
-            new KeysetStore() {
-              @Override
-              public Optional<StoredDocument> load(KeysetId keyset) {
-                Optional<StoredDocument> found = keysets.load(keyset);
-                if (found.isEmpty()) {
-                  TestInstance first = start(keysets);
-                  first.encrypt();
-                  first.rotator.usage().share();
-                  other.set(first);
-                }
-                return found;
-              }
-
-              @Override
-              public StoredDocument save(KeysetId keyset, String content, long expected) {
-                return keysets.save(keyset, content, expected);
-              }
-
-              @Override
-              public String location(KeysetId keyset) {
-                return keysets.location(keyset);
-              }
-            });
+    TestInstance late = start(overtaken);
 
     assertThat(late.activeKey()).isEqualTo(other.get().activeKey());
   }
@@ -229,29 +216,7 @@ class SharedUsageTests {
 
   @Test
   void countsRatherTooMuchWhenTheResponseToTheLastWriteIsLost() throws GeneralSecurityException {
-    AtomicReference<RuntimeException> lost = new AtomicReference<>();
-    KeysetStore unreliable =
-        new KeysetStore() {
-          @Override
-          public Optional<StoredDocument> load(KeysetId keyset) {
-            return counters.load(keyset);
-          }
-
-          @Override
-          public StoredDocument save(KeysetId keyset, String content, long expectedGeneration) {
-            StoredDocument saved = counters.save(keyset, content, expectedGeneration);
-            RuntimeException failure = lost.getAndSet(null);
-            if (failure != null) {
-              throw failure;
-            }
-            return saved;
-          }
-
-          @Override
-          public String location(KeysetId keyset) {
-            return counters.location(keyset);
-          }
-        };
+    ScriptedStore unreliable = new ScriptedStore(counters);
     Instance one =
         new Instance(true, repository.countingIn(new UsageTotals(unreliable)), 6400, Duration.ZERO);
     for (RuntimeException failure :
@@ -260,7 +225,7 @@ class SharedUsageTests {
             new StoreUnavailableException("no response", ""))) {
       one.rotator.usage().share();
       one.use(3);
-      lost.set(failure);
+      unreliable.loseNextResponse(failure);
       one.rotator.usage().shareLast();
       one.rotator.usage().shareLast();
       assertThat(total(one.activeKey()))
@@ -328,29 +293,17 @@ class SharedUsageTests {
   void blocksNoReaderWhileTheStoreIsSlow() throws Exception {
     CountDownLatch asked = new CountDownLatch(1);
     CountDownLatch answer = new CountDownLatch(1);
-    KeysetStore slow =
-        new KeysetStore() {
-          @Override
-          public Optional<StoredDocument> load(KeysetId keyset) {
-            asked.countDown();
-            try {
-              answer.await();
-            } catch (InterruptedException ex) {
-              throw new IllegalStateException(ex);
-            }
-            return Optional.empty();
+    ScriptedStore slow = new ScriptedStore(counters);
+    slow.respond(
+        found -> {
+          asked.countDown();
+          try {
+            answer.await();
+          } catch (InterruptedException ex) {
+            throw new IllegalStateException(ex);
           }
-
-          @Override
-          public StoredDocument save(KeysetId keyset, String content, long expectedGeneration) {
-            return counters.save(keyset, content, expectedGeneration);
-          }
-
-          @Override
-          public String location(KeysetId keyset) {
-            return counters.location(keyset);
-          }
-        };
+          return Optional.empty();
+        });
     TestKeysets keysets =
         new TestKeysets(new MemoryKeysetStore(clock), new MemoryKeyEncryptionKeys());
     new Instance(true, keysets);

@@ -7,19 +7,17 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import com.google.crypto.tink.Aead;
 import com.google.crypto.tink.StreamingAead;
-import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.key.KeyUsage;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.PrimitiveFamily;
-import dev.latchkey.key.document.KeysetStore;
-import dev.latchkey.key.document.StoredDocument;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.RotationPolicy;
 import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
-import dev.latchkey.memory.internal.MemoryKeysetStore;
 import dev.latchkey.test.MutableClock;
+import dev.latchkey.test.internal.ScriptedStore;
+import dev.latchkey.test.internal.ScriptedStore.Request;
 import dev.latchkey.test.internal.TestKeysets;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -31,7 +29,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletionService;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -41,9 +38,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class UnknownKeyTests {
@@ -54,7 +49,7 @@ class UnknownKeyTests {
   private static final KeysetTemplate AES = KeysetTemplate.of("AES256_GCM");
 
   private final MutableClock clock = new MutableClock(Instant.parse("2026-01-01T00:00:00Z"));
-  private final CountingStore store = new CountingStore(new MemoryKeysetStore(clock));
+  private final ScriptedStore store = new ScriptedStore(clock);
   private final TestKeysets repository = new TestKeysets(store, new MemoryKeyEncryptionKeys());
   private final Instance one = new Instance("orders", "AES256_GCM");
   private final Instance other = new Instance("orders", "AES256_GCM");
@@ -73,7 +68,7 @@ class UnknownKeyTests {
   void refreshesAgainWhenTheClockWasSetBack() {
     byte[] forged = new byte[40];
     forged[0] = 1;
-    int before = store.loads.get();
+    int before = store.count(Request.LOAD);
 
     for (Duration jump : List.of(Duration.ofDays(1), Duration.ofDays(-1))) {
       clock.advance(jump);
@@ -81,12 +76,12 @@ class UnknownKeyTests {
           .isThrownBy(() -> other.aead().decrypt(forged, NONE));
     }
 
-    assertThat(store.loads.get() - before).isEqualTo(2);
+    assertThat(store.count(Request.LOAD) - before).isEqualTo(2);
   }
 
   @Test
   void forgedIdsPutNoLoadOnTheStore() {
-    int before = store.loads.get();
+    int before = store.count(Request.LOAD);
     for (int i = 0; i < 10_000; i++) {
       byte[] forged = new byte[40];
       forged[0] = 1;
@@ -95,7 +90,7 @@ class UnknownKeyTests {
       assertThatExceptionOfType(GeneralSecurityException.class)
           .isThrownBy(() -> other.aead().decrypt(forged, NONE));
     }
-    assertThat(store.loads.get() - before).isEqualTo(1);
+    assertThat(store.count(Request.LOAD) - before).isEqualTo(1);
   }
 
   @Test
@@ -111,12 +106,13 @@ class UnknownKeyTests {
 
   @Test
   void asksOnTheRefreshThreadWhetherTheCallerWaitsOrNot() throws Exception {
+    List<String> askedBy = new CopyOnWriteArrayList<>();
     ExecutorService thread = Executors.newSingleThreadExecutor(task -> new Thread(task, "refresh"));
     other.refreshThread = thread;
     try {
       clock.advance(Duration.ofHours(1));
       byte[] unknown = encryptedByAKeyThatOtherDoesNotKnow();
-      store.askedBy.clear();
+      store.beforeEach(Request.LOAD, () -> askedBy.add(Thread.currentThread().getName()));
       assertThat(other.aead().decrypt(unknown, NONE)).as("waits").isEqualTo(TEXT);
 
       clock.advance(Duration.ofSeconds(10)); // the minimum time between two refreshes on demand
@@ -130,13 +126,13 @@ class UnknownKeyTests {
     } finally {
       thread.shutdownNow();
     }
-    assertThat(store.askedBy).containsExactly("refresh", "refresh");
+    assertThat(askedBy).containsExactly("refresh", "refresh");
   }
 
   @Test
   void doesNotWaitWhenOnlyTheProofIsOld() throws GeneralSecurityException {
     clock.advance(Duration.ofMinutes(9));
-    store.provedUntil = clock.instant().minus(Duration.ofMinutes(9));
+    store.proveUntil(clock.instant().minus(Duration.ofMinutes(9)));
     other.rotator.refresh();
     byte[] unknown = encryptedByAKeyThatOtherDoesNotKnow();
 
@@ -159,10 +155,10 @@ class UnknownKeyTests {
   @Test
   void doesNotWaitWhenTheLastRefreshFailed() throws GeneralSecurityException {
     byte[] unknown = encryptedByAKeyThatOtherDoesNotKnow();
-    store.available = false;
+    store.beginOutage();
     clock.advance(INTERVAL.multipliedBy(3));
     other.rotator.refresh();
-    store.available = true;
+    store.recover();
 
     clock.advance(INTERVAL);
     assertThatExceptionOfType(GeneralSecurityException.class)
@@ -260,23 +256,23 @@ class UnknownKeyTests {
   void asksAgainOnlyAfterAWhile() {
     byte[] forged = new byte[40];
     forged[0] = 1;
-    int before = store.loads.get();
+    int before = store.count(Request.LOAD);
     for (int i = 0; i < 3; i++) {
       assertThatExceptionOfType(GeneralSecurityException.class)
           .isThrownBy(() -> other.aead().decrypt(forged, NONE));
       clock.advance(Duration.ofSeconds(9));
     }
-    assertThat(store.loads.get() - before).isEqualTo(2);
+    assertThat(store.count(Request.LOAD) - before).isEqualTo(2);
   }
 
   @Test
   void requestsNoRefreshWhenDamagedDataNamesAKnownKey() throws GeneralSecurityException {
     byte[] ciphertext = other.aead().encrypt(TEXT, NONE);
     ciphertext[ciphertext.length - 1] ^= 1;
-    int before = store.loads.get();
+    int before = store.count(Request.LOAD);
     assertThatExceptionOfType(GeneralSecurityException.class)
         .isThrownBy(() -> other.aead().decrypt(ciphertext, NONE));
-    assertThat(store.loads.get()).isEqualTo(before);
+    assertThat(store.count(Request.LOAD)).isEqualTo(before);
   }
 
   @Test
@@ -290,7 +286,7 @@ class UnknownKeyTests {
       encrypting.write(TEXT);
     }
     clock.advance(Duration.ofHours(1)); // a key with an id would be waited for now
-    int before = store.loads.get();
+    int before = store.count(Request.LOAD);
 
     for (byte first : new byte[] {ciphertext[0], 1}) {
       byte[] forged = ciphertext.clone();
@@ -305,7 +301,7 @@ class UnknownKeyTests {
     assertThat(raw.aead().decrypt(ciphertext, NONE)).isEqualTo(TEXT);
     assertThat(decrypted(stream, file.toByteArray())).isEqualTo(TEXT);
 
-    assertThat(store.loads.get()).isEqualTo(before);
+    assertThat(store.count(Request.LOAD)).isEqualTo(before);
     for (Instance each : List.of(raw, streaming)) {
       assertThat(each.usage().protectedCount()).isEqualTo(1);
       assertThat(each.usage().processedCount()).isZero();
@@ -350,50 +346,6 @@ class UnknownKeyTests {
     private KeyUsage usage() {
       long active = registry.snapshot(name).metadata().active().id();
       return registry.usage(name).usage().get(active);
-    }
-  }
-
-  private static final class CountingStore implements KeysetStore {
-
-    private final KeysetStore store;
-    private final AtomicInteger loads = new AtomicInteger();
-    private final List<String> askedBy = new CopyOnWriteArrayList<>();
-    private @Nullable Instant provedUntil;
-    private boolean available = true;
-
-    private CountingStore(KeysetStore store) {
-      this.store = store;
-    }
-
-    @Override
-    public Optional<StoredDocument> load(KeysetId keyset) {
-      loads.incrementAndGet();
-      askedBy.add(Thread.currentThread().getName());
-      if (!available) {
-        throw new StoreUnavailableException("The store is unavailable", "Start it.");
-      }
-      return store.load(keyset).map(this::provedUntil);
-    }
-
-    private StoredDocument provedUntil(StoredDocument stored) {
-      return provedUntil == null
-          ? stored
-          : new StoredDocument(
-              stored.content(),
-              stored.generation(),
-              stored.createdAt(),
-              stored.readAt(),
-              provedUntil);
-    }
-
-    @Override
-    public StoredDocument save(KeysetId keyset, String content, long expectedGeneration) {
-      return store.save(keyset, content, expectedGeneration);
-    }
-
-    @Override
-    public String location(KeysetId keyset) {
-      return store.location(keyset);
     }
   }
 }

@@ -2,14 +2,12 @@ package dev.latchkey.key.rotation.internal.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.crypto.tink.Aead;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.document.DocumentVersions;
 import dev.latchkey.key.document.DocumentVersions.Version;
 import dev.latchkey.key.document.KekVersion;
-import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.StoredDocument;
 import dev.latchkey.key.document.internal.ChangeMarks;
@@ -21,8 +19,9 @@ import dev.latchkey.key.rotation.RotationPolicy;
 import dev.latchkey.key.rotation.internal.KeysetDefinition;
 import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.key.rotation.internal.RotationService;
-import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
 import dev.latchkey.test.MutableClock;
+import dev.latchkey.test.internal.ScriptedKms;
+import dev.latchkey.test.internal.ScriptedKms.Request;
 import dev.latchkey.test.internal.TestKeysets;
 import java.time.Duration;
 import java.time.Instant;
@@ -56,7 +55,11 @@ class FleetAtRestTests {
   private final int[] requests = new int[(int) Duration.ofHours(3).toSeconds()];
   private final MutableClock clock = new MutableClock(START);
   private final ListingStore store = new ListingStore(clock);
-  private final VersionedKeys keys = new VersionedKeys();
+  private final ScriptedKms keys = new ScriptedKms();
+
+  FleetAtRestTests() {
+    keys.reportVersion(new KekVersion("test", "key", "1"));
+  }
 
   /** In the third hour, after what happens once after startup. */
   @ParameterizedTest(name = "change marks: {0}")
@@ -103,14 +106,13 @@ class FleetAtRestTests {
     }
     RotationService rotation = new RotationService(registry, rotators, () -> null, documents::poll);
     store.requests();
-    keys.requests = 0;
     clock.advance(Duration.ofMillis(random.nextLong(INTERVAL.toMillis())));
     Instant proof = START;
     Instant usage = START.plus(Duration.ofHours(1));
     while (clock.instant().isBefore(START.plusSeconds(requests.length))) {
+      int before = keys.count(Request.NEWEST_VERSION);
       rotation.refresh();
-      int sent = store.requests().size() + keys.requests;
-      keys.requests = 0;
+      int sent = store.requests().size() + keys.count(Request.NEWEST_VERSION) - before;
       if (!clock.instant().isBefore(usage)) {
         rotators.forEach(rotator -> rotator.usage().share());
         sent += store.requests().size();
@@ -184,36 +186,6 @@ class FleetAtRestTests {
     public Optional<Instant> write(String owner) {
       long last = store.load(MARK).map(StoredDocument::generation).orElse(0L);
       return Optional.of(store.save(MARK, "mark", last).createdAt());
-    }
-  }
-
-  /** Keys whose versions are looked up, as those of the Transit engine are. */
-  private static final class VersionedKeys implements KeyEncryptionKeys {
-
-    private static final KekVersion VERSION = new KekVersion("test", "key", "1");
-
-    private final KeyEncryptionKeys keys = new MemoryKeyEncryptionKeys();
-    private int requests;
-
-    @Override
-    public Aead forKeyset(KeysetId keyset) {
-      return keys.forKeyset(keyset);
-    }
-
-    @Override
-    public void createIfAbsent(KeysetId keyset) {
-      keys.createIfAbsent(keyset);
-    }
-
-    @Override
-    public Optional<KekVersion> versionOf(KeysetId keyset, byte[] wrapped) {
-      return Optional.of(VERSION);
-    }
-
-    @Override
-    public Optional<KekVersion> newestVersion(KeysetId keyset) {
-      requests++;
-      return Optional.of(VERSION);
     }
   }
 }
