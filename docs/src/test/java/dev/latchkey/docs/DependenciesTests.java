@@ -58,6 +58,22 @@ class DependenciesTests {
             });
   }
 
+  /** Otherwise, running a sample would download them. */
+  @Test
+  void modulesOfSamplesDeclareDependenciesOfTestsInAProfile() {
+    assertThat(
+            find(MODULE, read("pom.xml"))
+                .filter(
+                    module ->
+                        module.matches(
+                            "core|autoconfigure|starter|samples/.*|module/(?!test|maven).*")))
+        .isNotEmpty()
+        .filteredOn(
+            module -> read(module + "/pom.xml").split("<profiles>", -1)[0].contains("<scope>test<"))
+        .as("modules with the scope test outside of the profile test-dependencies")
+        .isEmpty();
+  }
+
   /**
    * So that a build with another version needs one change, as {@code .ci/newest-spring-boot} does.
    */
@@ -69,8 +85,7 @@ class DependenciesTests {
 
     assertThat(version).isNotEmpty();
     assertThat(read("pom.xml").split(Pattern.quote(version), -1)).hasSize(2);
-    assertThat(find(MODULE, read("pom.xml")).map(module -> read(module + "/pom.xml")))
-        .noneMatch(pom -> pom.contains(version));
+    assertThat(poms("").skip(1)).noneMatch(pom -> pom.contains(version));
   }
 
   /** The notation with parentheses and double quotes is valid in both languages of Gradle. */
@@ -124,5 +139,13 @@ class DependenciesTests {
 
   private static String read(String file) {
     return Page.of(file).text();
+  }
+
+  /** The POM in a folder, and those of its modules. */
+  private static Stream<String> poms(String folder) {
+    String pom = read(folder + "pom.xml");
+    return Stream.concat(
+        Stream.of(pom),
+        find(MODULE, pom).distinct().flatMap(module -> poms(folder + module + "/")));
   }
 }

@@ -89,7 +89,7 @@ class QuickstartIntegrationTests {
   }
 
   @Test
-  @Tag("thorough") // the starter has the same test for a smaller application
+  @Tag("thorough") // AheadOfTimeIntegrationTests do the same for a smaller application
   void readsAndCreatesNothingDuringAheadOfTimeProcessing() throws IOException {
     Path generated = temp.resolve("generated");
     try (QuickstartProcess process =
