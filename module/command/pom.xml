@@ -41,6 +41,10 @@
     </dependency>
     <dependency>
       <groupId>dev.latchkey</groupId>
+      <artifactId>latchkey-sealed</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.latchkey</groupId>
       <artifactId>latchkey-fields</artifactId>
     </dependency>
     <dependency>
@@ -65,6 +69,18 @@
     <dependency>
       <groupId>dev.latchkey</groupId>
       <artifactId>latchkey-aws-secrets-manager</artifactId>
+      <scope>runtime</scope>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>dev.latchkey</groupId>
+      <artifactId>latchkey-kms-aws</artifactId>
+      <scope>runtime</scope>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>dev.latchkey</groupId>
+      <artifactId>latchkey-store-jdbc</artifactId>
       <scope>runtime</scope>
       <optional>true</optional>
     </dependency>

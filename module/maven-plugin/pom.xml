@@ -24,6 +24,27 @@
       <groupId>dev.latchkey</groupId>
       <artifactId>latchkey-command</artifactId>
     </dependency>
+    <!-- the same modules and drivers as in the command's runnable jar -->
+    <dependency>
+      <groupId>dev.latchkey</groupId>
+      <artifactId>latchkey-aws-parameter-store</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.latchkey</groupId>
+      <artifactId>latchkey-aws-secrets-manager</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.latchkey</groupId>
+      <artifactId>latchkey-kms-aws</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.latchkey</groupId>
+      <artifactId>latchkey-store-jdbc</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>

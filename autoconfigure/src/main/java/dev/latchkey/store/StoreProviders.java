@@ -8,7 +8,6 @@ import dev.latchkey.property.internal.InMemory;
 import dev.latchkey.property.internal.Modules;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretSource;
-import dev.latchkey.store.internal.MissingModuleException;
 import dev.latchkey.store.internal.UnansweredReferences;
 import java.util.Comparator;
 import java.util.List;
@@ -180,12 +179,12 @@ record StoreProviders(List<StoreProvider> stores, List<KmsProvider> kms) {
     String module = Modules.of(group + "." + type.toLowerCase(Locale.ROOT)).orElse(null);
     String property = group + ".type";
     if (module != null) {
-      return new MissingModuleException(
+      return new LatchkeyException(
           EffectiveProperty.withOrigin(
               "%s=%s needs a module that is not on the class path".formatted(property, type),
               property,
               environment),
-          module);
+          "Add the dependency %s.".formatted(module));
     }
     return new LatchkeyException(
         "%s: expected %s"

@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 
@@ -97,6 +98,15 @@ public final class Recovery {
             (path, fields) ->
                 fields.keySet().forEach(it -> names.add(SecretRecovery.name(path, it))));
     return names;
+  }
+
+  /** The fields of a secret's newest version; empty if the file lacks the path. */
+  public Map<String, @Nullable Object> secret(String path) {
+    return backup.secrets().getOrDefault(path, Map.of());
+  }
+
+  public boolean hasKeysets() {
+    return !backup.keysets().isEmpty();
   }
 
   /** The references of a project that name a version. An older file lacks those versions. */

@@ -13,6 +13,7 @@ import dev.latchkey.store.StoreContext;
 import dev.latchkey.store.StorePolicies.Access;
 import dev.latchkey.store.StorePolicies.Keyset;
 import dev.latchkey.store.StorePolicies.Secret;
+import dev.latchkey.store.internal.SecretsWithoutStore;
 import dev.latchkey.store.internal.UnnamedApplication;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -39,9 +40,22 @@ public final class ConfiguredPolicies {
     ConfiguredReferences references = ConfiguredReferences.in(environment);
     StoreContext context = new StoreContext(references.environment(), Clock.systemUTC(), null);
     try (Connections opened = context.connections()) {
-      return Backend.policiesFor(context)
-          .texts(access(references, resolvedAtStartup(environment), true));
+      Access access = access(references, resolvedAtStartup(environment), true);
+      return Backend.policiesFor(context).texts(withoutSealed(access, references.environment()));
     }
+  }
+
+  /** Sealed secrets need no policy, unless they are about to move to Vault. */
+  private static Access withoutSealed(Access access, ConfigurableEnvironment environment) {
+    if (SecretsWithoutStore.in(environment).isEmpty()
+        || text("latchkey.vault.uri", environment).isPresent()) {
+      return access;
+    }
+    return new Access(
+        access.keysets(),
+        access.secrets().stream()
+            .filter(it -> !it.prefix().equals(SecretReference.VAULT))
+            .toList());
   }
 
   /**

@@ -1,9 +1,7 @@
 package dev.latchkey.command;
 
-import dev.latchkey.LatchkeyException;
 import dev.latchkey.backup.internal.Recovery;
 import dev.latchkey.command.internal.Console;
-import dev.latchkey.command.internal.Environments;
 import dev.latchkey.command.internal.InvalidArgumentException;
 import dev.latchkey.command.internal.OperatorStore;
 import dev.latchkey.command.internal.Project;
@@ -14,14 +12,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.ConfigurableEnvironment;
-import org.springframework.util.ObjectUtils;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -112,22 +108,23 @@ final class BackupCommand {
     console.line("%s%n", recovery.contents());
     project.requireApplication();
     ConfigurableEnvironment environment = project.environment();
-    Store type = store != null ? store : configured(environment);
-    recovery.requireOwner(environment, type == Store.vault);
-    console.line("Store: %s", project.describe(type.name(), environment));
+    RecoveryTarget destination =
+        new RecoveryTarget(project, environment, recovery, store == null ? null : store.name());
+    recovery.requireOwner(environment, destination.isShared());
+    console.line("Store: %s", destination.description());
     List<String> next = new ArrayList<>();
-    if (!apply
-        && type == Store.file
-        && ObjectUtils.isEmpty(project.embeddedStore(environment).toFile().list())) {
+    if (!apply && destination.isNewEmbeddedStore()) {
       console.line("The store does not exist: create it, and write everything.");
     } else {
-      try (OperatorStore target =
-          store != null
-              ? project.open(store.name(), apply, console::note)
-              : project.openAsOperator(type.name(), apply, console::note)) {
+      try (OperatorStore target = destination.open(apply, console);
+          KeysetLogin login = destination.login(target, apply || digest != null, console)) {
         Function<Backend, Recovery.Plan> plan =
             backend ->
-                recovery.plan(backend, target.secrets(), Recovery.pinnedIn(environment), replaced);
+                recovery.plan(
+                    destination.connect(backend, login),
+                    target.secrets(),
+                    Recovery.pinnedIn(environment),
+                    replaced);
         Recovery.Plan shown = target.call(plan);
         shown.lines().forEach(each -> console.line("%s", each));
         shown.check(force);
@@ -184,29 +181,5 @@ final class BackupCommand {
         .formatted(
             field,
             project.advice().with("--apply").with("--replace", field).again(file.toString()));
-  }
-
-  /** A forgotten profile must not put the keys of production into a developer's store. */
-  private static Store configured(ConfigurableEnvironment environment) {
-    String type = Environments.text("latchkey.store.type", environment).toLowerCase(Locale.ROOT);
-    String kms = Environments.text("latchkey.kms.type", environment).toLowerCase(Locale.ROOT);
-    if (!type.matches("|vault|file") || !kms.matches("|transit|file")) {
-      throw new LatchkeyException(
-          "The command cannot write to the application's store or KMS (%s)"
-              .formatted((type + " " + kms).strip()),
-          "Add --store file. Then start the application once on this machine, with a new table or path, and with import-from=file-store:DIRECTORY for each keyset.");
-    }
-    if (!type.isEmpty()) {
-      return Store.valueOf(type);
-    }
-    if (!Environments.text("latchkey.vault.uri", environment).isEmpty()) {
-      return Store.vault;
-    }
-    if (environment.containsProperty("latchkey.store.file.directory")) {
-      return Store.file;
-    }
-    throw new LatchkeyException(
-        "The project's configuration does not name a store",
-        "Name the profile of production with --profiles. To recover into the embedded store, add --store file.");
   }
 }

@@ -10,11 +10,15 @@ import dev.latchkey.command.encryptcolumn.internal.RefusedMappings;
 import dev.latchkey.command.internal.Advice;
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.Environments;
+import dev.latchkey.command.internal.MissingProviders;
 import dev.latchkey.command.internal.Project;
+import dev.latchkey.command.internal.SealedSecrets;
+import dev.latchkey.command.internal.SecretStore;
 import dev.latchkey.env.internal.ConfiguredReferences;
 import dev.latchkey.env.internal.raw.HiddenReferences;
 import dev.latchkey.internal.Shell;
 import dev.latchkey.property.internal.EffectiveProperty;
+import dev.latchkey.sealed.internal.SealedSettings;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.secret.SecretValue;
@@ -25,7 +29,6 @@ import dev.latchkey.store.StoreContext;
 import dev.latchkey.store.StorePolicies.Access;
 import dev.latchkey.store.StorePolicies.Keyset;
 import dev.latchkey.store.StorePolicies.Secret;
-import dev.latchkey.store.internal.MissingModuleException;
 import dev.latchkey.vault.internal.login.MissingCredentialException;
 import java.io.IOException;
 import java.time.Clock;
@@ -33,6 +36,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -69,6 +73,7 @@ final class CheckCommand implements Callable<Integer> {
 
   private final Map<SecretReference, Set<String>> fieldsOfPaths = new HashMap<>();
   private String namespace = "";
+  private int skipped;
 
   @Override
   public Integer call() {
@@ -91,7 +96,9 @@ final class CheckCommand implements Callable<Integer> {
         .forEach(each -> report("libraries", String.valueOf(each.getMessage()), each.action()));
     checkMappings(references.environment());
     List<ModuleChecks.Check> ofModules = ModuleChecks.in(references.environment());
-    if (usesStore(environment, references) || !ofModules.isEmpty()) {
+    if (SecretStore.sealed.isNamedIn(environment)) {
+      checkSealed(environment, references, ofModules);
+    } else if (usesStore(environment, references) || !ofModules.isEmpty()) {
       checkStore(environment, references, ofModules);
     } else {
       check(references, List.of(), project.otherSources(environment));
@@ -102,6 +109,9 @@ final class CheckCommand implements Callable<Integer> {
     List<String> warnings =
         Stream.concat(project.sharedKeysets(environment).stream(), hidden.stream()).toList();
     warnings.forEach(each -> console.line("WARNING  %s", each));
+    if (skipped > 0) {
+      console.line("Skipped: %s", skipped);
+    }
     if (problems.isEmpty() && !warnings.isEmpty()) {
       console.line("Warnings: %s", warnings.size());
     } else {
@@ -137,16 +147,27 @@ final class CheckCommand implements Callable<Integer> {
         || EffectiveProperty.existsBelow("latchkey.keysets", environment);
   }
 
-  /** A dependency of the application does not add a module to the command. */
-  private Backend open(ConfigurableEnvironment environment) {
-    try {
-      return project.open(environment);
-    } catch (MissingModuleException ex) {
-      throw new LatchkeyException(
-          "The command cannot check these keysets, because it does not contain " + ex.module(),
-          "Let the application check them, with the profiles and the environment of its deployment:"
-              + " `java -jar app.jar --latchkey.action=status`. For a new keyset, start the"
-              + " application instead, which fails if it cannot create the keys.");
+  /** Without the master key, names can still be checked. A wrong key is an error. */
+  private void checkSealed(
+      ConfigurableEnvironment environment,
+      ConfiguredReferences references,
+      List<ModuleChecks.Check> ofModules) {
+    SealedSettings.requireNoVault(environment);
+    SealedSecrets file = project.sealed(environment).open(project.advice());
+    boolean hasKey = !file.keys().isEmpty();
+    if (hasKey) {
+      file.requireKey();
+    }
+    if (EffectiveProperty.existsBelow("latchkey.keysets", environment) || !ofModules.isEmpty()) {
+      checkStore(environment, references, ofModules);
+    } else {
+      console.line("Store: %s", file.description());
+      check(references, List.of(), project.sources(environment, file));
+    }
+    String state = hasKey ? "opens with" : "well-formed, for";
+    check(file.description(), () -> "%s the master key %s".formatted(state, file.keyId()));
+    if (!hasKey) {
+      skip("decrypting the values", "No master key is set", "");
     }
   }
 
@@ -154,26 +175,14 @@ final class CheckCommand implements Callable<Integer> {
       ConfigurableEnvironment environment,
       ConfiguredReferences references,
       List<ModuleChecks.Check> ofModules) {
-    try (Backend backend = open(environment)) {
+    try (Backend backend = project.open(environment)) {
       console.line("Store: %s", project.describeOpen(backend, environment));
       backend.startupIsOver();
       List<Connection> connections = backend.connections().all();
       for (Connection each : connections) {
         check("login", each::checkLogin);
       }
-      ConfigurationCheck configuration =
-          new ConfigurationCheck(
-              project.directory(),
-              values -> Environments.overridden(environment, values),
-              () -> project.openEmbedded(project.embeddedStore(environment)));
-      for (Keyset each : ConfiguredPolicies.accessIn(environment, backend.shared()).keysets()) {
-        Access access = new Access(List.of(each), List.of());
-        check(
-            "keyset " + each.id().name(),
-            access,
-            connections,
-            () -> configuration.keyset(each, backend));
-      }
+      checkKeysets(environment, backend);
       check(references, connections, project.sources(environment, backend));
       for (ModuleChecks.Check each : ofModules) {
         check(
@@ -183,6 +192,44 @@ final class CheckCommand implements Callable<Integer> {
               return each.run(backend);
             });
       }
+    }
+  }
+
+  private void checkKeysets(ConfigurableEnvironment environment, Backend backend) {
+    List<Keyset> keysets = ConfiguredPolicies.accessIn(environment, backend.shared()).keysets();
+    if (keysets.isEmpty()) {
+      return;
+    }
+    try (KeysetLogin login =
+        new KeysetLogin(project, console, project.sources(environment, backend))) {
+      boolean isReached = connect(login, backend, keysets);
+      ConfigurationCheck configuration =
+          new ConfigurationCheck(
+              project.directory(),
+              values -> Environments.overridden(environment, values),
+              () -> project.openEmbedded(project.embeddedStore(environment)));
+      for (Keyset each : keysets) {
+        Access access = new Access(List.of(each), List.of());
+        check(
+            "keyset " + each.id().name(),
+            access,
+            backend.connections().all(),
+            () -> isReached ? configuration.keyset(each, backend) : "");
+      }
+    }
+  }
+
+  private boolean connect(KeysetLogin login, Backend backend, List<Keyset> keysets) {
+    try {
+      login.connect(backend);
+      return true;
+    } catch (LatchkeyException ex) {
+      List<String> names = keysets.stream().map(each -> each.id().name()).toList();
+      skip(
+          (names.size() == 1 ? "keyset " : "keysets ") + String.join(", ", names),
+          String.valueOf(ex.getMessage()),
+          "Once a keyset exists, the application checks it: `java -jar app.jar --latchkey.action=status`.");
+      return false;
     }
   }
 
@@ -271,15 +318,27 @@ final class CheckCommand implements Callable<Integer> {
 
   private void report(String subject, String problem, String action) {
     if (problems.add(problem + action)) {
-      console.line("PROBLEM  %s: %s", subject, problem);
-      action.lines().forEach(line -> console.line(line.isBlank() ? "" : "         %s", line));
+      print("PROBLEM", subject, problem, action);
     }
+  }
+
+  /** What the command cannot reach may still work for the application. */
+  private void skip(String subject, String reason, String action) {
+    skipped++;
+    print("skipped", subject, reason, action);
+  }
+
+  private void print(String result, String subject, String text, String action) {
+    console.line("%s  %s: %s", result, subject, text);
+    action.lines().forEach(line -> console.line(line.isBlank() ? "" : "         %s", line));
   }
 
   /** If Vault is unavailable, nothing else can be checked. */
   private static Optional<SecretValue> ask(SecretReference reference, SecretSource source) {
     try {
-      return source.read(reference.path(), reference.version());
+      return source instanceof SealedSecrets file
+          ? file.readMasked(reference.path(), reference.version())
+          : source.read(reference.path(), reference.version());
     } catch (StoreUnavailableException ex) {
       if (reference.prefix().equals(SecretReference.VAULT)) {
         throw ex;
@@ -290,6 +349,10 @@ final class CheckCommand implements Callable<Integer> {
 
   /** Reads what startup would read. Leased credentials are revoked. */
   private String read(SecretReference reference, boolean isOptional, SecretSource source) {
+    if (new MissingProviders(project.directory()).lacks(source)) {
+      skip(reference.toString(), "The command has no source for this prefix", "");
+      return "";
+    }
     Optional<SecretValue> found = ask(reference, source);
     found.flatMap(SecretValue::lease).ifPresent(source::revoke);
     if (reference.field() == null) {
@@ -302,14 +365,14 @@ final class CheckCommand implements Callable<Integer> {
       }
       return found.get().lease().isPresent() ? "grants credentials" : "exists";
     }
-    if (reference.generate() != null || isOptional) {
+    if (reference.generate() != null ? !(source instanceof SealedSecrets) : isOptional) {
       return isOptional ? "absent, and has a fallback" : generated(reference);
     }
     throw new LatchkeyException(
         found.isEmpty()
             ? "%s does not exist".formatted(reference.path())
             : "%s has no field '%s'".formatted(reference.path(), field),
-        howToWrite(reference.path(), field == null ? "name" : field, found.isEmpty(), source));
+        howToWrite(reference, found.isEmpty(), source));
   }
 
   /** Other systems may know the value that was generated in development. */
@@ -325,7 +388,7 @@ final class CheckCommand implements Callable<Integer> {
   private boolean isInEmbeddedStore(SecretReference reference) {
     ConfigurableEnvironment environment = project.environment();
     String field = reference.field();
-    if (field == null || !environment.containsProperty("latchkey.vault.uri")) {
+    if (field == null || !SecretStore.vault.isNamedIn(environment)) {
       return false;
     }
     try (Backend store = project.openEmbedded(project.embeddedStore(environment))) {
@@ -336,9 +399,16 @@ final class CheckCommand implements Callable<Integer> {
   }
 
   /** A source knows neither how the command was started nor for which project. */
-  private String howToWrite(String path, String field, boolean isNew, SecretSource source) {
+  private String howToWrite(SecretReference reference, boolean isNew, SecretSource source) {
+    String path = reference.path();
+    String field = Objects.requireNonNullElse(reference.field(), "name");
+    String put = project.advice().command("secret", "put", path, field);
+    if (source instanceof SealedSecrets) {
+      return "Seal it: `%s%s`."
+          .formatted(reference.generate() != null ? "openssl rand -hex 32 | " : "", put);
+    }
     String general = Shell.command("`latchkey secret put %s %s`", path, field);
-    String complete = "`%s`".formatted(project.advice().command("secret", "put", path, field));
+    String complete = "`%s`".formatted(put);
     return source
         .howToWrite(path, field, isNew)
         .map(text -> text.replace(general, complete))

@@ -3,6 +3,7 @@ package dev.latchkey.command;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.check.internal.ConfiguredPolicies;
 import dev.latchkey.command.internal.Console;
+import dev.latchkey.command.internal.PolicyKind;
 import dev.latchkey.command.internal.Project;
 import java.io.IOException;
 import java.io.InputStream;
@@ -138,7 +139,7 @@ final class DatabaseCommand implements Runnable {
             case sql -> template(".sql", values);
             case vault -> template(".sh", values);
             case properties -> text(properties, isReactive);
-            case policy -> ConfiguredPolicies.of("application", environment);
+            case policy -> PolicyKind.pipeable(ConfiguredPolicies.of("application", environment));
           });
       if (part == null && each != Part.policy) {
         console.line("");

@@ -5,6 +5,7 @@ import dev.latchkey.check.internal.ConfiguredPolicies;
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.PolicyKind;
 import dev.latchkey.command.internal.Project;
+import dev.latchkey.command.internal.SecretStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,6 +51,10 @@ final class PolicyCommand implements Callable<Integer> {
     project.requireApplication();
     ConfigurableEnvironment environment = project.environment();
     project.sharedKeysets(environment).forEach(each -> console.note("Warning: " + each));
+    if (needsNone(environment)) {
+      console.note("The sealed file and the master key need no policy.");
+      return 0;
+    }
     if (ConfiguredPolicies.in(environment).isEmpty()) {
       throw new LatchkeyException(
           "There is no policy '%s': the configuration has no keyset and no secret that needs one"
@@ -70,13 +75,18 @@ final class PolicyCommand implements Callable<Integer> {
     return 0;
   }
 
+  private static boolean needsNone(ConfigurableEnvironment environment) {
+    return SecretStore.sealed.isNamedIn(environment)
+        && ConfiguredPolicies.in(environment).isEmpty();
+  }
+
   private String selected(String policies) {
     List<PolicyKind> kinds = PolicyKind.in(policies);
     if (only == null) {
       if (kinds.size() > 1) {
         console.note("These are the policies for %s. Select one with --only.".formatted(kinds));
       }
-      return policies;
+      return PolicyKind.pipeable(policies);
     }
     if (!kinds.contains(only)) {
       throw new LatchkeyException(

@@ -4,11 +4,14 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.OperatorStore;
 import dev.latchkey.command.internal.Project;
+import dev.latchkey.command.internal.SealedSecrets;
+import dev.latchkey.command.internal.SecretStore;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.secret.SecretValue;
 import dev.latchkey.store.Backend;
 import dev.latchkey.store.Connection;
+import java.io.IOException;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,25 +28,42 @@ import picocli.CommandLine.Parameters;
 /** Every write is a check-and-set: a value that another process writes meanwhile is never lost. */
 @Command(
     name = "secret",
-    description = "Reads and writes secrets in Vault and in the embedded store.",
+    description = "Reads and writes secrets in Vault, a sealed file or the embedded store.",
     synopsisSubcommandLabel = "COMMAND")
 final class SecretCommand {
 
   private static final String PATH = "Mount and path, such as secret/orders-db.";
-  private static final String STORE = "vault or file (the embedded store).";
+  private static final String STORE = "vault, sealed or file (the embedded store).";
   private static final String CONFIGURED = STORE + " Default: as configured.";
   private static final String REPLACE = "Replaces values that exist.";
+  private static final String KEY_FILE = "New file for the key, outside the project.";
 
-  enum Store {
-    vault,
-    file
+  @Command(description = "Creates a master key, and an empty sealed file for it.")
+  void keygen(
+      @Mixin Console console,
+      @Mixin Project project,
+      @Option(names = "--key-file", required = true, paramLabel = "FILE", description = KEY_FILE)
+          String keyFile)
+      throws IOException {
+    new NewMasterKey(project, console, keyFile).create();
+  }
+
+  @Command(
+      description = "Creates a master key, and seals all values for it. Needs the current key.")
+  void rekey(
+      @Mixin Console console,
+      @Mixin Project project,
+      @Option(names = "--key-file", required = true, paramLabel = "FILE", description = KEY_FILE)
+          String keyFile)
+      throws IOException {
+    new NewMasterKey(project, console, keyFile).replace();
   }
 
   @Command(description = "Writes fields of a secret, and prompts for their values.")
   void put(
       @Mixin Console console,
       @Mixin Project project,
-      @Option(names = "--store", description = CONFIGURED) @Nullable Store store,
+      @Option(names = "--store", description = CONFIGURED) @Nullable SecretStore store,
       @Option(names = "--replace", description = REPLACE) boolean replace,
       @Parameters(paramLabel = "PATH", description = PATH) String path,
       @Parameters(paramLabel = "FIELD", arity = "1..*") List<String> fields) {
@@ -64,11 +84,11 @@ final class SecretCommand {
   void get(
       @Mixin Console console,
       @Mixin Project project,
-      @Option(names = "--store", description = CONFIGURED) @Nullable Store store,
+      @Option(names = "--store", description = CONFIGURED) @Nullable SecretStore store,
       @Option(names = "--reveal", description = "Shows the values.") boolean reveal,
       @Parameters(paramLabel = "PATH", description = PATH) String path) {
     try (OperatorStore source = open(console, project, store, false)) {
-      SecretValue secret = source.call(backend -> read(backend, path, project));
+      SecretValue secret = source.call(backend -> read(backend, path, reveal, project));
       secret
           .values()
           .forEach((field, value) -> console.line("%s: %s", field, reveal ? value : "******"));
@@ -82,7 +102,7 @@ final class SecretCommand {
   void list(
       @Mixin Console console,
       @Mixin Project project,
-      @Option(names = "--store", description = CONFIGURED) @Nullable Store store,
+      @Option(names = "--store", description = CONFIGURED) @Nullable SecretStore store,
       @Parameters(arity = "0..1", paramLabel = "PATH", defaultValue = "", description = PATH)
           String path) {
     try (OperatorStore source = open(console, project, store, false)) {
@@ -90,22 +110,26 @@ final class SecretCommand {
     }
   }
 
-  @Command(description = "Copies secrets from one store to the other.")
+  @Command(description = "Copies secrets from one store to another.")
   int copy(
       @Mixin Console console,
       @Mixin Project project,
-      @Option(names = "--from", required = true, description = STORE) Store from,
-      @Option(names = "--to", required = true, description = STORE) Store to,
+      @Option(names = "--from", required = true, description = STORE) SecretStore from,
+      @Option(names = "--to", required = true, description = STORE) SecretStore to,
       @Option(names = "--replace", description = REPLACE) boolean replace,
       @Parameters(arity = "0..*", paramLabel = "PATH", description = "Default: all secrets.")
           @Nullable List<String> paths) {
+    if (from == SecretStore.sealed) { // before the other store is created
+      project.sealed(project.environment()).open(project.advice()).requireKey();
+    }
     int failed = 0;
     try (OperatorStore source = open(console, project, from, false);
         OperatorStore target = open(console, project, to, true)) {
       for (String path : paths == null ? paths(source, "") : paths) {
         try {
-          Map<String, @Nullable Object> fields =
-              source.call(backend -> read(backend, path, project)).values();
+          SecretValue secret = source.call(backend -> read(backend, path, true, project));
+          Map<String, ? extends @Nullable Object> fields =
+              to == SecretStore.sealed ? secret.texts() : secret.values();
           console.line("%s: %s", path, write(target.secrets(), path, fields, replace));
         } catch (LatchkeyException ex) {
           failed = 1;
@@ -117,7 +141,7 @@ final class SecretCommand {
   }
 
   private static OperatorStore open(
-      Console console, Project project, @Nullable Store store, boolean create) {
+      Console console, Project project, @Nullable SecretStore store, boolean create) {
     String type = store == null ? null : store.name();
     OperatorStore opened = project.open(type, create, console::note);
     console.note("Store: " + project.describe(type, project.environment()));
@@ -133,20 +157,21 @@ final class SecretCommand {
                 .toList());
   }
 
-  private static SecretValue read(Backend backend, String path, Project project) {
+  private static SecretValue read(Backend backend, String path, boolean reveal, Project project) {
     SecretSource source = backend.secrets();
+    String type = source instanceof SealedSecrets ? SecretStore.sealed.name() : backend.type();
     String mount = path.replaceFirst("/.*", "");
-    return source
-        .read(path, null)
-        .orElseThrow(
-            () ->
-                new LatchkeyException(
-                    "%s has no secret at %s".formatted(source.description(), path),
-                    "`%s` lists the paths."
-                        .formatted(
-                            project
-                                .advice()
-                                .command("secret", "list", mount, "--store", backend.type()))));
+    Optional<SecretValue> found =
+        !reveal && source instanceof SealedSecrets file
+            ? file.readMasked(path, null)
+            : source.read(path, null);
+    return found.orElseThrow(
+        () ->
+            new LatchkeyException(
+                "%s has no secret at %s".formatted(source.description(), path),
+                "`%s` lists the paths."
+                    .formatted(
+                        project.advice().command("secret", "list", mount, "--store", type))));
   }
 
   /** Adds fields to those that the path has. */
@@ -164,8 +189,10 @@ final class SecretCommand {
             .filter(each -> !Objects.equals(all.get(each), fields.get(each)))
             .toList();
     if (!different.isEmpty() && !replace) {
+      boolean isUnreadable = all.get(different.get(0)) instanceof LatchkeyException;
       throw new LatchkeyException(
-          "%s already has another value of %s".formatted(path, String.join(", ", different)),
+          "%s already has %s value of %s"
+              .formatted(path, isUnreadable ? "a" : "another", String.join(", ", different)),
           "To replace it, add --replace.");
     }
     if (different.isEmpty() && all.keySet().containsAll(fields.keySet())) {

@@ -14,7 +14,6 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.util.FileSystemUtils;
@@ -350,27 +349,6 @@ class CheckCommandTests {
   void namesTheOptionForFilesWithAnotherName() {
     assertThat(new TestProject(project).resource("shop.properties", "a=b").run("check").err())
         .contains("--config-name");
-  }
-
-  @ParameterizedTest
-  @CsvSource({"memory, aws, kms-aws", "memory, pkcs11, kms-pkcs11", "jdbc, aws, store-jdbc"})
-  void advisesTheJarForAModuleThatTheCommandLacks(String store, String kms, String module)
-      throws IOException {
-    configure(
-        """
-        spring.application.name: shop
-        latchkey.store.type: %s
-        latchkey.kms.type: %s
-        latchkey.keysets.tokens: {template: JWT_ES256, private-keys: kms}
-        """
-            .formatted(store, kms));
-
-    Run check = Run.in(project, "check");
-
-    assertThat(check.code()).isOne();
-    assertThat(check.err())
-        .contains("does not contain dev.latchkey:latchkey-" + module, "--latchkey.action=status")
-        .doesNotContain("Add the dependency");
   }
 
   private void configure(String yaml) throws IOException {

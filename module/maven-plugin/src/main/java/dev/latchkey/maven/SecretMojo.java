@@ -2,7 +2,7 @@ package dev.latchkey.maven;
 
 import org.apache.maven.plugins.annotations.Mojo;
 
-/** Reads and writes secrets in Vault and in the embedded store. */
+/** Reads and writes secrets in Vault, a sealed file or the embedded store. */
 @Mojo(name = "secret", requiresProject = false, threadSafe = true)
 final class SecretMojo extends CommandMojo {
 

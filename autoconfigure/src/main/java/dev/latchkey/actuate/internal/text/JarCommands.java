@@ -37,7 +37,8 @@ public record JarCommands(String launcher) implements Commands {
 
   /** With these, a drill turns away from Vault. Its commands must not return to production. */
   private static final List<String> OF_A_DRILL =
-      List.of("latchkey.store.type", "latchkey.kms.type", "latchkey.vault.uri");
+      List.of(
+          "latchkey.store.type", "latchkey.kms.type", "latchkey.vault.uri", "latchkey.sealed-file");
 
   private static final Set<String> OUTSIDE_OF_JAR =
       Set.of(

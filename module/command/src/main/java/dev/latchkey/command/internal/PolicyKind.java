@@ -21,6 +21,13 @@ public enum PolicyKind {
     return Stream.of(values()).filter(each -> !each.partOf(policies).isEmpty()).toList();
   }
 
+  /** Turns the SQL next to a policy of Vault into comments, so that Vault accepts the text. */
+  public static String pipeable(String policies) {
+    return in(policies).equals(List.of(vault, sql))
+        ? policies.replaceAll("(?m)^GRANT ", "# GRANT ")
+        : policies;
+  }
+
   /** The lines of a text that are for this system. */
   public String partOf(String policies) {
     return PART.matcher(policies)

@@ -1,5 +1,6 @@
 package dev.latchkey.command.internal;
 
+import static dev.latchkey.command.internal.Backends.EMBEDDED;
 import static java.util.Objects.requireNonNull;
 
 import dev.latchkey.LatchkeyException;
@@ -11,6 +12,7 @@ import dev.latchkey.store.Backend;
 import dev.latchkey.store.SecretSources;
 import dev.latchkey.store.StoreContext;
 import dev.latchkey.vault.internal.login.MissingCredentialException;
+import dev.latchkey.vault.internal.shell.HomeDirectory;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -38,8 +40,6 @@ import picocli.CommandLine.TypeConversionException;
 
 /** The application in a directory, with its configuration as Spring Boot reads it. */
 public final class Project {
-
-  private static final String EMBEDDED = "latchkey.store.file.directory";
 
   @Option(
       names = "--project",
@@ -174,22 +174,27 @@ public final class Project {
   }
 
   private Backend open(ConfigurableEnvironment environment, Role role) {
-    return open(environment, Map.of(EMBEDDED, embeddedStore(environment).toString()), false, role);
+    return backends()
+        .open(environment, Map.of(EMBEDDED, embeddedStore(environment).toString()), false, role);
   }
 
   /** The source of each prefix, as in the application. */
   public Function<String, SecretSource> sources(
       ConfigurableEnvironment environment, Backend backend) {
-    return new SourceRegistry(
-            () -> new StoreContext(environment, Clock.systemUTC(), null), () -> backend)
-        ::get;
+    return sources(environment, backend.secrets());
   }
 
   /** The same for an operator. */
   public Function<String, SecretSource> sources(
       ConfigurableEnvironment environment, OperatorStore store) {
-    Function<String, SecretSource> all = sources(environment, store.<Backend>call(first -> first));
-    return prefix -> SourceRegistry.storeHas(prefix) ? store.secrets() : all.apply(prefix);
+    return sources(environment, store.secrets());
+  }
+
+  /** The same with another source for {@code vault@}. */
+  public Function<String, SecretSource> sources(
+      ConfigurableEnvironment environment, SecretSource ofStore) {
+    Function<String, SecretSource> others = otherSources(environment);
+    return prefix -> SourceRegistry.storeHas(prefix) ? ofStore : others.apply(prefix);
   }
 
   /** The source of each prefix but Vault's, such as the mounted files of this machine. */
@@ -198,16 +203,24 @@ public final class Project {
     return prefix -> SecretSources.find(prefix, context);
   }
 
+  public ProjectSealedFile sealed(ConfigurableEnvironment environment) {
+    return new ProjectSealedFile(directory(), environment);
+  }
+
+  /** A path from an option. Neither Maven nor every shell replaces its {@code ~}. */
+  public Path usersPath(String path) {
+    return HomeDirectory.of(variables()).expand(path);
+  }
+
   /**
    * Opens one type of store for an operator, whatever the application is configured to use.
    *
-   * @param type {@code file} or {@code vault}; null for Vault if the application has its address,
-   *     otherwise the embedded store
+   * @param type the name of a {@link SecretStore}; null for the one with the application's secrets
    * @param create whether to create an embedded store that does not exist
    * @param notes receives a line if the login changes
    */
   public OperatorStore open(@Nullable String type, boolean create, Consumer<String> notes) {
-    return withLogins(type, each -> open(type, create, each), notes);
+    return withLogins(type, each -> backends().open(store(type, each), create, each), notes);
   }
 
   /** Opens the application's own store and KMS for an operator. Creates none. */
@@ -222,7 +235,7 @@ public final class Project {
   public OperatorStore openAsOperator(String type, boolean create, Consumer<String> notes) {
     Map<String, Object> store =
         Map.of("latchkey.store.type", type, EMBEDDED, embeddedStore(environment()).toString());
-    return withLogins(null, each -> open(each, store, create, Role.OPERATOR), notes);
+    return withLogins(null, each -> backends().open(each, store, create, Role.OPERATOR), notes);
   }
 
   private OperatorStore withLogins(
@@ -255,48 +268,13 @@ public final class Project {
     return isVault(type, environment) ? shell().withoutLogin(environment) : Optional.empty();
   }
 
-  private Backend open(@Nullable String type, boolean create, ConfigurableEnvironment environment) {
-    if (!isVault(type, environment)) {
-      return open(environment, ofEmbeddedStore(embeddedStore(environment)), create, Role.OPERATOR);
-    }
-    if (!isVault(null, environment)) {
-      throw new LatchkeyException(
-          "latchkey.vault.uri is not set",
-          "Name the profile that sets it with --profiles, or set the variable LATCHKEY_VAULT_URI.");
-    }
-    return open(
-        environment,
-        Map.of("latchkey.store.type", "vault", "latchkey.kms.type", "transit"),
-        create,
-        Role.OPERATOR);
-  }
-
   /** Opens the embedded store in a directory. Creates none. */
   public Backend openEmbedded(Path store) {
-    return open(environment(), ofEmbeddedStore(store), false, Role.OPERATOR);
+    return backends().openEmbedded(environment(), store, false);
   }
 
-  private static Map<String, Object> ofEmbeddedStore(Path store) {
-    return Map.of(
-        "latchkey.store.type",
-        "file",
-        "latchkey.kms.type",
-        "file",
-        "latchkey.vault.uri",
-        "",
-        EMBEDDED,
-        store.toString());
-  }
-
-  /** The user's token is in no other environment than that of this connection. */
-  private Backend open(
-      ConfigurableEnvironment environment,
-      Map<String, Object> properties,
-      boolean create,
-      Role role) {
-    StoreContext context =
-        shell().forConnection(Environments.overridden(environment, properties), role);
-    return Backend.create(create ? context : context.ofAnotherStore(Map.of()));
+  private Backends backends() {
+    return new Backends(directory(), shell(), advice());
   }
 
   /** Where an operator's command finds secrets, and with which login. Asks no server. */
@@ -311,20 +289,25 @@ public final class Project {
   private String describeStore(
       @Nullable String type, ConfigurableEnvironment environment, Role role) {
     return Printable.name(
-        isVault(type, environment)
-            ? shell().describe(environment, role)
-            : "embedded store in " + embeddedStore(environment));
+        switch (store(type, environment)) {
+          case vault -> shell().describe(environment, role);
+          case file -> "embedded store in " + embeddedStore(environment);
+          case sealed -> sealed(environment).description();
+        });
   }
 
   /**
    * A text that is the same for two configurations if they have their secrets in the same store.
    */
   public String location(ConfigurableEnvironment environment) {
-    return isVault(null, environment)
-        ? Environments.text("latchkey.vault.uri", environment).replaceFirst("/$", "")
-            + " "
-            + Environments.text("latchkey.vault.namespace", environment)
-        : Environments.text(EMBEDDED, environment);
+    return switch (SecretStore.of(environment)) {
+      case vault ->
+          Environments.text("latchkey.vault.uri", environment).replaceFirst("/$", "")
+              + " "
+              + Environments.text("latchkey.vault.namespace", environment);
+      case file -> Environments.text(EMBEDDED, environment);
+      case sealed -> sealed(environment).description();
+    };
   }
 
   /** Where an open store has its keysets, and its secrets if they are elsewhere. */
@@ -335,15 +318,20 @@ public final class Project {
 
   /** The same for an operator, with the login. */
   public String describeOpen(OperatorStore store, ConfigurableEnvironment environment) {
-    return describeOpen(
-        store.call(Backend::type), type -> describe(type, environment), environment);
+    return describeWithKeysetsIn(store.call(Backend::type), environment);
+  }
+
+  /** The same for a type of store that is not open. */
+  public String describeWithKeysetsIn(String type, ConfigurableEnvironment environment) {
+    return describeOpen(type, each -> describe(each, environment), environment);
   }
 
   private static String describeOpen(
       String type, Function<String, String> describe, ConfigurableEnvironment environment) {
     String keysets = type.matches("vault|file") ? describe.apply(type) : type;
-    return !type.equals("vault") && isVault(null, environment)
-        ? "%s; secrets in %s".formatted(keysets, describe.apply("vault"))
+    SecretStore secrets = SecretStore.of(environment);
+    return secrets != SecretStore.file && !type.equals(secrets.name())
+        ? "%s; secrets in %s".formatted(keysets, describe.apply(secrets.name()))
         : keysets;
   }
 
@@ -363,7 +351,11 @@ public final class Project {
   }
 
   private static boolean isVault(@Nullable String type, ConfigurableEnvironment environment) {
-    return type == null ? environment.containsProperty("latchkey.vault.uri") : type.equals("vault");
+    return store(type, environment) == SecretStore.vault;
+  }
+
+  private static SecretStore store(@Nullable String type, ConfigurableEnvironment environment) {
+    return type == null ? SecretStore.of(environment) : SecretStore.valueOf(type);
   }
 
   private Map<String, String> variables() {
@@ -372,7 +364,7 @@ public final class Project {
 
   /** The configured directory, relative to the project. */
   public Path embeddedStore(ConfigurableEnvironment environment) {
-    return directory().resolve(environment.getProperty(EMBEDDED, ".latchkey"));
+    return Backends.embeddedStore(directory(), environment);
   }
 
   /** Accepts the spellings that Spring Boot accepts. */

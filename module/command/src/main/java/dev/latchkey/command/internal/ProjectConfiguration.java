@@ -1,5 +1,8 @@
 package dev.latchkey.command.internal;
 
+import dev.latchkey.property.internal.EffectiveProperty;
+import dev.latchkey.property.internal.MasterKeyText;
+import dev.latchkey.sealed.internal.SealedSettings;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -64,6 +67,8 @@ record ProjectConfiguration(Path directory, List<String> names, Map<String, Stri
     }
     new TokenFiles(variables).refuseImports(environment);
     environment.getPropertySources().addFirst(new MapPropertySource("paths", paths(environment)));
+    Map<String, Object> standIns = new MissingProviders(directory).standIns(environment);
+    environment.getPropertySources().addFirst(new MapPropertySource("standIns", standIns));
     ConfigurationPropertySources.attach(environment);
     return environment;
   }
@@ -88,7 +93,18 @@ record ProjectConfiguration(Path directory, List<String> names, Map<String, Stri
             .ifPresent(file -> paths.put(name, "file:" + file));
       }
     }
+    EffectiveProperty.find(SealedSettings.KEY_FILE, environment)
+        .filter(each -> !Environments.isOfUser(each))
+        .map(each -> Environments.text(each, environment))
+        .filter(path -> !MasterKeyText.mayBeIn(path)) // which is refused when keys are read
+        .ifPresent(path -> paths.put(SealedSettings.KEY_FILE, ifItExists(path)));
     return paths;
+  }
+
+  /** The project names the master key's file on its servers, which other machines do not have. */
+  private String ifItExists(String keyFile) {
+    Path file = directory.resolve(keyFile.replaceFirst("^file:(//)?", ""));
+    return Files.isRegularFile(file) ? file.toString() : "";
   }
 
   /** The file of a location that the application finds on its class path or in its directory. */

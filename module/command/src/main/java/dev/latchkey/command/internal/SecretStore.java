@@ -1,5 +1,6 @@
 package dev.latchkey.command.internal;
 
+import dev.latchkey.sealed.internal.SealedSettings;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /** The stores that answer {@code vault@} references. The constants are the values of options. */
@@ -8,8 +9,6 @@ public enum SecretStore {
   /** The embedded store. */
   file,
   sealed;
-
-  static final String SEALED_FILE = "latchkey.sealed-file";
 
   /**
    * The store that has the secrets of a configuration. During a move to Vault, that is the sealed
@@ -27,7 +26,7 @@ public enum SecretStore {
     return switch (this) {
       case vault -> environment.containsProperty("latchkey.vault.uri");
       case file -> Environments.text("latchkey.store.type", environment).equalsIgnoreCase(name());
-      case sealed -> !Environments.text(SEALED_FILE, environment).isEmpty();
+      case sealed -> !Environments.text(SealedSettings.FILE, environment).isEmpty();
     };
   }
 }

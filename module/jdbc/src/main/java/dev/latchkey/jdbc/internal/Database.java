@@ -1,6 +1,7 @@
 package dev.latchkey.jdbc.internal;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.store.internal.DatabaseConnection;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
@@ -18,7 +19,7 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
  *
  * @since 0.1
  */
-public final class Database implements dev.latchkey.store.Connection {
+public final class Database implements DatabaseConnection {
 
   /** Bounds waiting for locks, too. */
   private static final int STATEMENT_SECONDS = 5;
@@ -66,6 +67,22 @@ public final class Database implements dev.latchkey.store.Connection {
                 + " latchkey.store.jdbc.datasource.");
       }
       throw ex;
+    }
+  }
+
+  @Override
+  public void connect(DataSource database) {
+    if (dataSource != null && !dataSource.equals("dataSource")) {
+      throw new LatchkeyException(
+          "Only the application has the DataSource '%s' of the keysets".formatted(dataSource),
+          "Use the actions of its jar instead, such as --latchkey.action=reencrypt.");
+    }
+    open(database, null);
+    if (new KeysetTable(statements()).isMissing()) {
+      throw new LatchkeyException(
+          "Table %s does not exist in the database of spring.datasource".formatted(table),
+          "Run the migration that creates it:\n\n"
+              + statements().dialect().schema(table).indent(4));
     }
   }
 

@@ -49,6 +49,10 @@ record KeysetTable(Statements statements) {
     awaitHeader();
   }
 
+  boolean isMissing() {
+    return state() == State.MISSING;
+  }
+
   /**
    * H2 and Oracle show a table that another instance is creating before they show its header row.
    * If the row does not appear, the table was truncated or is unreadable, which the first read

@@ -15,12 +15,14 @@ import org.springframework.core.env.Environment;
 import org.springframework.jdbc.datasource.SimpleDriverDataSource;
 
 /** Connects to the database that {@code spring.datasource} configures. */
-record ApplicationDatabase(Project project, Console console) {
+public record ApplicationDatabase(Project project, Console console) {
 
   /**
+   * Returns the data source, which is not connected yet.
+   *
    * @param username replaces that of the application, and is prompted for its password
    */
-  DataSource open(Environment environment, @Nullable String username) {
+  public DataSource open(Environment environment, @Nullable String username) {
     String url = environment.getProperty("spring.datasource.url");
     String user =
         username != null ? username : environment.getProperty("spring.datasource.username");

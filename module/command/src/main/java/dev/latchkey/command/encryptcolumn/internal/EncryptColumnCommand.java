@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.Callable;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.ConfigurableEnvironment;
 import picocli.CommandLine.Command;
@@ -98,12 +99,13 @@ public final class EncryptColumnCommand implements Callable<Integer> {
                   ? project.otherSources(environment)
                   : project.sources(environment, backend))
           .answerIn(environment);
+      DataSource database = new ApplicationDatabase(project, console).open(environment, username);
       outcome =
           follow(
               new Rollout(
                   attributes,
-                  new ApplicationDatabase(project, console).open(environment, username),
-                  backend == null ? null : new StoredKeysets(environment, backend),
+                  database,
+                  backend == null ? null : new StoredKeysets(environment, backend, database),
                   environment,
                   new Rollout.Options(apply, concurrently, withPause),
                   line -> console.line("%s", line)));

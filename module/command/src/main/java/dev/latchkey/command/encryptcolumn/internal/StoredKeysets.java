@@ -1,15 +1,17 @@
 package dev.latchkey.command.encryptcolumn.internal;
 
 import dev.latchkey.check.internal.ConfigurationCheck;
+import dev.latchkey.command.internal.ApplicationKeysets;
 import dev.latchkey.command.internal.OperatorStore;
 import dev.latchkey.fields.internal.rollout.KeysetLoader;
 import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.store.Backend;
+import javax.sql.DataSource;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /** Reads the keysets of the application from its store. It creates none. */
-record StoredKeysets(ConfigurableEnvironment environment, OperatorStore store)
+record StoredKeysets(ConfigurableEnvironment environment, OperatorStore store, DataSource database)
     implements KeysetLoader {
 
   @Override
@@ -19,6 +21,10 @@ record StoredKeysets(ConfigurableEnvironment environment, OperatorStore store)
 
   @Override
   public KeysetRegistry load(String name, PrimitiveFamily family) {
-    return store.call(backend -> ConfigurationCheck.load(name, family, environment, backend));
+    return store.call(
+        backend -> {
+          new ApplicationKeysets(environment).connect(backend, () -> database);
+          return ConfigurationCheck.load(name, family, environment, backend);
+        });
   }
 }

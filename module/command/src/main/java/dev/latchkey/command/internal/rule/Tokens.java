@@ -52,6 +52,7 @@ public final class Tokens {
           format("key of Google", "GOCSPX- ya29.", "[\\w-]{20,}+"),
           format("token of npm", "npm_", "[A-Za-z0-9]{30,}+"),
           format("token of PyPI", "pypi-", "[\\w-]{50,}+"),
+          format("master key of Latchkey", "lkm1_", "\\p{XDigit}{8}_\\p{XDigit}{32,}+"),
           format("token of Vault", "hvs. hvb. hvr.", "[\\w-]{24,}+"),
           format("key of an AI service", "sk- gsk_ hf_", "(?=[\\w-]{0,40}\\d[A-Za-z])[\\w-]{20,}+"),
           format("token of Shopify", "shpat_ shpca_ shppa_ shpss_", "[a-fA-F0-9]{32}"),

@@ -1,0 +1,82 @@
+package dev.latchkey.command;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.command.encryptcolumn.internal.ApplicationDatabase;
+import dev.latchkey.command.internal.ApplicationKeysets;
+import dev.latchkey.command.internal.Console;
+import dev.latchkey.command.internal.Project;
+import dev.latchkey.env.internal.PropertyLookups;
+import dev.latchkey.secret.SecretSource;
+import dev.latchkey.secret.SecretValue;
+import dev.latchkey.store.Backend;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.util.PlaceholderResolutionException;
+
+/**
+ * Connects a store to the database of its keysets, if it has one, with the application's
+ * credentials. Generates no secret, and revokes leased credentials when it is closed.
+ */
+final class KeysetLogin implements AutoCloseable {
+
+  private final Project project;
+  private final Console console;
+  private final Function<String, SecretSource> sources;
+  private final List<Runnable> revocations = new CopyOnWriteArrayList<>();
+
+  KeysetLogin(Project project, Console console, Function<String, SecretSource> sources) {
+    this.project = project;
+    this.console = console;
+    this.sources = sources;
+  }
+
+  /** Fails as {@link ApplicationKeysets#connect} does. */
+  void connect(Backend store) {
+    ConfigurableEnvironment environment = project.environment();
+    new ApplicationKeysets(environment).connect(store, () -> database(environment));
+  }
+
+  private DataSource database(ConfigurableEnvironment environment) {
+    new PropertyLookups(environment, sources.andThen(this::readOnly)).answerIn(environment);
+    try {
+      return new ApplicationDatabase(project, console).open(environment, null);
+    } catch (PlaceholderResolutionException ex) {
+      throw new LatchkeyException(
+          "spring.datasource refers to ${%s}, which is not set".formatted(ex.getPlaceholder()),
+          "Set it as in the application's deployment.");
+    }
+  }
+
+  private SecretSource readOnly(SecretSource source) {
+    return new SecretSource() {
+      @Override
+      public Optional<SecretValue> read(String path, @Nullable String version) {
+        Optional<SecretValue> found = source.read(path, version);
+        found.flatMap(SecretValue::lease).ifPresent(it -> revocations.add(() -> source.revoke(it)));
+        return found;
+      }
+
+      @Override
+      public Optional<String> howToGenerate(String path, String field) {
+        return source
+            .howToGenerate(path, field)
+            .or(() -> Optional.of("Start the application once."));
+      }
+
+      @Override
+      public String description() {
+        return source.description();
+      }
+    };
+  }
+
+  @Override
+  public void close() {
+    revocations.forEach(Runnable::run);
+  }
+}

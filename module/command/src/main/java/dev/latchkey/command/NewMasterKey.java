@@ -1,0 +1,136 @@
+package dev.latchkey.command;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.command.internal.Console;
+import dev.latchkey.command.internal.Environments;
+import dev.latchkey.command.internal.Project;
+import dev.latchkey.command.internal.ProjectSealedFile;
+import dev.latchkey.command.internal.SealedSecrets;
+import dev.latchkey.command.internal.SecretStore;
+import dev.latchkey.sealed.internal.MasterKey;
+import dev.latchkey.sealed.internal.SealedFile;
+import dev.latchkey.sealed.internal.SealedFileWriter;
+import dev.latchkey.sealed.internal.SealedSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.springframework.core.env.ConfigurableEnvironment;
+
+/**
+ * Creates the master key of an environment. The key is saved before anything depends on it.
+ *
+ * @param keyFile the value of {@code --key-file}
+ */
+record NewMasterKey(Project project, Console console, String keyFile) {
+
+  /** Creates the first key, and an empty sealed file if the configuration names one. */
+  void create() throws IOException {
+    project.requireApplication();
+    ConfigurableEnvironment environment = project.environment();
+    Path target = outsideProject();
+    MasterKey key = MasterKey.generate();
+    if (SecretStore.sealed.isNamedIn(environment)) {
+      ProjectSealedFile sealed = project.sealed(environment);
+      prepare(sealed);
+      save(key, target);
+      SealedFileWriter.create(sealed.file(), key);
+      console.line("Created the %s. Commit it.", sealed.description());
+    } else if (wrapsKeysets(environment)) {
+      save(key, target);
+    } else {
+      throw new LatchkeyException(
+          "The configuration sets neither latchkey.sealed-file nor latchkey.kms.type=master-key",
+          "Name the profile that sets them with --profiles. Nothing was written.");
+    }
+    console.line("On each server, put the key into the file that latchkey.master-key-file names.");
+    if (wrapsKeysets(environment)) {
+      console.line("If keysets exist already, keep their key there too, after the new key.");
+    }
+  }
+
+  /** Seals all values for a new key. */
+  void replace() throws IOException {
+    project.requireApplication();
+    ConfigurableEnvironment environment = project.environment();
+    if (!SecretStore.sealed.isNamedIn(environment) && wrapsKeysets(environment)) {
+      throw new LatchkeyException(
+          "latchkey.sealed-file is not set, so there is nothing to seal again",
+          "For keysets alone, run `%s`.".formatted(command("keygen")));
+    }
+    Path target = outsideProject();
+    ProjectSealedFile sealed = project.sealed(environment);
+    SealedSecrets old = sealed.open(project.advice());
+    old.requireKey();
+    MasterKey key = MasterKey.generate();
+    SealedFile ignored =
+        SealedFileWriter.update(
+            sealed.file(),
+            current -> {
+              SealedFile next = current.rekeyed(old.keys(), key);
+              save(key, target);
+              return next;
+            });
+    console.line("The %s now needs this key. Next:", sealed.description());
+    console.line("- Give the servers both keys: first %s, then %s.", key.id(), old.keyId());
+    console.line("- Commit the file, and deploy.");
+    if (wrapsKeysets(environment)) {
+      console.line("- Once every instance has both keys, run the action 'rewrap' for each keyset.");
+    }
+    console.line(
+        "- Restart with %s alone. Keep %s offline, for older jars and dumps.",
+        key.id(), old.keyId());
+  }
+
+  private void prepare(ProjectSealedFile sealed) throws IOException {
+    if (Files.exists(sealed.file())) {
+      throw new LatchkeyException(
+          "The %s exists, and has a master key".formatted(sealed.description()),
+          "Nothing was written. To replace the key, run `%s`. If the key is lost, delete the file, repeat this command, and recover from a backup."
+              .formatted(command("rekey")));
+    }
+    Path directory = Objects.requireNonNull(sealed.file().getParent());
+    if (!Files.isDirectory(directory)) {
+      Files.createDirectories(directory);
+    }
+  }
+
+  private void save(MasterKey key, Path target) {
+    key.save(target);
+    console.line("Wrote the master key %s to %s.", key.id(), target);
+    console.line("Save it in a password manager. If it is lost, only a backup recovers your data.");
+  }
+
+  /** A home directory can be a repository too, but is the usual place for a key. */
+  private Path outsideProject() throws IOException {
+    Path target = project.usersPath(keyFile).toAbsolutePath();
+    Path directory = target.getParent();
+    if (directory == null || !Files.isDirectory(directory)) {
+      throw new LatchkeyException(
+          "The directory of %s does not exist".formatted(target), "Correct --key-file.");
+    }
+    Path application = project.directory().toRealPath();
+    Path root =
+        Stream.iterate(application, Objects::nonNull, Path::getParent)
+            .filter(each -> Files.exists(each.resolve(".git")))
+            .findFirst()
+            .filter(each -> !project.usersPath("~/").startsWith(each))
+            .orElse(application);
+    if (directory.toRealPath().startsWith(root)) {
+      throw new LatchkeyException(
+          "%s is inside the project, where the key could be committed or packaged"
+              .formatted(target),
+          "Nothing was written. Set --key-file to a file outside %s.".formatted(root));
+    }
+    return target;
+  }
+
+  private String command(String name) {
+    return project.advice().command("secret", name, "--key-file", keyFile);
+  }
+
+  private static boolean wrapsKeysets(ConfigurableEnvironment environment) {
+    return Environments.text("latchkey.kms.type", environment).equalsIgnoreCase(SealedSettings.KMS);
+  }
+}

@@ -1,0 +1,90 @@
+package dev.latchkey.command.internal;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import dev.latchkey.property.internal.Modules;
+import dev.latchkey.secret.SecretSource;
+import dev.latchkey.store.KmsProvider;
+import dev.latchkey.store.StoreProvider;
+import dev.latchkey.store.internal.UnansweredReferences;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.io.support.SpringFactoriesLoader;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Finds the store, the KMS and the sources that only the application has: in its own code, or in a
+ * module that the command lacks. Any other unknown name remains an error.
+ *
+ * @param project the directory of the application
+ */
+public record MissingProviders(Path project) {
+
+  static final String STORE = "latchkey.store.type";
+  static final String KMS = "latchkey.kms.type";
+
+  /** The type of a store or a KMS that opens nothing until it is used. */
+  static final String STAND_IN = "bean";
+
+  private static final String REPLACED = "latchkey-command.missing-provider";
+
+  /** The properties with which everything opens but the missing store and KMS. */
+  Map<String, Object> standIns(ConfigurableEnvironment environment) {
+    Map<String, Object> values = new HashMap<>();
+    String store = Environments.text(STORE, environment).toLowerCase(Locale.ROOT);
+    String kms = Environments.text(KMS, environment).toLowerCase(Locale.ROOT);
+    if (lacks("latchkey.kms.", kms, KmsProvider.class, KmsProvider::type)) {
+      values.putAll(Map.of(KMS, STAND_IN, REPLACED, KMS + "=" + kms));
+    }
+    if (lacks("latchkey.store.", store, StoreProvider.class, StoreProvider::type)) {
+      values.putAll(Map.of(STORE, STAND_IN, REPLACED, STORE + "=" + store));
+    }
+    return values;
+  }
+
+  /** Gives the stand-in of a store a KMS, since the missing store may have a default. */
+  static ConfigurableEnvironment openable(ConfigurableEnvironment environment) {
+    return Environments.text(STORE, environment).equals(STAND_IN)
+        ? Environments.overridden(environment, Map.of(KMS, STAND_IN))
+        : environment;
+  }
+
+  /** The setting that has a stand-in, such as {@code latchkey.kms.type=pkcs11}. */
+  public static Optional<String> replacedIn(ConfigurableEnvironment environment) {
+    return Optional.ofNullable(environment.getProperty(REPLACED));
+  }
+
+  /** Whether no source answers a prefix here, though the application may have one. */
+  public boolean lacks(SecretSource source) {
+    return source instanceof UnansweredReferences
+        && (Modules.of(source.prefix() + "@").isPresent() || registers(SecretSource.class));
+  }
+
+  private <T> boolean lacks(String group, String type, Class<T> port, Function<T, String> typeOf) {
+    if (type.isEmpty() || type.equals(STAND_IN)) {
+      return !type.isEmpty();
+    }
+    return (Modules.of(group + type).isPresent() || registers(port))
+        && SpringFactoriesLoader.loadFactories(port, ClassUtils.getDefaultClassLoader()).stream()
+            .map(typeOf)
+            .noneMatch(type::equals);
+  }
+
+  private boolean registers(Class<?> port) {
+    Path factories = project.resolve("src/main/resources/META-INF/spring.factories");
+    try {
+      return Files.exists(factories)
+          && Files.readString(factories, ISO_8859_1).contains(port.getName());
+    } catch (IOException ex) {
+      throw new UncheckedIOException(ex);
+    }
+  }
+}
