@@ -69,15 +69,13 @@
     <forks-of-large-modules>1</forks-of-large-modules>
     <!-- The tests that start a server or a process. 'mvn test' runs none of them, and the profile 'full' all. -->
     <integration-tests>**/*IntegrationTests.java</integration-tests>
-    <!-- Those that 'mvn verify' runs: the main job end to end, and stored formats. They need only Python. -->
+    <!-- Those that 'mvn verify' runs: the main job end to end. They need only Python. -->
     <selected-integration-tests>
       VaultKeysetStoreIntegrationTests,
       VaultStoreProviderIntegrationTests,
       LookupIntegrationTests,
       PoolIntegrationTests,
       EndingKeysIntegrationTests,
-      Stored*Tests,
-      !Stored*IntegrationTests,
       TenMinutesIntegrationTests
     </selected-integration-tests>
     <!-- Tags of tests whose server needs micromamba, or that take long. The profiles of these names run them. -->
@@ -551,14 +549,12 @@
         <module>samples/fields</module>
         <module>samples/database</module>
         <module>samples/tls</module>
-        <module>compatibility/programs</module>
-        <module>compatibility/releases</module>
         <module>docs</module>
         <module>.mvn/report</module>
       </modules>
     </profile>
     <profile>
-      <!-- Proofs, benchmarks, Kotlin, and other frameworks. Each profile that adds tests adds them too. -->
+      <!-- Proofs, benchmarks, Kotlin and compatibility. Each profile that adds tests adds them too. -->
       <id>all-modules</id>
       <modules>
         <module>.mvn/all-modules</module>

@@ -18,7 +18,9 @@
   <modules>
     <module>../../samples/kotlin</module>
     <module>../../compatibility</module>
+    <module>../../compatibility/programs</module>
     <module>../../compatibility/reactive</module>
+    <module>../../compatibility/releases</module>
     <module>../../compatibility/together</module>
     <module>../../proof/advice</module>
     <module>../../proof/command</module>
@@ -54,7 +56,19 @@
     </dependency>
     <dependency>
       <groupId>dev.latchkey</groupId>
+      <artifactId>latchkey-compatibility-programs</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+    </dependency>
+    <dependency>
+      <groupId>dev.latchkey</groupId>
       <artifactId>latchkey-compatibility-reactive</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+    </dependency>
+    <dependency>
+      <groupId>dev.latchkey</groupId>
+      <artifactId>latchkey-compatibility-releases</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
     </dependency>

@@ -61,18 +61,6 @@
     </dependency>
     <dependency>
       <groupId>dev.latchkey</groupId>
-      <artifactId>latchkey-compatibility-programs</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-    </dependency>
-    <dependency>
-      <groupId>dev.latchkey</groupId>
-      <artifactId>latchkey-compatibility-releases</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-    </dependency>
-    <dependency>
-      <groupId>dev.latchkey</groupId>
       <artifactId>latchkey-docs</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
