@@ -101,6 +101,7 @@ public final class HiddenReferences {
       }
     }
     if (!environment.containsProperty("latchkey.vault.uri")
+        && !environment.containsProperty("latchkey.sealed-file")
         && !environment.containsProperty("latchkey.store.type")) {
       // a developer's embedded store
       references.values().removeIf(each -> each.startsWith("vault@"));
@@ -114,7 +115,7 @@ public final class HiddenReferences {
                     value ->
                         findings.add(
                             Printable.text(
-                                "%s does not use %s, because %s takes precedence. To use the secret, remove that value from the deployment"
+                                "%s does not use %s, because %s takes precedence. To use the secret, first store that value in it, at a path that only this environment uses. Then remove that value from the deployment"
                                     .formatted(name, reference, value.origin())))));
     return findings;
   }
