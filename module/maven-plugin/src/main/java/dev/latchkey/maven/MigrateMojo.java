@@ -16,6 +16,10 @@ final class MigrateMojo extends CommandMojo {
   @Parameter(property = "apply")
   private boolean apply;
 
+  /** File with the environment variables of one profile, whose secrets move too. */
+  @Parameter(property = "envFile")
+  private @Nullable String envFile;
+
   @Parameter(defaultValue = "${project}", readonly = true)
   private @Nullable MavenProject project;
 
@@ -29,6 +33,9 @@ final class MigrateMojo extends CommandMojo {
         new ArrayList<>(classPath(project == null ? List.of() : List.of(project)));
     if (apply) {
       options.add("--apply");
+    }
+    if (envFile != null) {
+      options.addAll(List.of("--env-file", envFile));
     }
     return options;
   }

@@ -66,6 +66,19 @@ class CommandMojoTests {
   }
 
   @Test
+  void passesTheFileOfVariables(CapturedOutput output, @TempDir Path home) throws Exception {
+    Path file = Files.writeString(home.resolve("my prod.env"), "SPRING_MAIL_PASSWORD=Zk48qLp2-one");
+    MigrateMojo goal = new MigrateMojo();
+    ReflectionTestUtils.setField(goal, "envFile", file.toString());
+
+    run(goal, "--profiles prod");
+
+    assertThat(output.getOut())
+        .contains("spring.mail.password: ${vault@secret/shop/prod#SPRING_MAIL_PASSWORD}")
+        .contains("--env-file \"%s\"".formatted(file));
+  }
+
+  @Test
   void readsArgumentsAsItsAdviceQuotesThem() throws Exception {
     Path file = project.resolve("my policies/shop.hcl");
     String advice =

@@ -73,12 +73,15 @@ class ClinicIntegrationTests {
 
     assertThat(type(page.next(), ofOperator).out()).contains("Nothing was changed");
     List<String> policies = Terminal.advisedBy(type(page.next(), ofOperator));
-    assertThat(policies).hasSize(2);
-    for (String each : policies) {
+    assertThat(policies).filteredOn(each -> each.contains("policy write")).hasSize(1);
+    Path variables = Files.writeString(home.resolve("postgres.env"), "POSTGRES_PASS=" + PASSWORD);
+    String move =
+        "latchkey migrate --profiles postgres --env-file '%s' --apply".formatted(variables);
+    for (String each : Terminal.advisedBy(type(move, ofOperator))) {
       type(each, ofOperator);
     }
     ofApplication.put("LATCHKEY_VAULT_TOKEN", vault.token("clinic-postgres"));
-    assertThat(type(page.next(), ofApplication).out()).contains("password: exists");
+    assertThat(type(page.next(), ofApplication).out()).contains("POSTGRES_PASS: exists");
 
     assertThat(page.commands()).isEmpty();
     type("latchkey audit --fail-on-findings", ofOperator);

@@ -4,9 +4,11 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.check.internal.LibraryVersion;
 import dev.latchkey.command.audit.internal.TokenSecrets;
 import dev.latchkey.command.internal.Console;
+import dev.latchkey.command.internal.InvalidArgumentException;
 import dev.latchkey.command.internal.OperatorStore;
 import dev.latchkey.command.internal.Progress;
 import dev.latchkey.command.internal.Project;
+import dev.latchkey.command.internal.SecretStore;
 import dev.latchkey.command.internal.rule.PropertyMetadata;
 import dev.latchkey.command.internal.rule.SecretRules;
 import dev.latchkey.command.internal.scan.GitHistory;
@@ -14,6 +16,7 @@ import dev.latchkey.command.internal.scan.Hit;
 import dev.latchkey.command.internal.scan.Scan;
 import dev.latchkey.command.migrate.internal.BootVersions;
 import dev.latchkey.command.migrate.internal.Deployments;
+import dev.latchkey.command.migrate.internal.EnvFile;
 import dev.latchkey.command.migrate.internal.Jasypt;
 import dev.latchkey.command.migrate.internal.Migration;
 import dev.latchkey.command.migrate.internal.NewPolicies;
@@ -38,7 +41,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * Moves plaintext secrets from configuration files to Vault or to the embedded store.
+ * Moves plaintext secrets from configuration files and variables to the application's store.
  *
  * @since 0.1
  */
@@ -62,6 +65,14 @@ public final class MigrateCommand implements Callable<Integer> {
       names = "--path",
       description = "Path in the store. Default: secret/ and the name of the application.")
   private @Nullable String path;
+
+  @Option(
+      names = "--env-file",
+      paramLabel = "FILE",
+      description =
+          "Also moves the secrets among the variables of one profile: the output of env -0, a JSON"
+              + " object, or lines of NAME=value.")
+  private @Nullable Path envFile;
 
   @Option(
       names = "--class-path",
@@ -89,6 +100,7 @@ public final class MigrateCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     Path directory = project.directory();
+    EnvFile variables = variables();
     Optional<LibraryVersion> boot = BootVersions.of(directory, classPath);
     boolean canApply = canUseStarter(boot);
     ConfigurableEnvironment environment = project.environment();
@@ -99,7 +111,7 @@ public final class MigrateCommand implements Callable<Integer> {
       scan = Scan.of(directory, false, file -> false, rules, progress);
       committed = GitHistory.committed(directory, scan.hits(), progress).orElse(Set.of());
     }
-    Plan plan = new Plan(project, scan, path(environment), jasypt(environment));
+    Plan plan = new Plan(project, scan, path(environment), jasypt(environment), variables);
     List<String> manual = new ArrayList<>(plan.manual());
     String nextStep = "";
     if (!plan.isEmpty()) {
@@ -113,6 +125,8 @@ public final class MigrateCommand implements Callable<Integer> {
     print(
         "Environment variables supply these secrets. To move one, run its command. Then set the property to\nthe printed reference, in the configuration file that names the store. When you deploy that file,\nremove the variable, which can take precedence over the reference:\n",
         plan.inVariables().stream().map("    "::concat).toList());
+    console.print(plan.describeVariables());
+    printDefaults(plan.defaults());
     print("In Git's history, so rotate them too:", plan.describe(committed));
     print("To do by hand:", manual);
     print(
@@ -124,8 +138,30 @@ public final class MigrateCommand implements Callable<Integer> {
     return apply && plan.isEmpty() && !plan.modules().isEmpty() ? 1 : 0;
   }
 
+  private @Nullable EnvFile variables() throws IOException {
+    if (envFile != null && project.selection().profiles().size() != 1) {
+      throw new InvalidArgumentException(
+          "--env-file needs exactly one profile",
+          "Name the profile that only this environment has, as in --profiles prod. Its secrets get"
+              + " a path of their own.");
+    }
+    return envFile == null ? null : EnvFile.read(envFile);
+  }
+
+  private void printDefaults(List<String> locations) {
+    if (!locations.isEmpty()) {
+      print("These defaults of variables stay, since a server needs its own values:", locations);
+      console.print(
+          ("Once no server uses them, clear their findings in audit: delete them and set the variables in\n"
+                  + "development too, or accept all current findings with `%s`.\n")
+              .formatted(project.advice().command("audit", "--write-baseline")));
+    }
+  }
+
   private void printWhyNothingMoves(Plan plan) {
-    if (!plan.manual().isEmpty() || !plan.inVariables().isEmpty()) {
+    if (!plan.manual().isEmpty()
+        || !plan.inVariables().isEmpty()
+        || !plan.describeVariables().isEmpty()) {
       console.print("No secret can be moved for you.\n");
     } else if (!apply) {
       console.print("No secret to move.\n");
@@ -161,12 +197,12 @@ public final class MigrateCommand implements Callable<Integer> {
       obstacle = "set latchkey.vault.uri, and ";
     }
     print(plan.diff());
-    warnOfOtherStores(plan);
+    warnOfOtherStores(plan, environment);
     if (canApply
         && !obstacle.isEmpty()
-        && !environment.containsProperty("latchkey.vault.uri")
-        && !plan.deployments().withVault().isEmpty()) {
-      return "\nNothing was changed. %s\n".formatted(profilesWithVault(plan));
+        && SecretStore.of(environment) == SecretStore.file
+        && !plan.deployments().withServer().isEmpty()) {
+      return "\nNothing was changed. %s\n".formatted(profilesWithServer(plan));
     }
     return canApply
         ? "\nNothing was changed. To make the changes, %srun:\n\n    %s\n"
@@ -182,10 +218,10 @@ public final class MigrateCommand implements Callable<Integer> {
       printTarget(project.describe(null, environment), environment);
       new Migration(store.secrets(), progress).run(plan);
     }
-    warnOfOtherStores(plan);
+    warnOfOtherStores(plan, environment);
     String step = "";
-    if (environment.containsProperty("latchkey.vault.uri")) {
-      adviseCopy(plan.neededWithoutVault());
+    adviseCopy(plan.neededWithoutVault(), SecretStore.of(environment));
+    if (SecretStore.of(environment) == SecretStore.vault) {
       String name = StoreName.of(path(environment).replaceFirst(".*/", ""));
       NewPolicies policies = NewPolicies.of(project, name, plan);
       manual.addAll(policies.manual());
@@ -196,32 +232,44 @@ public final class MigrateCommand implements Callable<Integer> {
         : step;
   }
 
-  private void warnOfOtherStores(Plan plan) {
+  private void warnOfOtherStores(Plan plan, ConfigurableEnvironment environment) {
+    String remedy =
+        SecretStore.of(environment) == SecretStore.sealed
+            ? "Store values of its own"
+            : "Configure this store";
     for (String each : plan.unresolved()) {
       console.print(
-          ("\nWarning: %s, and cannot resolve the references that it shares.\nConfigure"
-                  + " this store for that profile, or override these properties in it.\n")
-              .formatted(each));
+          ("\nWarning: %s, and cannot resolve the references that it shares.\n%s"
+                  + " for that profile, or override these properties in it.\n")
+              .formatted(each, remedy));
     }
+    print(
+        "To store them in the sealed files of other profiles, run:\n",
+        plan.forOtherSealedFiles().stream().map("    "::concat).toList());
   }
 
-  private void adviseCopy(List<String> paths) {
-    if (!paths.isEmpty()) {
+  private void adviseCopy(List<String> paths, SecretStore from) {
+    if (!paths.isEmpty() && from != SecretStore.file) {
       List<String> copy = new ArrayList<>(List.of("secret", "copy"));
       copy.addAll(paths);
-      copy.addAll(List.of("--from", "vault", "--to", "file"));
+      copy.addAll(List.of("--from", from.name(), "--to", "file"));
       console.print(
-          "\nTo start without Vault on this machine, set values for development, or copy the shared secrets to the\nembedded store. This machine then has the same secrets as the server:\n\n    %s\n"
-              .formatted(project.advice().command(copy.toArray(String[]::new))));
+          "\nTo start without %s on this machine, set values for development, or copy the shared secrets to the\nembedded store. This machine then has the same secrets as the server:\n\n    %s\n"
+              .formatted(
+                  from == SecretStore.vault ? "Vault" : "the sealed file",
+                  project.advice().command(copy.toArray(String[]::new))));
     }
   }
 
-  private String profilesWithVault(Plan plan) {
-    return plan.deployments().withVault().stream()
+  private String profilesWithServer(Plan plan) {
+    return plan.deployments().withServer().stream()
         .map(
             each ->
-                "latchkey.vault.uri is set with %s. Run:\n\n    %s"
-                    .formatted(each, project.advice().with(each).again()))
+                "%s is set with %s. Run:\n\n    %s"
+                    .formatted(
+                        Deployments.property(project.environment(each)),
+                        each,
+                        project.advice().with(each).again()))
         .collect(Collectors.joining("\n\n"));
   }
 
@@ -275,13 +323,14 @@ public final class MigrateCommand implements Callable<Integer> {
     if (!Deployments.namesStore(environment)) {
       throw new LatchkeyException(
           "latchkey.vault.uri is not set, so there is no store to move secrets to",
-          !plan.deployments().withVault().isEmpty()
-              ? profilesWithVault(plan)
+          !plan.deployments().withServer().isEmpty()
+              ? profilesWithServer(plan)
               : """
               Set it in the application's configuration or as an environment variable:
 
                   latchkey.vault.uri=https://vault.example.org:8200
 
+              Without a server, set latchkey.sealed-file=classpath:prod.sealed in the profile that you deploy.
               To use the embedded store of this machine instead, set latchkey.store.type=file.\
               """);
     }

@@ -192,7 +192,7 @@ final class MigrateTarget implements Target {
           .ifPresent(boot -> output.add("older: " + boot.isBefore(new LibraryVersion("4.0"))));
       project.environment();
       Scan scan = Scan.of(directory, false, new SecretRules(new PropertyMetadata()));
-      Plan plan = new Plan(project, scan, "secret/shop", null);
+      Plan plan = new Plan(project, scan, "secret/shop", null, null);
       output.addAll(plan.diff());
       output.addAll(plan.manual());
       new Migration(store, output::add).run(plan);

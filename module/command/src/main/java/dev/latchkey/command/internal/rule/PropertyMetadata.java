@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -66,6 +67,10 @@ public final class PropertyMetadata {
     } catch (JacksonException ex) {
       // a broken file of a dependency changes nothing
     }
+  }
+
+  Stream<String> names() {
+    return properties.values().stream().map(each -> each.path("name").asString(""));
   }
 
   /** Whether the property holds a number, a duration or the like; false if it is not known. */

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Decides whether a setting contains a plaintext secret. */
 public final class SecretRules {
@@ -55,6 +56,11 @@ public final class SecretRules {
    */
   public SecretRules in(List<Setting> configuration) {
     return new SecretRules(metadata, configuration);
+  }
+
+  /** The names of the properties that have metadata. */
+  public Stream<String> knownProperties() {
+    return metadata.names();
   }
 
   /** The name of a setting as it can be printed. */

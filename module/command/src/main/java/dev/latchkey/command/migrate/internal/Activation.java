@@ -103,6 +103,10 @@ record Activation(@Nullable String profile, List<String> expressions, String pla
     return matches;
   }
 
+  boolean isConditional() {
+    return profile != null || !expressions.isEmpty() || !platform.isEmpty();
+  }
+
   boolean holdsIn(Environment environment) {
     String[] named = environment.getActiveProfiles();
     List<String> active = List.of(named.length == 0 ? environment.getDefaultProfiles() : named);

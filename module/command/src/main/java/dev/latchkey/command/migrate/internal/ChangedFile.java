@@ -7,6 +7,7 @@ import dev.latchkey.command.internal.file.TextFile;
 import dev.latchkey.internal.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFileAttributeView;
@@ -18,14 +19,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A file with edits. Everything else in it stays as it is.
  *
  * @param text the text after the edits
  * @param diff shows every edit, without a secret
+ * @param isNew whether the file does not exist yet
  */
-record ChangedFile(TextFile file, String text, List<String> diff) {
+record ChangedFile(TextFile file, String text, List<String> diff, boolean isNew) {
+
+  ChangedFile(TextFile file, String text, List<String> diff) {
+    this(file, text, diff, false);
+  }
+
+  static ChangedFile unchanged(TextFile file) {
+    boolean isNew = Files.notExists(file.path(), LinkOption.NOFOLLOW_LINKS);
+    return new ChangedFile(file, file.text(), List.of(file.name()), isNew);
+  }
 
   /**
    * @throws LatchkeyException if the application would see another configuration than intended
@@ -94,8 +106,42 @@ record ChangedFile(TextFile file, String text, List<String> diff) {
     return setting.document() + name + "=" + value;
   }
 
+  /**
+   * Appends a property to the last document, or as a document if that one has a condition.
+   *
+   * @return empty if Spring Boot would not read it that way
+   */
+  Optional<ChangedFile> appended(String name, String value) {
+    String end = text.contains("\r\n") ? "\r\n" : "\n";
+    String start = text.isEmpty() || text.endsWith("\n") ? "" : end;
+    String line = assignment(file, name, value) + end;
+    // directly after a comment, the separator of properties needs an empty line before it
+    String document = (file.kind() == FileKind.YAML ? "---" : "#---") + end + line;
+    List<String> shown = new ArrayList<>(diff);
+    shown.add("      + %s: %s".formatted(name, value));
+    return LoadedProperties.of(file, text)
+        .flatMap(
+            before ->
+                Stream.of(line, document, end + document)
+                    .map(added -> text + start + added)
+                    .filter(
+                        longer ->
+                            LoadedProperties.of(file, longer)
+                                .filter(after -> before.gainOnly(name, value, after))
+                                .isPresent())
+                    .findFirst())
+        .map(longer -> new ChangedFile(file, longer, shown, isNew));
+  }
+
+  static String assignment(TextFile file, String name, String value) {
+    return name + (file.kind() == FileKind.YAML ? ": " : "=") + value;
+  }
+
   /** Fails if the file was changed since it was read, or may not be changed. */
   void check() throws IOException {
+    if (isNew) {
+      return;
+    }
     Path path = file.path();
     if (isPosix() && !Files.getPosixFilePermissions(path).contains(PosixFilePermission.OWNER_WRITE)
         || !Files.isWritable(path)) {
@@ -111,11 +157,19 @@ record ChangedFile(TextFile file, String text, List<String> diff) {
 
   /** Replaces the file in one step. The next run removes what a crash in between leaves. */
   void write() throws IOException {
+    if (isNew) {
+      Files.createDirectories(file.path().resolveSibling(""));
+      Files.createFile(file.path());
+    }
     write(text);
   }
 
   void restore() throws IOException {
-    write(file.text());
+    if (isNew) {
+      Files.delete(file.path());
+    } else {
+      write(file.text());
+    }
   }
 
   private void write(String text) throws IOException {

@@ -26,6 +26,22 @@ record ConfigurationFile(
         .values();
   }
 
+  Activation activation(Setting setting) {
+    return Activation.of(
+        profile, settings.stream().filter(each -> each.document() == setting.document()).toList());
+  }
+
+  boolean isImported() {
+    return !folder.isEmpty() && !folder.equals("/config");
+  }
+
+  boolean imports(ConfigurationFile other) {
+    return settings.stream()
+        .flatMap(each -> ImportLocation.in(each, file.name()))
+        .flatMap(each -> each.files().stream())
+        .anyMatch(each -> each.matcher(other.file.name()).matches());
+  }
+
   /**
    * What to do about the imports of a setting that are not read.
    *

@@ -1,17 +1,20 @@
 package dev.latchkey.command.migrate.internal;
 
 import dev.latchkey.command.internal.Project;
+import dev.latchkey.command.internal.SecretStore;
 import dev.latchkey.command.internal.Selection;
 import dev.latchkey.command.internal.file.Setting;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.env.OriginTrackedMapPropertySource;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
@@ -54,8 +57,7 @@ public final class Deployments {
    * machine can read it.
    */
   public static boolean namesStore(ConfigurableEnvironment environment) {
-    return environment.containsProperty("latchkey.vault.uri")
-        || environment.getProperty("latchkey.store.type", "").strip().equalsIgnoreCase("file");
+    return SecretStore.of(environment).isNamedIn(environment);
   }
 
   /** The configuration of each deployment, and that of profiles that no file names. */
@@ -66,9 +68,47 @@ public final class Deployments {
         .toList();
   }
 
-  /** Selects the deployments that have the address of a Vault server. */
-  public List<Selection> withVault() {
-    return readable.stream().filter(Deployment::hasVault).map(Deployment::selection).toList();
+  /** Selects the deployments that have Vault or a sealed file. */
+  public List<Selection> withServer() {
+    return readable.stream().filter(Deployment::isServer).map(Deployment::selection).toList();
+  }
+
+  /** The property that names a store for servers. */
+  public static String property(ConfigurableEnvironment environment) {
+    return SecretStore.of(environment) == SecretStore.sealed
+        ? "latchkey.sealed-file"
+        : "latchkey.vault.uri";
+  }
+
+  Deployment target() {
+    return target;
+  }
+
+  /** The selected profiles, or else each profile that can be deployed with the store. */
+  List<Deployment> withOwnVariables() {
+    List<Deployment> deployed =
+        readable.stream()
+            .filter(each -> !hasOtherStore(each) && (each.isServer() || withServer().isEmpty()))
+            .filter(
+                each ->
+                    !String.join(",", each.selection().profiles())
+                        .matches("|default|dev|development|local|test"))
+            .toList();
+    return deployed.isEmpty() || !target.selection().profiles().isEmpty()
+        ? List.of(target)
+        : deployed;
+  }
+
+  boolean activateBoth(Activation first, Activation second) {
+    return readable.stream()
+        .map(Deployment::environment)
+        .anyMatch(each -> first.holdsIn(each) && second.holdsIn(each));
+  }
+
+  /** Says why a deployment cannot resolve a reference, as a clause. */
+  String obstacle(Deployment other) {
+    return other.selection()
+        + (other.namesStore() ? " has another store" : " has no " + property(target.environment()));
   }
 
   /**
@@ -111,17 +151,21 @@ public final class Deployments {
       return Deployments.namesStore(environment);
     }
 
-    boolean hasVault() {
-      return environment.containsProperty("latchkey.vault.uri");
+    boolean isServer() {
+      return SecretStore.of(environment) != SecretStore.file;
     }
 
-    /** Says why this deployment cannot resolve a reference, as a clause. */
-    String obstacle() {
-      return selection + (namesStore() ? " has another store" : " has no latchkey.vault.uri");
+    /** The text of a property in the active files, whatever this shell sets. */
+    Optional<String> inFiles(String name) {
+      return environment.getPropertySources().stream()
+          .filter(OriginTrackedMapPropertySource.class::isInstance)
+          .flatMap(each -> Stream.ofNullable(each.getProperty(name)))
+          .map(Object::toString)
+          .findFirst();
     }
 
     /** Whether the document of a setting is active, and no other one overrides the value. */
-    private boolean uses(Setting setting, Activation activation) {
+    boolean uses(Setting setting, Activation activation) {
       return activation.holdsIn(environment)
           && environment.getPropertySources().stream()
               .filter(

@@ -5,7 +5,6 @@ import dev.latchkey.command.internal.file.Setting;
 import dev.latchkey.command.internal.file.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,8 +53,7 @@ final class FollowProperty {
    */
   boolean isNeeded(boolean replacesSpringCloudVault, boolean movesSecrets) {
     String name = EarlyProperties.uniform(NAME);
-    boolean hasLookups =
-        movesSecrets || settings().anyMatch(it -> LOOKUP.matcher(it.value()).find());
+    boolean hasLookups = movesSecrets || settings().anyMatch(it -> hasLookup(it.value()));
     return (replacesSpringCloudVault || (hasRefreshScope && hasLookups))
         && settings().noneMatch(each -> EarlyProperties.uniform(each.name()).equals(name));
   }
@@ -91,8 +89,8 @@ final class FollowProperty {
                 files.stream().filter(each -> general.contains(each.file())),
                 general.stream()
                     .filter(each -> !changing.contains(each))
-                    .map(each -> new ChangedFile(each, each.text(), List.of(each.name()))))
-            .flatMap(each -> appended(each).stream())
+                    .map(ChangedFile::unchanged))
+            .flatMap(each -> each.appended(NAME, "true").stream())
             .findFirst();
     if (chosen.isEmpty()) {
       return Optional.of(NAME + ": set it to true, so that a refresh reads secrets again");
@@ -102,32 +100,7 @@ final class FollowProperty {
     return Optional.empty();
   }
 
-  /**
-   * Appends the property to the last document, or as a document if that one has a condition.
-   *
-   * @return empty if Spring Boot would not read it that way
-   */
-  private static Optional<ChangedFile> appended(ChangedFile changed) {
-    TextFile file = changed.file();
-    boolean isYaml = file.kind() == FileKind.YAML;
-    String end = changed.text().contains("\r\n") ? "\r\n" : "\n";
-    String start = changed.text().isEmpty() || changed.text().endsWith("\n") ? "" : end;
-    String line = NAME + (isYaml ? ": true" : "=true") + end;
-    // directly after a comment, the separator of properties needs an empty line before it
-    String document = (isYaml ? "---" : "#---") + end + line;
-    List<String> diff = new ArrayList<>(changed.diff());
-    diff.add("      + %s: true".formatted(NAME));
-    return LoadedProperties.of(file, changed.text())
-        .flatMap(
-            before ->
-                Stream.of(line, document, end + document)
-                    .map(added -> changed.text() + start + added)
-                    .filter(
-                        text ->
-                            LoadedProperties.of(file, text)
-                                .filter(after -> before.gainOnly(NAME, after))
-                                .isPresent())
-                    .findFirst())
-        .map(text -> new ChangedFile(file, text, diff));
+  static boolean hasLookup(String value) {
+    return LOOKUP.matcher(value).find();
   }
 }

@@ -5,6 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.springframework.core.env.Environment;
 
 /**
@@ -51,5 +52,13 @@ record JasyptMarkers(Set<String> prefixes, Set<String> suffixes) {
     return ciphertext(value).isPresent()
         || (value.contains("${")
             && prefixes.stream().anyMatch(each -> !each.isEmpty() && value.contains(":" + each)));
+  }
+
+  /** Whether a text in any syntax has the beginning of an encrypted value. */
+  boolean occurInText(String text) {
+    return prefixes.stream()
+        .filter(each -> !each.isEmpty() && text.contains(each))
+        .map(each -> Pattern.compile(Pattern.quote(each) + "\\s*[\\w+/=\\\\]{8}"))
+        .anyMatch(each -> each.matcher(text).find());
   }
 }

@@ -58,14 +58,14 @@ final class LoadedProperties {
     documents.add(document);
   }
 
-  /** Whether the only difference is a property that is true, in a document without conditions. */
-  boolean gainOnly(String name, LoadedProperties after) {
+  /** Whether the only difference is one property, in a document without conditions. */
+  boolean gainOnly(String name, String value, LoadedProperties after) {
     if (after.documents.isEmpty()) {
       return false;
     }
     List<Map<String, String>> rest = new ArrayList<>(after.documents);
     Map<String, String> last = new HashMap<>(rest.remove(rest.size() - 1));
-    boolean isGained = last.remove(name, "true");
+    boolean isGained = last.remove(name, value);
     if (!last.isEmpty()) {
       rest.add(last);
     }

@@ -77,13 +77,23 @@ public final class Migration {
     Map<String, @Nullable Object> fields = new LinkedHashMap<>(previous);
     for (Secret each : secrets) {
       Object other = fields.putIfAbsent(each.field(), each.value());
+      if (other instanceof LatchkeyException unreadable) {
+        throw new LatchkeyException(
+            "%s exists in the %s, and cannot be compared with %s"
+                .formatted(each, store.description(), each.location()),
+            "%s. %s".formatted(unreadable.getMessage(), unreadable.action()),
+            unreadable);
+      }
       if (other != null && !Objects.equals(other, each.value())) {
         throw new LatchkeyException(
             "%s has another value in the %s than in %s"
                 .formatted(each, store.description(), each.location()),
-            "If the value in the store is the correct one, write %s in the file. Otherwise, choose"
-                    .formatted(each.reference())
-                + " another path with --path.");
+            each.isVariable()
+                ? "Check that the file is from this environment. Then correct the file, or the store with"
+                    + " secret put and --replace."
+                : "If the value in the store is the correct one, write %s in the file. Otherwise, choose"
+                        .formatted(each.reference())
+                    + " another path with --path.");
       }
     }
     return new Write(path, previous, fields, current == null ? 0 : current.version());

@@ -79,7 +79,7 @@ record OtherFiles(
           elsewhere.add(hit);
         } else if (List.of(Form.COMMENT, Form.TEXT).contains(hit.setting().form())) {
           inComments.add(hit);
-        } else {
+        } else if (!advised.contains(hit.setting())) {
           ofAnnotations.add(hit);
         }
       }

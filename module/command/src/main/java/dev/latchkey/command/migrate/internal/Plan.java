@@ -3,6 +3,7 @@ package dev.latchkey.command.migrate.internal;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.internal.Advice;
 import dev.latchkey.command.internal.Project;
+import dev.latchkey.command.internal.SecretStore;
 import dev.latchkey.command.internal.file.Setting;
 import dev.latchkey.command.internal.file.Setting.Form;
 import dev.latchkey.command.internal.file.TextFile;
@@ -11,6 +12,7 @@ import dev.latchkey.command.internal.rule.SecretRules;
 import dev.latchkey.command.internal.scan.Hit;
 import dev.latchkey.command.internal.scan.Scan;
 import dev.latchkey.command.migrate.internal.Deployments.Deployment;
+import dev.latchkey.command.migrate.internal.VariableUses.Use;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -49,14 +51,21 @@ public final class Plan {
   private final SpringCloudVault cloud;
   private final Set<String> imported;
   private final Set<Setting> advised = new HashSet<>();
+  private final Set<String> forOtherSealedFiles = new LinkedHashSet<>();
+  private final Defaults defaults;
+  private final @Nullable MovedVariables variables;
+  private final VariableAdvice variableAdvice;
   private boolean needsJasypt;
   private boolean replacesSpringCloudVault;
 
   /**
    * @param path path in the store for secrets without a profile, such as {@code secret/shop}
    * @param jasypt decrypts values, or null to leave them
+   * @param envFile the variables of the selected profile, or null if they are unknown
    */
-  public Plan(Project project, Scan scan, String path, @Nullable Jasypt jasypt) throws IOException {
+  public Plan(
+      Project project, Scan scan, String path, @Nullable Jasypt jasypt, @Nullable EnvFile envFile)
+      throws IOException {
     this.path = path;
     this.rules = scan.rules();
     this.jasypt = jasypt;
@@ -78,8 +87,28 @@ public final class Plan {
                     .flatMap(each -> each.storePath().stream()))
             .collect(Collectors.toSet());
     cloud.byHand().forEach(each -> manual.addAll(each.lines().toList()));
-    configuration.forEach(this::add);
+    PropertySourceFiles annotated = PropertySourceFiles.in(scan);
+    VariableUses uses = VariableUses.in(scan, settings, annotated);
+    this.variables =
+        envFile == null
+            ? null
+            : new MovedVariables(envFile, project, configuration, uses, rules, early);
+    this.defaults = new Defaults(configuration, uses, deployments, rules, variables);
+    this.variableAdvice =
+        new VariableAdvice(project, configuration, uses, rules, path, defaults.kept());
+    addSecrets(configuration);
+    for (Hit each : scan.hits()) {
+      if (defaults.stay()
+          && annotated.contains(each.file())
+          && !application.contains(each.file())) {
+        defaults.keep(each.setting(), Activation.of(null, List.of()), false, each.toString());
+      }
+    }
+    advised.addAll(defaults.kept());
     Optional<BuildFile> build = BuildFile.in(project.directory());
+    if (jasypt != null || build.filter(each -> each.has(BuildFile.JASYPT)).isPresent()) {
+      needsJasypt |= manual.addAll(JasyptUsers.in(project.directory(), configuration, markers));
+    }
     if (build.isPresent()) {
       // With a bootstrap file, Spring Cloud Vault reads its paths without an import.
       add(
@@ -91,7 +120,7 @@ public final class Plan {
       follow.addTo(files).ifPresent(manual::add);
     }
     build.flatMap(follow::missingDependency).ifPresent(manual::add);
-    this.others = new OtherFiles(scan, application, PropertySourceFiles.in(scan), path, advice);
+    this.others = new OtherFiles(scan, application, annotated, path, advice);
     manual.addAll(others.manual(advised));
   }
 
@@ -142,18 +171,57 @@ public final class Plan {
     return manual;
   }
 
-  /** A command for each secret that an environment variable supplies, which stores it. */
+  /** Commands that store the moved secrets for profiles with a sealed file of their own. */
+  public List<String> forOtherSealedFiles() {
+    return List.copyOf(forOtherSealedFiles);
+  }
+
+  /** The locations of the secrets that stay, since variables replace them. */
+  public List<String> defaults() {
+    return defaults.findings();
+  }
+
+  /** What to do about the variables of each environment. Empty if there is nothing to do. */
+  public String describeVariables() {
+    return (variables == null ? "" : variables.describe())
+        + deployments.withOwnVariables().stream()
+            .map(each -> variableAdvice.describe(each, this::needsAdvice, variables != null))
+            .collect(Collectors.joining());
+  }
+
+  private boolean needsAdvice(Use use) {
+    return defaults.stay()
+        && !early.contains(use.setting().withName(use.name()))
+        && (variables == null
+            || Stream.concat(Stream.of(use.setting().name()), use.alternatives())
+                .noneMatch(variables::supply));
+  }
+
+  /**
+   * A command for each secret in an environment variable, which stores it in the embedded store.
+   */
   public List<String> inVariables() {
     return List.copyOf(inVariables);
   }
 
   public boolean isEmpty() {
-    return files.isEmpty();
+    return files.isEmpty() && secrets.isEmpty();
   }
 
   /** The changes to each file, without secrets. */
   public List<String> diff() {
     return files.stream().flatMap(each -> each.diff().stream()).toList();
+  }
+
+  private void addSecrets(List<ConfigurationFile> configuration) {
+    if (variables != null) {
+      variables.plan(path, markers, jasypt).forEach(this::add);
+      needsJasypt |= variables.needJasypt(markers);
+    }
+    configuration.forEach(this::add);
+    if (variables != null) {
+      variables.lines().appendTo(files);
+    }
   }
 
   private void add(ConfigurationFile configuration) {
@@ -173,8 +241,10 @@ public final class Plan {
           }
           if (edit.value().contains("${vault@") && !edit.value().equals(setting.value())) {
             for (Deployment each : deployments.brokenByMoving(setting, activation)) {
-              unresolved.add(each.obstacle());
-              if (!each.hasVault()) {
+              unresolved.add(deployments.obstacle(each));
+              if (SecretStore.of(each.environment()) == SecretStore.sealed) {
+                adviseOwnValues(each, edit);
+              } else if (!each.isServer()) {
                 neededWithoutVault.add(target(configuration, activation));
               }
             }
@@ -185,6 +255,15 @@ public final class Plan {
     if (!edits.isEmpty()) {
       files.add(ChangedFile.of(file, edits, early));
     }
+  }
+
+  private void adviseOwnValues(Deployment other, Edit edit) {
+    secrets.values().stream()
+        .filter(each -> edit.value().contains(each.reference()))
+        .map(
+            each ->
+                advice.with(other.selection()).command("secret", "put", each.path(), each.field()))
+        .forEach(forOtherSealedFiles::add);
   }
 
   private String target(ConfigurationFile configuration, Activation activation) {
@@ -215,9 +294,41 @@ public final class Plan {
       return new Edit(setting, setting.name(), setting.value());
     }
     cloud.advice(edit).ifPresent(each -> manual.add(location + ": " + each));
-    return edit.value().equals(setting.value())
-        ? new Edit(setting, edit.name(), moved(setting, activation, target, location))
-        : edit;
+    if (!edit.value().equals(setting.value())) {
+      return edit;
+    }
+    return new Edit(
+        setting,
+        edit.name(),
+        ofVariable(configuration, setting, activation, location)
+            .orElseGet(() -> moved(setting, activation, target, location)));
+  }
+
+  /** The value of a setting that a variable replaces: the variable's reference, or the default. */
+  private Optional<String> ofVariable(
+      ConfigurationFile configuration, Setting setting, Activation activation, String location) {
+    Optional<String> reference =
+        variables == null
+            ? Optional.empty()
+            : variables.lines().replacement(configuration, setting);
+    if (reference.isPresent()) {
+      advised.add(setting);
+      return reference;
+    }
+    boolean isEncrypted = markers.occurIn(setting.value());
+    boolean isGeneral = target(configuration, activation).equals(path) && !isEncrypted;
+    if (!keepsDefaults(setting) || !defaults.keep(setting, activation, isGeneral, location)) {
+      return Optional.empty();
+    }
+    if (isEncrypted) {
+      manual.add(
+          location + ": a default that needs jasypt; replace it with a value for development");
+    }
+    return Optional.of(setting.value());
+  }
+
+  private boolean keepsDefaults(Setting setting) {
+    return defaults.stay() && !early.contains(setting);
   }
 
   /** Latchkey's starter replaces the first one that is no longer necessary. */
@@ -243,7 +354,9 @@ public final class Plan {
   /** The value with references instead of secrets. */
   private String moved(Setting setting, Activation activation, String target, String location) {
     String value = setting.value();
-    if (rules.isSecretInVariable(setting) && obstacle(setting, activation).isEmpty()) {
+    if (!defaults.stay()
+        && rules.isSecretInVariable(setting)
+        && obstacle(setting, activation).isEmpty()) {
       inVariables.add(advice.command("secret", "put", target, field(setting, value)));
       advised.add(setting);
     }
@@ -270,7 +383,8 @@ public final class Plan {
       return value;
     }
     for (int i = 0; i <= setting.value().length(); i++) { // each secret has a character
-      Optional<PlaintextSecret> found = rules.find(setting.withValue(value));
+      Optional<PlaintextSecret> found =
+          rules.find(setting.withValue(keepsDefaults(setting) ? Defaults.hidden(value) : value));
       if (found.isEmpty()) {
         return value;
       }
@@ -300,13 +414,17 @@ public final class Plan {
     if (!SecretRules.withoutSecrets(setting.name()).equals(setting.name())) {
       return Optional.of("its name contains a secret too; rename it");
     }
+    if (variables != null && !deployments.target().uses(setting, activation)) {
+      return Optional.of(
+          "not moved, since %s does not use it".formatted(deployments.target().selection()));
+    }
     List<Deployment> broken = deployments.brokenByMoving(setting, activation);
     if (!broken.isEmpty() && !deployments.isUsedWithTargetStore(setting, activation)) {
       Deployment first = broken.get(0);
       return Optional.of(
           "not moved, since %s; %srun `%s`"
               .formatted(
-                  first.obstacle(),
+                  deployments.obstacle(first),
                   first.namesStore() ? "" : "to move it, set that property and ",
                   advice.with(first.selection()).again()));
     }

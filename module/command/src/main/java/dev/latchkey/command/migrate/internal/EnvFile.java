@@ -1,0 +1,184 @@
+package dev.latchkey.command.migrate.internal;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.command.internal.file.FileKind;
+import dev.latchkey.command.internal.file.TextFile;
+import dev.latchkey.internal.TextFiles;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The variables of one environment. Shells, Docker and dotenv libraries disagree on quotes, escapes
+ * and comments, so a line counts only where all of them read the same value.
+ */
+public final class EnvFile {
+
+  private static final Pattern LINE = Pattern.compile("(?s)(?:export +)?([A-Za-z_][\\w.-]*+)=(.*)");
+
+  private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_+/=.,:@%^*!?-]*+");
+
+  /** A value without an open quote or a continuation. */
+  private static final Pattern CLOSED =
+      Pattern.compile(
+          "(?s)(?:\\s#.*+|[^'\"`\\\\]|\\\\.|'[^']*+'|`[^`]*+`|\"(?:[^\"\\\\]++|\\\\.)*+\")*+");
+
+  /** The last line of wrapped Base64 has the form of an assignment. */
+  private static final Pattern END_OF_BASE64 =
+      Pattern.compile("\\p{Alnum}++==|(?=.*[a-z])(?=.*[A-Z])(?:\\p{Alnum}{4})*+\\p{Alnum}{3}=");
+
+  private final Path path;
+  private final Map<String, Variable> variables = new LinkedHashMap<>();
+
+  /**
+   * @param location the file, and the line or entry
+   * @param isExact whether the application certainly receives this value
+   */
+  record Variable(String name, String value, String location, boolean isExact) {
+
+    String exactValue() {
+      if (!isExact) {
+        throw refusal(
+            location, name + " has quotes or other characters that programs read differently");
+      }
+      return value;
+    }
+
+    @Override
+    public String toString() {
+      return name;
+    }
+  }
+
+  private EnvFile(Path path) {
+    this.path = path;
+  }
+
+  public static EnvFile read(Path path) throws IOException {
+    // no shell expands the tilde within an argument of Maven
+    EnvFile file =
+        new EnvFile(
+            path.startsWith("~")
+                ? Path.of(System.getProperty("user.home"), path.toString().substring(1))
+                : path);
+    String text = TextFiles.read(file.path, "The file " + path);
+    if (text.contains("\0")) {
+      file.addEntries(text);
+    } else if (text.stripLeading().startsWith("{")) {
+      file.addJson(text);
+    } else {
+      file.addLines(text.lines().toList());
+    }
+    if (file.variables.isEmpty()) {
+      throw refusal(file.toString(), "the file has no variables");
+    }
+    return file;
+  }
+
+  Map<String, Variable> variables() {
+    return variables;
+  }
+
+  /** Whether an option such as {@code -Dname=value}, or Spring's JSON, sets a property. */
+  boolean setsWithinAValue(String name) {
+    Variable json = variables.get("SPRING_APPLICATION_JSON");
+    try {
+      return variables.values().stream()
+              .map(Variable::value)
+              .anyMatch(
+                  each -> each.contains("-D" + name + "=") || each.contains("--" + name + "="))
+          || (json != null
+              && new TextFile(
+                      path,
+                      "",
+                      json.value().replaceAll("^'|'$", ""),
+                      StandardCharsets.UTF_8,
+                      FileKind.JSON)
+                  .settings().stream().anyMatch(each -> each.name().equals(name)));
+    } catch (JacksonException ex) {
+      throw refusal(toString(), "SPRING_APPLICATION_JSON is not valid JSON");
+    }
+  }
+
+  private void addEntries(String text) {
+    String[] entries = text.replaceFirst("\0\\s*+\\z", "").split("\0", -1);
+    for (int i = 0; i < entries.length; i++) {
+      String location = "%s, entry %s".formatted(path, i + 1);
+      String[] parts = entries[i].split("=", 2);
+      if (parts.length < 2 || !parts[0].matches("[^\\r\\n]+")) {
+        throw refusal(location, "expected NAME=value");
+      }
+      boolean endsWithLineBreak = parts[1].endsWith("\n") && text.endsWith(entries[i]);
+      add(new Variable(parts[0], parts[1], location, !endsWithLineBreak));
+    }
+  }
+
+  private void addJson(String text) {
+    String problem = "expected one JSON object whose values are strings";
+    try (JsonParser json = JsonMapper.shared().createParser(text)) {
+      json.nextToken();
+      while (json.nextToken() == JsonToken.PROPERTY_NAME) {
+        String location = line(json.currentTokenLocation().getLineNr());
+        if (json.nextToken() != JsonToken.VALUE_STRING) {
+          throw refusal(location, problem);
+        }
+        add(new Variable(json.currentName(), json.getString(), location, true));
+      }
+      if (json.nextToken() != null) {
+        throw refusal(line(json.currentTokenLocation().getLineNr()), problem);
+      }
+    } catch (JacksonException ex) { // its message quotes the file
+      throw refusal(line(ex.getLocation() == null ? 1 : ex.getLocation().getLineNr()), problem);
+    }
+  }
+
+  private void addLines(List<String> lines) {
+    for (int i = 0; i < lines.size(); i++) {
+      String text = lines.get(i).stripLeading();
+      if (text.isEmpty() || text.startsWith("#")) {
+        continue;
+      }
+      Matcher line = LINE.matcher(text);
+      if (!line.matches() || END_OF_BASE64.matcher(text).matches()) {
+        throw refusal(line(i + 1), "expected NAME=value, with the whole value on one line");
+      }
+      String value = line.group(2);
+      if (!CLOSED.matcher(value).matches()) {
+        throw refusal(line(i + 1), "a quote is not closed, or the line is continued");
+      }
+      add(new Variable(line.group(1), value, line(i + 1), PLAIN.matcher(value).matches()));
+    }
+  }
+
+  private void add(Variable variable) {
+    Variable first = variables.putIfAbsent(variable.name(), variable);
+    if (first != null) {
+      throw refusal(variable.location(), "the name is repeated from " + first.location());
+    }
+  }
+
+  private String line(int number) {
+    return "%s, line %s".formatted(path, number);
+  }
+
+  private static LatchkeyException refusal(String location, String problem) {
+    return new LatchkeyException(
+        location + ": " + problem,
+        "Nothing was changed. Export the variables as the application receives them, with `env -0`"
+            + " in its container, or as a JSON object of strings.");
+  }
+
+  @Override
+  public String toString() {
+    return path.toString();
+  }
+}

@@ -1,0 +1,137 @@
+package dev.latchkey.command.migrate.internal;
+
+import dev.latchkey.command.internal.file.FileKind;
+import dev.latchkey.command.internal.file.Setting;
+import dev.latchkey.command.internal.file.Setting.Form;
+import dev.latchkey.command.internal.file.TextFile;
+import dev.latchkey.command.internal.rule.SecretRules;
+import dev.latchkey.command.internal.scan.Scan;
+import dev.latchkey.env.internal.text.Placeholders;
+import dev.latchkey.env.internal.text.Placeholders.Placeholder;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Where an application can receive environment variables.
+ *
+ * @param settings those of its configuration and of {@code @PropertySource}
+ * @param placeholders those in the settings and in the code
+ * @param direct the file that reads a variable without Spring's properties, by the variable
+ */
+record VariableUses(List<Setting> settings, List<Use> placeholders, Map<String, String> direct) {
+
+  /** Stands in for a value, so that only the name and the position show a secret. */
+  static final String ANY_VALUE = "tiger42";
+
+  private static final Pattern NAME = Pattern.compile("\\$\\{([\\w.\\[\\]-]++)[:}]");
+
+  private static final Pattern IN_CODE =
+      Pattern.compile(
+          "(?:\\$\\{|(?<!System)\\.get(?:Required)?Property\\(\\s*\")([\\w.-]++)[:}\"]");
+
+  private static final Pattern DIRECT =
+      Pattern.compile(
+          "(?:getenv\\((?:\\)(?:\\.get\\w*\\(|\\[))?|systemEnvironment[\\[.])\\s*[\"']?(\\w++)");
+
+  private static final Pattern IN_LOGGING = Pattern.compile("\\$\\{(?:env:)?(\\w++)");
+
+  /**
+   * A name in a placeholder.
+   *
+   * @param outermost that placeholder, or the one whose default contains it
+   */
+  record Use(String name, Setting setting, Placeholder outermost) {
+
+    static Stream<Use> in(Setting setting) {
+      return Stream.of(setting.value())
+          .filter(value -> !Placeholders.isTooDeep(value))
+          .flatMap(value -> Placeholders.in(value).stream())
+          .flatMap(
+              outer ->
+                  NAME.matcher("${" + outer.text() + "}")
+                      .results()
+                      .map(each -> new Use(each.group(1), setting, outer)));
+    }
+
+    boolean isOutermost() {
+      return outermost.name().equals(name);
+    }
+
+    /** The names in the outermost placeholder, of which one has to be set. */
+    Stream<String> alternatives() {
+      return in(setting.withValue(text())).map(Use::name);
+    }
+
+    String text() {
+      return "${" + outermost.text() + "}";
+    }
+
+    /** Whether a value is a secret under this name, or in this place, such as within a URL. */
+    boolean hasSecret(String value, SecretRules rules) {
+      int start = setting.value().indexOf(text());
+      return isSecret(name, value, rules)
+          || rules
+              .findOrExample(
+                  setting.withValue(Defaults.hidden(setting.value().replace(text(), value))))
+              .filter(found -> found.start() < start + value.length() && found.end() > start)
+              .isPresent();
+    }
+
+    @Override
+    public String toString() {
+      return name;
+    }
+  }
+
+  static VariableUses in(Scan scan, List<Setting> configuration, PropertySourceFiles annotated)
+      throws IOException {
+    VariableUses uses =
+        new VariableUses(new ArrayList<>(configuration), new ArrayList<>(), new HashMap<>());
+    for (Map.Entry<String, Path> each : scan.files().entrySet()) {
+      String name = each.getKey();
+      if (annotated.contains(name) && !scan.notes().containsKey(name)) {
+        uses.settings.addAll(TextFile.read(each.getValue(), name).settings());
+      }
+      if (name.contains("src/main/")) {
+        uses.addCode(TextFile.read(each.getValue(), name));
+      }
+    }
+    uses.placeholders.addAll(0, uses.settings.stream().flatMap(Use::in).toList());
+    return uses;
+  }
+
+  private void addCode(TextFile file) {
+    String text = file.text().replaceAll("(?m)^[ \\t]*+(?://|/?\\*|#).*", "");
+    boolean isLogging = file.name().matches(".*/(?:logback|log4j)[^/]*");
+    (isLogging ? IN_LOGGING : DIRECT)
+        .matcher(text)
+        .results()
+        .forEach(each -> direct.putIfAbsent(each.group(1), file.name()));
+    if (!isLogging && (file.kind() == FileKind.SOURCE || file.kind() == FileKind.XML)) {
+      IN_CODE
+          .matcher(file.name().endsWith(".kt") ? withoutTemplates(text) : text)
+          .results()
+          .flatMap(each -> Use.in(setting("", "${" + each.group(1) + "}")))
+          .forEach(placeholders::add);
+    }
+  }
+
+  private static String withoutTemplates(String kotlin) {
+    return kotlin.replaceAll("(?<!\\\\|\\$\")\\$\\{", "");
+  }
+
+  /** A deployment's value is no example, whatever it looks like. */
+  static boolean isSecret(String name, String value, SecretRules rules) {
+    return !name.matches("(?:OLD)?PWD") && rules.findOrExample(setting(name, value)).isPresent();
+  }
+
+  static Setting setting(String name, String value) {
+    return new Setting(Form.VARIABLE, 0, name, value, 0, 0, 0);
+  }
+}

@@ -1,0 +1,63 @@
+package dev.latchkey.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jasypt.encryption.pbe.StandardPBEStringEncryptor;
+import org.jasypt.iv.RandomIvGenerator;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The dependency on jasypt stays for as long as any file needs it. */
+class MigrateJasyptTests {
+
+  @TempDir private Path home;
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          true  | src/main/resources/mail.properties   | mail.user=%s
+          true  | src/main/resources/mail.xml          | <entry key="a">%s</entry>
+          true  | src/main/resources/bootstrap.yml     | a: ${A:%s}
+          true  | src/test/resources/application.yml   | a: %s
+          true  | lib/src/main/resources/db.properties | a=%s
+          true  | compose.yaml                         | - MAIL_PASSWORD=%s
+          true  | src/main/java/Api.java               | @Value("${a:%s}")
+          true  | src/main/java/Api.java               | import org.jasypt.encryption.StringEncryptor;
+          false | src/main/resources/mail.properties   | # mail.user=%s
+          false | src/main/java/Api.java               | String hint = "Write ENC(...)";
+          false | README.md                            | a=%s
+          false | target/classes/application.yml       | a: %s
+          """)
+  void keepsTheDependencyAndNamesTheFile(boolean isNeeded, String file, String line)
+      throws IOException {
+    TestProject project =
+        new TestProject(home.resolve("shop"))
+            .file("build.gradle", "api 'com.github.ulisesbocchio:jasypt-spring-boot-starter'")
+            .file("src/main/java/Mail.java", "@PropertySource(\"mail.properties\")")
+            .resource("application.properties", "db.password=" + encrypted("Zk48qLp2-one"))
+            .file(file, line.replace("%s", encrypted("Zk48qLp2-two")));
+    Path password = Files.writeString(home.resolve("password"), "m4ster");
+
+    Run run = project.run("migrate", "--jasypt-password-file", password.toString());
+
+    assertThat(run.code()).isZero();
+    assertThat(run.out()).contains("+ db.password: ${vault@");
+    assertThat(run.out().contains(file + ":1: needs jasypt")).as(run.out()).isEqualTo(isNeeded);
+    assertThat(run.out().contains("- com.github.ulisesbocchio")).isEqualTo(!isNeeded);
+  }
+
+  /** Encrypts with the password {@code m4ster}, as jasypt's starter does by default. */
+  static String encrypted(String text) {
+    StandardPBEStringEncryptor jasypt = new StandardPBEStringEncryptor();
+    jasypt.setPassword("m4ster");
+    jasypt.setAlgorithm("PBEWITHHMACSHA512ANDAES_256");
+    jasypt.setIvGenerator(new RandomIvGenerator());
+    return "ENC(%s)".formatted(jasypt.encrypt(text));
+  }
+}

@@ -1,0 +1,98 @@
+package dev.latchkey.command.migrate.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.latchkey.LatchkeyException;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.json.JsonMapper;
+
+class EnvFileTests {
+
+  @TempDir private Path directory;
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {" a b ", "\"q\"", "it's", "a\\", "a\r\nB=c\n", "$HOME #x", "pä€🔑", "=", ""})
+  void readsEntriesAndJsonExactly(String value) throws IOException {
+    for (String text :
+        List.of(
+            "A=1\0KEY=" + value + "\0",
+            "KEY=" + value + "\0\r\n",
+            "KEY=" + value + "\0BASH_FUNC_f%%=() {\n}",
+            JsonMapper.shared().writeValueAsString(Map.of("KEY", value)))) {
+      assertThat(key(text, "UTF-8")).isEqualTo(value);
+      assertThat(key(text, "x-UTF-16LE-BOM")).isEqualTo(value);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "KEY=Zk48+/==",
+        "\uFEFFexport KEY=Zk48+/==\r\n",
+        "# it's a comment\n\n  KEY=Zk48+/==\nEMPTY=\nno_proxy=\n",
+        "OPTS=\"-Xmx1g \\\"a\\\"\" # don't\nNAME=Corner Shop\nKEY=Zk48+/==\nB='\"'"
+      })
+  void readsLinesOnWhichAllProgramsAgree(String text) throws IOException {
+    assertThat(key(text, "UTF-8")).isEqualTo("Zk48+/==");
+  }
+
+  @Test
+  void readsALongLine() throws IOException {
+    assertThat(key("KEY=" + "a".repeat(200_000), "UTF-8")).hasSize(200_000);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "\nKEY=\"Zk48\"",
+        "\nKEY='Zk48'",
+        "\nKEY=Zk48 ",
+        "\nKEY=Zk48#a",
+        "\nKEY=Zk48$a",
+        "\nKEY = Zk48",
+        "\nKEY: Zk48",
+        "KEY=Zk48\nKEY=Zk48",
+        "\nA=\"open\nKEY=Zk48\nB=\"",
+        "\nA=continued\\\nKEY=Zk48",
+        "KEY=wrapped\nZk48qL==",
+        "KEY=wrapped\nZk48qLp=",
+        "{\"KEY\": \"Zk48\",\n\"KEY\": \"Zk48\"}",
+        "{\n\"KEY\": Zk48}",
+        "{\n\"KEY\": 48}",
+        "{\n\"KEY\": \"Zk48\"",
+        "{\"KEY\": \"Zk48\"}\n{}",
+        "KEY=Zk48\0KEY=Zk48\0",
+        "KEY=a\0Zk48\0",
+        "A=a\0KEY=Zk48\n"
+      })
+  void namesTheLineOfAnythingElseButNoValue(String text) {
+    assertThatThrownBy(() -> key(text, "UTF-8"))
+        .isInstanceOfSatisfying(
+            LatchkeyException.class, ex -> assertThat(ex.action()).contains("env -0"))
+        .hasMessageFindingMatch("prod.env, (line|entry) 2: ")
+        .hasMessageNotContaining("Zk48")
+        .hasNoCause();
+  }
+
+  @Test
+  void refusesTheEmptyFileOfAFailedExport() {
+    assertThatThrownBy(() -> key("", "UTF-8")).hasMessageContaining("no variables");
+  }
+
+  private String key(String text, String encoding) throws IOException {
+    Path file =
+        Files.write(directory.resolve("prod.env"), text.getBytes(Charset.forName(encoding)));
+    return EnvFile.read(file).variables().get("KEY").exactValue();
+  }
+}
