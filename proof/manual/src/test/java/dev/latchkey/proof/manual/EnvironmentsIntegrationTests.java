@@ -4,21 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.latchkey.command.LatchkeyCommand;
-import dev.latchkey.command.internal.Invocation;
-import dev.latchkey.command.internal.Launcher;
 import dev.latchkey.proof.manual.Page.Block;
 import dev.latchkey.test.internal.database.PostgresServer;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
@@ -36,7 +28,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Follows "Go to production" for staging and then for production, on one server. It leaves the
- * local start and the steps of the rollout to {@link GoToProductionIntegrationTests}.
+ * local start and the actions to {@link GoToProductionIntegrationTests}.
  */
 @Timeout(600)
 class EnvironmentsIntegrationTests {
@@ -46,15 +38,9 @@ class EnvironmentsIntegrationTests {
   private static final Map<String, String> PASSWORDS =
       Map.of("prod", ExistingProject.PASSWORD, "staging", "Zr5nWc8kHy3bQe6m");
 
-  private static final String JAR =
-      "java -jar target/shop.jar --latchkey.fields.plaintext.customer.email=accept --spring.profiles.active=";
+  private static final String JAR = "java -jar target/shop.jar --spring.profiles.active=";
 
   private final PostgresServer postgres = PostgresServer.shared();
-
-  /** What the guide does only once, since it is the same for each environment. */
-  private final Set<String> done = new HashSet<>();
-
-  private final StringWriter printed = new StringWriter();
 
   @AutoClose private PrivateVault vault;
 
@@ -62,13 +48,15 @@ class EnvironmentsIntegrationTests {
 
   private ExistingProject project;
 
+  private GuideReader guide;
+
   @Test
   void separatesTheEnvironmentsAndProtectsRowsWhenTheyHaveOneOwner(@TempDir Path directory)
       throws Exception {
     prepare(directory.toRealPath());
     follow("staging");
     follow("prod");
-    assertThat(printed.toString()).doesNotContain("latchkey.owner");
+    assertThat(guide.printed.toString()).doesNotContain("latchkey.owner");
 
     project.build();
     Future<RestClient> starting = inBackground(() -> machine.serve(JAR + "staging"));
@@ -102,9 +90,9 @@ class EnvironmentsIntegrationTests {
         List.of(
             "latchkey policy --profiles staging | vault policy write shop-staging -",
             "latchkey check --profiles prod")) {
-      printed.getBuffer().setLength(0);
-      type(line, "staging");
-      assertThat(printed.toString())
+      guide.printed.getBuffer().setLength(0);
+      guide.type(line, "staging");
+      assertThat(guide.printed.toString())
           .contains("has the same keys", "shop-prod/tokens", "latchkey.owner");
     }
   }
@@ -166,7 +154,10 @@ class EnvironmentsIntegrationTests {
               .post(
                   "auth/approle/login",
                   Map.of(
-                      "role_id", "shop-" + reader, "secret_id", Files.readString(secretId(reader))))
+                      "role_id",
+                      "shop-" + reader,
+                      "secret_id",
+                      Files.readString(guide.secretId(reader))))
               .at("/auth/client_token")
               .asString();
       for (String path :
@@ -188,10 +179,14 @@ class EnvironmentsIntegrationTests {
     machine = new Machine(directory.resolve("home"));
     project = new ExistingProject(machine.directory);
     project.create(url("prod"));
-    project.append(ExistingProject.RESOURCES + "vault-ca.pem", Files.readString(vault.authority()));
+    guide = new GuideReader(machine, vault);
     project.append(
         ExistingProject.RESOURCES + "application.properties",
-        "latchkey.refresh.interval=2s\nspring.web.error.include-exception=true\n");
+        """
+        latchkey.refresh.interval=2s
+        spring.web.error.include-exception=true
+        management.endpoints.web.exposure.include=rotation
+        """);
     Files.writeString(
         machine.directory.resolve(ExistingProject.RESOURCES + "application-prod.properties"),
         "spring.datasource.username=shop_prod\n");
@@ -207,84 +202,24 @@ class EnvironmentsIntegrationTests {
                 url("staging"),
                 PASSWORDS.get("staging"),
                 new StringBuilder(ExistingProject.TOKEN_SECRET).reverse()));
-    Sources.write(machine.directory, "LoginTokens", Page.of("keys/takeover.md").first("java"));
+    guide.takeOverTheTokenKey();
     PASSWORDS.forEach(
         (profile, password) -> {
           postgres.execute("create user shop_%s password '%s'".formatted(profile, password));
           postgres.execute("create database shop_%1$s owner shop_%1$s".formatted(profile));
           migrate(database(profile));
         });
-    machine.variables.put("VAULT_ADDR", vault.address());
-    machine.variables.put("VAULT_CACERT", vault.authority().toString());
     machine.variables.put("VAULT_TOKEN", vault.server().rootToken());
   }
 
   private void follow(String profile) throws Exception {
-    for (Block block : Page.of("start/production.md").blocks()) {
-      String text =
-          block
-              .text()
-              .replaceAll("\\bprod\\b", profile)
-              .replace("https://vault.example.org:8200", vault.address())
-              .replace("/run/secrets/secret-id", secretId(profile).toString());
-      if (!done.add(text)) {
-        continue;
-      }
-      switch (block.language()) {
-        case "xml" -> project.append("pom.xml", Shop.pom(text));
-        case "groovy" -> {} // the same for Gradle
-        case "java" -> Sources.write(machine.directory, "Customer", text);
-        case "properties" -> project.append(text.substring(2, text.indexOf('\n')), text);
-        case "sh" -> {
-          for (String line : text.lines().toList()) {
-            if (done.add(line.replaceFirst(".* --migration ", ""))) {
-              type(line, profile);
-            }
-          }
+    for (Page section : guide.sections(profile)) {
+      for (Block step : guide.steps(GuideReader.withoutVariables(section))) {
+        if (!section.name().matches("Try it on your machine|Deploy")) {
+          guide.take(step, profile);
         }
-        default -> throw new AssertionError("No step leads to " + block);
       }
     }
-  }
-
-  private void type(String line, String profile) throws Exception {
-    if (line.equals("mvn compile")) {
-      project.build();
-    } else if (line.startsWith("latchkey ")) {
-      String[] pipe = line.split(" \\| ", 2);
-      Files.writeString(machine.directory.resolveSibling("piped"), latchkey(pipe[0]));
-      if (pipe.length > 1) {
-        machine.type(pipe[1] + " < ../piped", 0);
-      }
-    } else if (line.contains("-field=secret_id")) {
-      machine.type("umask 077; %s > '%s'".formatted(line, secretId(profile)), 0);
-    } else if (!line.equals("mvn package") && !line.startsWith("java -jar ")) {
-      machine.type(line, 0);
-    }
-  }
-
-  /** Runs the command in this process, which saves seconds each time. */
-  private String latchkey(String line) {
-    List<String> words =
-        new ArrayList<>(List.of(line.substring("latchkey ".length()).split(" ", -1)));
-    words.replaceAll(
-        word -> word.startsWith("src/") ? machine.directory.resolve(word).toString() : word);
-    words.add("--project=" + machine.directory);
-    StringWriter output = new StringWriter();
-    int code =
-        new Invocation(Launcher.of("latchkey"), machine.variables)
-            .run(
-                LatchkeyCommand.class,
-                new PrintWriter(output),
-                new PrintWriter(printed),
-                words.toArray(String[]::new));
-    printed.append(output.toString());
-    assertThat(code).as("%s%n%s", line, printed).isEqualTo(line.contains("--migration") ? 1 : 0);
-    return output.toString();
-  }
-
-  private Path secretId(String profile) {
-    return machine.directory.resolveSibling("secret-id-" + profile);
   }
 
   private String url(String name) {

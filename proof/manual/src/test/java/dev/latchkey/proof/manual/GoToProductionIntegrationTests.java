@@ -1,19 +1,19 @@
 package dev.latchkey.proof.manual;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static dev.latchkey.proof.manual.ExistingProject.RESOURCES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.proof.manual.Page.Block;
 import dev.latchkey.test.internal.database.PostgresServer;
-import io.jsonwebtoken.Jwts;
-import io.jsonwebtoken.security.Keys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.flywaydb.core.Flyway;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,217 +24,258 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.web.client.RestClient;
 
 /**
- * Follows "Go to production" and the rollout block by block, with other addresses only. No command
- * may fail, and the application must serve its users after each deployment.
+ * Follows "Go to production" for staging and then for production, whose secrets are in variables.
+ * No command may fail, and each environment is deployed once.
  */
-@Tag("thorough") // starts the application and the command in 15 processes
 @Timeout(900)
 class GoToProductionIntegrationTests {
 
   private static final String ALICE = "alice@example.org";
-  private static final String TEST_PROPERTIES = "src/test/resources/config/application.properties";
+  private static final List<String> ENVIRONMENTS = List.of("staging", "prod");
+  private static final String MASTER_KEY = "LATCHKEY_MASTER_KEY_FILE";
 
-  private final Page guide = Page.of("start/production.md");
-  private final Page rollout = Page.of("fields/existing-rows.md");
+  /** A token shows which secret the application has received. */
+  private static final String TOKENS =
+      """
+      import org.springframework.beans.factory.annotation.Value;
+
+      @org.springframework.stereotype.Service
+      class LoginTokens {
+        @Value("${app.jwt.secret}") String secret;
+
+        String issue(String username) {
+          return secret + username;
+        }
+
+        String username(String token) {
+          return token.replace(secret, "");
+        }
+      }
+      """;
+
   private final PostgresServer postgres = PostgresServer.shared();
-  private final DriverManagerDataSource database =
-      new DriverManagerDataSource(postgres.url(), "production", ExistingProject.PASSWORD);
-  private final String oldToken =
-      Jwts.builder()
-          .subject(ALICE)
-          .signWith(Keys.hmacShaKeyFor(ExistingProject.TOKEN_SECRET.getBytes(UTF_8)))
-          .compact();
-  private final StringBuilder printed = new StringBuilder();
 
-  @AutoClose private PrivateVault vault;
+  @TempDir private Path directory;
+
   @AutoClose private Machine laptop;
-  @AutoClose private Machine server;
+
   private ExistingProject project;
-  private Path secretId;
-  private RestClient production;
-  private long lastId = 1;
+  private GuideReader guide;
+  private String prefix;
 
   @Test
-  void reachesProductionWithoutAFailedAttempt(@TempDir Path directory) throws Exception {
-    prepare(directory.toRealPath());
+  void reachesProductionWithoutAServer() throws Exception {
+    prepare(null);
 
-    for (Page section : guide.sections().toList()) {
-      if (section.text().startsWith("## Roll it out")) {
-        rollOut();
-      }
-      follow(section);
+    followForBothEnvironments(15);
+  }
+
+  @Test
+  @Tag("thorough") // starts the application in seven processes
+  void reachesProductionWithVault() throws Exception {
+    try (PrivateVault vault = PrivateVault.start(directory)) {
+      prepare(vault);
+      laptop.type("vault login -no-print " + vault.server().rootToken(), 0);
+
+      followForBothEnvironments(20);
     }
-    deploy();
-    runTests();
-
-    assertThat(storedEmails()).hasSize(5).allMatch(each -> each.startsWith("lk:"));
-    assertThat(printed).doesNotContain(ExistingProject.PASSWORD, ExistingProject.TOKEN_SECRET);
-    assertThat(production.get().uri("/actuator/rotation").retrieve().body(String.class))
-        .contains("customers-index");
-    Integer status =
-        production
-            .post()
-            .uri("/actuator/rotation/tokens")
-            .body(Map.of("action", "rotate"))
-            .exchange((request, response) -> response.getStatusCode().value());
-    assertThat(status).as("the endpoint is read-only").isEqualTo(405);
   }
 
-  private void prepare(Path directory) throws Exception {
-    vault = PrivateVault.start(directory);
-    laptop = new Machine(directory.resolve("laptop"));
-    server = new Machine(directory.resolve("server"));
-    secretId = directory.resolve("secret-id");
-    project = new ExistingProject(laptop.directory);
-    project.create(
-        postgres.url() + (postgres.url().contains("?") ? "&" : "?") + "autosave=conservative");
-    project.append(ExistingProject.RESOURCES + "vault-ca.pem", Files.readString(vault.authority()));
-    Sources.write(laptop.directory, "LoginTokens", Page.of("keys/takeover.md").first("java"));
-    Map.of("production", ExistingProject.PASSWORD, "developer", "local")
-        .forEach(
-            (user, password) -> {
-              postgres.execute("create user %s password '%s'".formatted(user, password));
-              postgres.execute("create schema authorization " + user);
-            });
-    Flyway.configure()
-        .dataSource(database)
-        .locations("filesystem:" + laptop.directory.resolve(ExistingProject.RESOURCES))
-        .load()
-        .migrate();
-    laptop.variables.put("VAULT_ADDR", vault.address());
-    laptop.variables.put("VAULT_CACERT", vault.authority().toString());
-    laptop.type("vault login -no-print " + vault.server().rootToken(), 0);
-  }
-
-  private void rollOut() throws Exception {
-    assertThat(printed)
-        .as("the numbers of the command")
-        .contains(
-            "-- 1. Run these",
-            "-- 2. Deploy with Plaintext.WRITE",
-            "-- 3. Run these",
-            "-- 4. Deploy with Plaintext.ACCEPT",
-            "-- 5. Deploy with Plaintext.REFUSE",
-            "-- 6. Run these");
-    follow(step("1. Prepare the table"));
-    deploy();
-    follow(step("2. Write plaintext"));
-    assertThat(storedEmails())
-        .as("the old version can read them")
-        .allMatch(each -> each.endsWith("@example.org"));
-    follow(step("3. Move the constraints"));
-    follow(step("4. Encrypt"));
-    follow(step("5. Refuse plaintext"));
-    String rewrite = step("6. Remove the old plaintext").text().split("`", -1)[1];
-    assertThat(printed).contains(rewrite);
-    JdbcClient.create(database).sql(rewrite).update();
-  }
-
-  private Page step(String heading) {
-    return rollout
-        .sections()
-        .filter(each -> each.text().startsWith("## " + heading + "\n"))
-        .findAny()
-        .orElseThrow();
-  }
-
-  private void follow(Page section) throws Exception {
-    for (Block block : section.blocks()) {
-      switch (block.language()) {
-        case "xml" -> project.append("pom.xml", Shop.pom(block.text()));
-        case "groovy" -> {} // the same for Gradle
-        case "java" -> Sources.write(laptop.directory, "Customer", block.text());
-        case "properties" -> addProperties(block.text());
-        case "diff" -> {
-          project.patch(block.text());
-          deploy();
+  private void followForBothEnvironments(int commands) throws Exception {
+    assertThat(guide.sections("prod").stream().mapToLong(this::commandsIn).sum())
+        .isEqualTo(commands);
+    for (String profile : ENVIRONMENTS) {
+      try (Machine server = new Machine(directory.resolve(profile))) {
+        setVariables(profile, server);
+        for (Page section : guide.sections(profile)) {
+          follow(section, profile, server);
         }
-        case "sh" -> {
-          for (String line : block.text().lines().toList()) {
-            type(line);
-          }
-        }
-        default -> throw new AssertionError("No step leads to " + block);
       }
     }
-  }
 
-  /** A comment names the file, except in the block that accepts the plaintext of tests. */
-  private void addProperties(String block) throws IOException {
-    project.append(
-        block.startsWith("# ") ? block.substring(2, block.indexOf('\n')) : TEST_PROPERTIES,
-        block
-            .replace("https://vault.example.org:8200", vault.address())
-            .replace("/run/secrets/secret-id", secretId.toString()));
-  }
-
-  private void type(String line) throws Exception {
-    if (line.equals("mvn compile")) {
-      project.build();
-    } else if (line.equals("mvn package")) {
-      runTests();
-    } else if (line.startsWith("java -jar target/")) {
-      assertServes(laptop.serve(line));
-      laptop.stop();
-    } else if (line.startsWith("java -jar ")) {
-      printed.append(server.type(line, 0));
-    } else if (line.contains("-field=secret_id")) {
-      Path copy = secretId.resolveSibling("copy");
-      laptop.type("umask 077; %s > '%s'".formatted(line, copy), 0);
-      laptop.variables.put("LATCHKEY_VAULT_APPROLE_SECRETIDFILE", copy.toString());
-    } else {
-      printed.append(laptop.type(line, line.contains("--migration") ? 1 : 0));
+    assertThat(guide.printed.toString())
+        .doesNotContain(ExistingProject.PASSWORD, ExistingProject.TOKEN_SECRET, "Warning");
+    for (String profile : ENVIRONMENTS) {
+      laptop.variables.replace(MASTER_KEY, masterKey(profile).toString());
+      String options = " --profiles " + profile;
+      assertThat(guide.latchkey("latchkey secret list secret" + options).lines())
+          .filteredOn(each -> !each.startsWith("secret/latchkey/"))
+          .containsExactlyInAnyOrderElementsOf(
+              (laptop.variables.containsKey(MASTER_KEY) ? List.of(profile) : ENVIRONMENTS)
+                  .stream().map("secret/shop/"::concat).toList());
+      assertThat(
+              guide
+                  .latchkey("latchkey secret get --reveal secret/shop/" + profile + options)
+                  .lines())
+          .containsExactlyInAnyOrder(
+              "JWT_SECRET: " + tokenSecret(profile),
+              "SPRING_DATASOURCE_PASSWORD: " + password(profile));
     }
   }
 
-  /** Starts the application as its tests do: with their configuration, on H2. */
-  private void runTests() throws IOException {
-    project.build();
-    Path migrations = Files.createDirectories(laptop.directory.resolve("target/h2"));
-    Files.writeString(
-        migrations.resolve("V1__all.sql"), ExistingProject.SCHEMA + step("With H2").first("sql"));
-    assertServes(
-        laptop.serve(
-            "java -jar target/shop.jar --spring.datasource.url=jdbc:h2:mem:tests"
-                + " --spring.flyway.locations=filesystem:target/h2"
-                + " --spring.config.additional-location=file:"
-                + TEST_PROPERTIES));
-    laptop.stop();
+  /** The indented commands install Latchkey. */
+  private long commandsIn(Page section) {
+    return section.text().lines().filter(line -> line.matches(" {4}\\w.*")).count()
+        + section.blocks().stream()
+            .filter(each -> each.language().matches("sh|sql"))
+            .flatMap(each -> each.text().lines())
+            .count();
   }
 
-  private void deploy() throws IOException {
-    String copy = laptop.variables.remove("LATCHKEY_VAULT_APPROLE_SECRETIDFILE");
-    if (copy != null) {
-      Files.move(Path.of(copy), secretId);
+  /** Does what the text of a section asks for, besides its blocks. */
+  private void follow(Page section, String profile, Machine server) throws Exception {
+    switch (section.name()) {
+      case "Set up without a server" -> {
+        Files.writeString(
+            laptop.directory.resolve(RESOURCES + "db/migration/V2__latchkey_keysets.sql"),
+            Page.of("stores/database.md").section("Create the table").first("sql"));
+        takeSteps(section, profile);
+        laptop.variables.put(MASTER_KEY, masterKey(profile).toString());
+        server.variables.put(
+            MASTER_KEY, Files.copy(masterKey(profile), server.directory.resolve("key")).toString());
+      }
+      case "Move the secrets" -> {
+        takeSteps(section, profile);
+        guide
+            .printed
+            .toString()
+            .replaceFirst("(?s).*remove these variables.*?\n(.*?)\n\n.*", "$1")
+            .lines()
+            .forEach(server.variables::remove);
+        assertThat(server.variables).doesNotContainKeys("JWT_SECRET", "SPRING_DATASOURCE_PASSWORD");
+      }
+      case "Annotate the column" -> {
+        laptop.variables.putAll(address(profile));
+        takeSteps(section, profile);
+      }
+      case "Try it on your machine" -> {
+        Map<String, String> firstShell = new HashMap<>(laptop.variables);
+        laptop.variables.keySet().retainAll(List.of("HOME", "PATH"));
+        takeSteps(section, profile);
+        laptop.variables.putAll(firstShell);
+      }
+      case "Deploy" -> deploy(section, profile, server);
+      default -> takeSteps(section, profile);
     }
-    server.stop();
-    Files.copy(
-        project.build(), server.directory.resolve("shop.jar"), StandardCopyOption.REPLACE_EXISTING);
-    production = server.serve("java -jar shop.jar --spring.profiles.active=prod");
-    assertServes(production);
-    assertThat(userOf(oldToken, production)).isEqualTo(ALICE);
-    assertThat(register(ALICE, production)).isEqualTo("taken");
   }
 
-  private void assertServes(RestClient application) {
-    String email = "user%s@example.org".formatted(lastId);
-    assertThat(userOf(register(email, application), application)).isEqualTo(email);
-    assertThat(register(email, application)).isEqualTo("taken");
+  private void takeSteps(Page section, String profile) throws Exception {
+    for (Block step : guide.steps(section)) {
+      if (step.text().startsWith("java -jar target/")) {
+        assertServes(laptop.serve(step.text()), "dev");
+        laptop.stop();
+      } else {
+        guide.take(step, profile);
+      }
+    }
   }
 
-  private String register(String email, RestClient application) {
+  private void deploy(Page section, String profile, Machine server) throws Exception {
+    Files.copy(project.build(), server.directory.resolve("shop.jar"));
+    Path backups = Files.createDirectory(server.directory.resolve("backups"));
+    JdbcClient database = JdbcClient.create(database(profile));
+
+    RestClient application = server.serve("java -jar shop.jar");
+    for (String line : section.first("sh").lines().toList()) {
+      guide.printed.append(server.type(line.replace("/mnt/backups", backups.toString()), 0));
+    }
+    database.sql(section.first("sql")).update();
+
+    assertServes(application, profile);
+    assertThat(register(3, ALICE, application)).isEqualTo("taken");
+    assertThat(database.sql("select email from customer").query(String.class).list())
+        .hasSize(2)
+        .allMatch(each -> each.startsWith("lk:"));
+    assertThat(backups).isNotEmptyDirectory();
+  }
+
+  private static void assertServes(RestClient application, String profile) {
+    String secret = tokenSecret(profile);
+    assertThat(
+            application
+                .get()
+                .uri("/me?token={token}", secret + ALICE)
+                .retrieve()
+                .body(String.class))
+        .isEqualTo(ALICE);
+    assertThat(register(2, "bob@example.org", application)).isEqualTo(secret + "bob@example.org");
+  }
+
+  private static String register(int id, String email, RestClient application) {
     return application
         .post()
-        .uri("/register?id={id}&email={email}", ++lastId, email)
+        .uri("/register?id={id}&email={email}", id, email)
         .retrieve()
         .body(String.class);
   }
 
-  private static String userOf(String token, RestClient application) {
-    return application.get().uri("/me?token={token}", token).retrieve().body(String.class);
+  private void prepare(@Nullable PrivateVault vault) throws IOException {
+    prefix = vault == null ? "guide_sealed_" : "guide_vault_";
+    laptop = new Machine(directory.toRealPath().resolve("laptop"));
+    project = new ExistingProject(laptop.directory);
+    project.create(url("dev"));
+    Files.delete(laptop.directory.resolve(RESOURCES + "application-prod.properties"));
+    Files.writeString(
+        laptop.directory.resolve(RESOURCES + "application.properties"),
+        """
+        spring.application.name=shop
+        spring.jpa.hibernate.ddl-auto=validate
+        spring.datasource.url=%s
+        spring.datasource.username=%s
+        spring.datasource.password=%s
+        app.jwt.secret=${JWT_SECRET:%s}
+        """
+            .formatted(url("dev"), prefix + "dev", password("dev"), tokenSecret("dev")));
+    Sources.write(laptop.directory, "LoginTokens", TOKENS);
+    guide = new GuideReader(laptop, vault);
+    for (String each : List.of("dev", "staging", "prod")) {
+      postgres.execute("create user %s password '%s'".formatted(prefix + each, password(each)));
+      postgres.execute("create database %1$s owner %1$s".formatted(prefix + each));
+      Flyway.configure()
+          .dataSource(database(each))
+          .locations("filesystem:" + laptop.directory.resolve(RESOURCES))
+          .load()
+          .migrate();
+    }
   }
 
-  private List<String> storedEmails() {
-    return JdbcClient.create(database).sql("select email from customer").query(String.class).list();
+  /** Gives a server its variables, with which a stand-in for {@code docker exec} runs a command. */
+  private void setVariables(String profile, Machine server) throws IOException {
+    server.variables.putAll(address(profile));
+    server.variables.put("SPRING_PROFILES_ACTIVE", profile);
+    server.variables.put("SPRING_DATASOURCE_PASSWORD", password(profile));
+    server.variables.put("JWT_SECRET", tokenSecret(profile));
+    Path docker =
+        Files.writeString(
+            guide.home().resolve("bin/docker"),
+            server.variables.entrySet().stream()
+                .map("'%s'"::formatted)
+                .collect(Collectors.joining(" ", "#!/bin/sh\nshift 2\nexec env -i ", " \"$@\"\n")));
+    assertThat(docker.toFile().setExecutable(true)).isTrue();
+  }
+
+  private Map<String, String> address(String profile) {
+    return Map.of(
+        "SPRING_DATASOURCE_URL", url(profile), "SPRING_DATASOURCE_USERNAME", prefix + profile);
+  }
+
+  private Path masterKey(String profile) {
+    return guide.home().resolve("shop-%s.key".formatted(profile));
+  }
+
+  private DriverManagerDataSource database(String profile) {
+    return new DriverManagerDataSource(url(profile), prefix + profile, password(profile));
+  }
+
+  private String url(String profile) {
+    return "jdbc:postgresql://127.0.0.1:%s/%s".formatted(postgres.port(), prefix + profile);
+  }
+
+  private static String password(String profile) {
+    return ExistingProject.PASSWORD + "#$" + profile;
+  }
+
+  private static String tokenSecret(String profile) {
+    return ExistingProject.TOKEN_SECRET + profile;
   }
 }

@@ -1,0 +1,153 @@
+package dev.latchkey.proof.manual;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.latchkey.command.LatchkeyCommand;
+import dev.latchkey.command.internal.Invocation;
+import dev.latchkey.command.internal.Launcher;
+import dev.latchkey.proof.manual.Page.Block;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Takes the steps of "Go to production" on a developer's machine, with other addresses only. */
+final class GuideReader {
+
+  final StringWriter printed = new StringWriter();
+
+  private final Machine machine;
+  private final ExistingProject project;
+  private final @Nullable PrivateVault vault;
+  private final StringBuilder dependencies = new StringBuilder();
+  private final Set<String> done = new HashSet<>();
+
+  /**
+   * @param vault null for the way without a server
+   */
+  GuideReader(Machine machine, @Nullable PrivateVault vault) throws IOException {
+    this.machine = machine;
+    this.project = new ExistingProject(machine.directory);
+    this.vault = vault;
+    if (vault != null) {
+      project.append(
+          ExistingProject.RESOURCES + "vault-ca.pem", Files.readString(vault.authority()));
+      machine.variables.put("VAULT_ADDR", vault.address());
+      machine.variables.put("VAULT_CACERT", vault.authority().toString());
+    }
+  }
+
+  /** The sections for the chosen way, with the name of an environment. */
+  List<Page> sections(String profile) {
+    String other = vault == null ? "with Vault" : "without a server";
+    return Page.of("start/production.md")
+        .sections()
+        .map(each -> new Page(heading(each), each.text().replaceAll("\\bprod\\b", profile)))
+        .filter(each -> !each.name().endsWith(other))
+        .toList();
+  }
+
+  private static String heading(Page section) {
+    return section.text().lines().findFirst().orElseThrow().replaceFirst("#+ ", "");
+  }
+
+  /** The blocks and single commands of a section that no earlier environment has made needless. */
+  List<Block> steps(Page section) {
+    return section.blocks().stream()
+        .flatMap(
+            block ->
+                block.language().equals("sh")
+                    ? block.text().lines().map(line -> new Block("sh", line))
+                    : Stream.of(block))
+        .filter(each -> done.add(each.text()))
+        .toList();
+  }
+
+  /** What the page says to leave out if all secrets are in files. */
+  static Page withoutVariables(Page section) {
+    return new Page(
+        section.name(), section.text().replaceAll(".*docker exec.*\n| --env-file \\S+", ""));
+  }
+
+  /** Follows the first example of "Take over a token key", for a secret that is used as text. */
+  void takeOverTheTokenKey() throws IOException {
+    Page page = Page.of("keys/takeover.md");
+    Sources.write(machine.directory, "LoginTokens", page.first("java"));
+    project.append(
+        ExistingProject.RESOURCES + "application.properties",
+        page.first("properties").replace("=base64", "=text"));
+  }
+
+  void take(Block step, String profile) throws Exception {
+    String text = step.text();
+    switch (step.language()) {
+      case "xml" ->
+          Files.writeString(
+              machine.directory.resolve("pom.xml"), Shop.pom(dependencies.append(text).toString()));
+      case "java" -> Sources.write(machine.directory, "Customer", text);
+      case "properties" ->
+          project.append(
+              text.substring(2, text.indexOf('\n')),
+              text.replace("https://vault.example.org:8200", vault == null ? "" : vault.address())
+                  .replace("/run/secrets/secret-id", secretId(profile).toString()));
+      case "sh" -> type(text, profile);
+      default -> throw new AssertionError("No step leads to " + step);
+    }
+  }
+
+  void type(String line, String profile) throws Exception {
+    if (line.startsWith("mvn ")) {
+      project.build();
+    } else if (line.startsWith("latchkey ")) {
+      String[] saving = line.split(" --migration ", 2);
+      boolean isSaved = saving.length > 1 && Files.exists(machine.directory.resolve(saving[1]));
+      String[] pipe = (isSaved ? saving[0] : line).split(" \\| ", 2);
+      Files.writeString(home().resolve("piped"), latchkey(pipe[0]));
+      if (pipe.length > 1) {
+        machine.type(pipe[1] + " < ~/piped", 0);
+      }
+    } else if (line.contains("-field=secret_id")) {
+      machine.type("umask 077; %s > '%s'".formatted(line, secretId(profile)), 0);
+    } else {
+      machine.type(line, 0);
+    }
+  }
+
+  /** Runs the command in this process, which saves seconds each time. */
+  String latchkey(String line) {
+    List<String> words =
+        new ArrayList<>(List.of(line.substring("latchkey ".length()).split(" ", -1)));
+    words.replaceAll(
+        word -> word.startsWith("src/") ? machine.directory.resolve(word).toString() : word);
+    words.replaceAll(word -> word.startsWith("~/") ? home() + word.substring(1) : word);
+    words.add("--project=" + machine.directory);
+    StringWriter output = new StringWriter();
+    int code =
+        new Invocation(Launcher.of("latchkey"), machine.variables)
+            .run(
+                LatchkeyCommand.class,
+                new PrintWriter(output),
+                new PrintWriter(printed),
+                words.toArray(String[]::new));
+    printed.append(output.toString());
+    System.out.println("$ " + line + "\n" + output);
+    assertThat(code).as("%s%n%s", line, printed).isEqualTo(line.contains("encrypt-column") ? 1 : 0);
+    return output.toString();
+  }
+
+  Path home() {
+    return requireNonNull(machine.directory.getParent());
+  }
+
+  Path secretId(String profile) {
+    return home().resolve("secret-id-" + profile);
+  }
+}
