@@ -46,6 +46,7 @@ import org.jspecify.annotations.Nullable;
 public final class Reencryption<I> implements KeyReferences, KeyCensus {
 
   private static final int DEFAULT_BATCH = 500;
+  private static final Consumer<Object> NO_LISTENER = progress -> {};
 
   private final Reencryptor reencryptor;
   private final RowSource<I> source;
@@ -72,7 +73,7 @@ public final class Reencryption<I> implements KeyReferences, KeyCensus {
   /** Re-encrypts ciphertexts of a keyset. */
   public static <I> Reencryption<I> of(Reencryptor reencryptor, Ciphertexts<I> ciphertexts) {
     return new Reencryption<>(
-        reencryptor, RowSource.of(ciphertexts), DEFAULT_BATCH, null, progress -> {}, null);
+        reencryptor, RowSource.of(ciphertexts), DEFAULT_BATCH, null, NO_LISTENER, null);
   }
 
   /**
@@ -181,6 +182,17 @@ public final class Reencryption<I> implements KeyReferences, KeyCensus {
   }
 
   /**
+   * The rows in the order in which a job reads them. That is the order of their IDs if the job has
+   * stopped at an ID, or if the application works with positions.
+   */
+  @SuppressWarnings("unchecked") // only the rows themselves receive these IDs
+  Rows<I> ordered(Rows<I> rows, Position reached) {
+    return reached.id() == null && position == null && listener.equals(NO_LISTENER)
+        ? (Rows<I>) rows.alongIndex()
+        : rows;
+  }
+
+  /**
    * Prepares a run through some of the {@link #rows}.
    *
    * @param done the position of a run by another instance; null to start where this one does
@@ -240,7 +252,7 @@ public final class Reencryption<I> implements KeyReferences, KeyCensus {
   /** The same rows, for a run that decrypts them. They must be {@link #writesPlaintext plain}. */
   Reencryption<I> decrypting() {
     return new Reencryption<>(
-        ((RoutedReencryptor) reencryptor).decrypting(), source, batch, null, progress -> {}, null);
+        ((RoutedReencryptor) reencryptor).decrypting(), source, batch, null, NO_LISTENER, null);
   }
 
   String table() {
@@ -250,11 +262,15 @@ public final class Reencryption<I> implements KeyReferences, KeyCensus {
   /** Whether a row is known to be deleted, or to need nothing from a run. */
   @SuppressWarnings("unchecked") // stored with the same data
   boolean isDone(Position row) {
-    I id = (I) row.id();
-    return id != null
+    return (row.id() != null || !row.key().isEmpty())
         && rows().stream()
             .filter(rows -> rows.what().equals(row.data()))
-            .allMatch(rows -> start(rows, null).isDone(id));
+            .map(rows -> ordered(rows, row))
+            .allMatch(
+                rows -> {
+                  I id = (I) rows.idAt(row);
+                  return id != null && start(rows, null).isDone(id);
+                });
   }
 
   String keyset() {
@@ -274,7 +290,8 @@ public final class Reencryption<I> implements KeyReferences, KeyCensus {
       if (hidden.isPresent()) {
         throw hidden.get();
       }
-      for (Iterator<StoredRow<I>> all = rows.toCount(batch); all.hasNext(); ) {
+      for (Iterator<? extends StoredRow<?>> all = rows.alongIndex().toCount(batch);
+          all.hasNext(); ) {
         OptionalLong key = reencryptor.keyId(all.next().bytes());
         if (key.isPresent()) {
           counts.merge(key.getAsLong(), 1L, Long::sum);

@@ -163,7 +163,8 @@ final class ReencryptionWork implements Runnable {
       progress = counted(progress, parts);
     }
     for (int i = Math.max(0, last); i < parts.size(); i++) {
-      if (!attempt(parts, i, i == last && reached != null ? reached.id() : null)) {
+      Position from = i == last && reached != null ? reached : Position.of(parts.get(i).name, null);
+      if (!attempt(parts, i, from)) {
         return false;
       }
     }
@@ -180,7 +181,7 @@ final class ReencryptionWork implements Runnable {
   }
 
   /** Returns false if the work is stopped. */
-  private boolean attempt(List<Part<?>> parts, int place, @Nullable Object position) {
+  private boolean attempt(List<Part<?>> parts, int place, Position position) {
     Part<?> part = parts.get(place);
     RuntimeException first = failed.first();
     if (first != null && failed.places().anyMatch(each -> waitsFor(part, parts.get(each)))) {
@@ -188,7 +189,7 @@ final class ReencryptionWork implements Runnable {
       return true;
     }
     if (first == null && hidden == null) {
-      progress = progress.at(Position.of(part.name, position));
+      progress = progress.at(position);
     }
     try {
       return failed.isFinished(place) || run(part, position);
@@ -212,8 +213,9 @@ final class ReencryptionWork implements Runnable {
     return Position.of("visible rows, with keys " + keys, null);
   }
 
-  private <I> boolean run(Part<I> part, @Nullable Object position) {
-    Run<I> run = part.data.start(part.rows, position);
+  private <I> boolean run(Part<I> part, Position position) {
+    Rows<I> rows = part.data.ordered(part.rows, position);
+    Run<I> run = part.data.start(rows, rows.idAt(position));
     if (hidden == null && run.hidden() != null) {
       hidden = run.hidden();
       progress = progress.at(FROM_THE_START);
@@ -229,7 +231,7 @@ final class ReencryptionWork implements Runnable {
                 overtaken = true;
               }
               Position reached =
-                  hidden == null ? part.rows.position(part.name, more.position()) : FROM_THE_START;
+                  hidden == null ? rows.position(part.name, more.position()) : FROM_THE_START;
               progress =
                   failed.first() == null
                       ? before
@@ -297,7 +299,7 @@ final class ReencryptionWork implements Runnable {
     FailedParts(@Nullable Position reached) {
       Matcher listed = LISTED.matcher(reached == null ? "" : reached.data());
       if (reached != null && listed.matches()) {
-        this.start = new Position(listed.group(1), reached.type(), reached.text());
+        this.start = reached.in(listed.group(1));
         this.earlier =
             Set.copyOf(Stream.of(listed.group(2).split(", ")).map(Integer::valueOf).toList());
       } else {
@@ -334,8 +336,7 @@ final class ReencryptionWork implements Runnable {
     /** The position of the first failure, once all other tables are finished. */
     Position listedIn(Position failure) {
       String list = String.join(", ", places.stream().map(String::valueOf).toList());
-      return new Position(
-          "%s (unfinished: %s)".formatted(failure.data(), list), failure.type(), failure.text());
+      return failure.in("%s (unfinished: %s)".formatted(failure.data(), list));
     }
   }
 }

@@ -75,6 +75,16 @@ interface Rows<I> {
     return Position.of(name, id != null && id.equals(printable(id)) ? id : null);
   }
 
+  /** The ID in a position; null if it has none, or belongs to another order of the rows. */
+  default @Nullable Object idAt(Position position) {
+    return position.id();
+  }
+
+  /** The same rows in the order that costs the least, perhaps with IDs of another type. */
+  default Rows<?> alongIndex() {
+    return this;
+  }
+
   /** The re-encryptor for these rows, if it depends on their database. */
   default Reencryptor routed(Reencryptor reencryptor) {
     return reencryptor;
@@ -129,6 +139,36 @@ interface Rows<I> {
     @Override
     public Object printable(I id) {
       return column.printable(id);
+    }
+
+    @Override
+    public Position position(String name, @Nullable I id) {
+      return id != null && column.sql().hasOtherKey()
+          ? Position.ofKey(name, column.sql().id().names(), column.sql().id().values(id))
+          : Rows.super.position(name, id);
+    }
+
+    @Override
+    public @Nullable Object idAt(Position position) {
+      return column.sql().hasOtherKey()
+          ? position.valuesOf(column.sql().id().names())
+          : position.id();
+    }
+
+    @Override
+    public Rows<?> alongIndex() {
+      try {
+        return of(column.alongIndex());
+      } catch (RuntimeException ex) {
+        if (hidden("read").isEmpty()) {
+          throw ex;
+        }
+        return this; // without a tenant, there may be no connection, which the caller reports
+      }
+    }
+
+    private <J> Rows<J> of(Column<J> other) {
+      return new OfColumn<>(other, new ColumnWriter<>(other), associatedData, check);
     }
 
     @Override

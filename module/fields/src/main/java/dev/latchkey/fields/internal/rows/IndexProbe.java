@@ -72,7 +72,7 @@ public record IndexProbe(RowGroups<?> rows, Set<Long> keys, int timeoutSeconds) 
 
   /** The newest rows show only what the last writer did, so a finding there needs more rows. */
   private Unindexed last(int most, int named) {
-    String order = rows.column().sql().id().descending();
+    String order = rows.column().alongIndex().sql().id().descending();
     Unindexed newest = look(rows, Filter.ALL, order, LOOKUPS, named);
     return newest.isDense ? look(rows, Filter.ALL, order, most, named) : newest;
   }

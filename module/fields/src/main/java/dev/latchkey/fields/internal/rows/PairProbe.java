@@ -25,10 +25,13 @@ public record PairProbe(RowGroups<?> rows, String next, KeysetMetadata keys, int
    * key.
    */
   public boolean canBeSpared(int part) {
-    Ranges<?> ranges = Ranges.ofAtMost(part, rows.column());
-    if (probe().hasDatabaseIndex() || !rows.column().sql().hasKey() || !ranges.isLarge()) {
+
+    if (probe().hasDatabaseIndex()
+        || !rows.column().sql().hasKey()
+        || !Ranges.ofAtMost(part, rows.column()).isLarge()) {
       return false;
     }
+    Ranges<?> ranges = Ranges.ofAtMost(part, rows.column().alongIndex());
     ranges.startAfter(null);
     while (ranges.passed() == 0 && !ranges.hasEnded()) {
       if (!ranges

@@ -24,7 +24,7 @@ final class IndexSample {
 
   private final RegisteredColumn index;
 
-  /** The ID after which the next sample begins, for the rows of each tenant. */
+  /** The ID after which the next sample begins, for each tenant and order of the rows. */
   private final Map<String, Object> positions = new ConcurrentHashMap<>();
 
   IndexSample(RegisteredColumn index) {

@@ -120,7 +120,7 @@ final class Pass {
 
   private Walk<?> begin(RegisteredColumn.Part part) {
     seesAllRows &= part.hidden().get().isEmpty();
-    return begin(part.column());
+    return begin(part.column().alongIndex());
   }
 
   private <I> Walk<I> begin(Column<I> rows) {
@@ -170,7 +170,7 @@ final class Pass {
       this.draw =
           sample == null || keys.enabled().isEmpty()
               ? null
-              : sample.new Draw<>(groups, rows.what());
+              : sample.new Draw<>(groups, rows.what() + " by " + rows.sql().id());
     }
 
     void chooseStart() {

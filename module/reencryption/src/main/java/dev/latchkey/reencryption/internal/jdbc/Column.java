@@ -35,16 +35,24 @@ public record Column<I>(JdbcColumnSql<I> sql, CiphertextEncoding encoding, Route
     return new Column<>(sql, encoding, other);
   }
 
-  /** An ID for messages. Where the column is part of the ID, its value is left out. */
-  public Object printable(I id) {
-    List<Object> values = new ArrayList<>(sql.id().values(id));
-    for (String secret : List.of(sql.column(), sql.source())) {
-      int index = sql.id().names().indexOf(secret);
-      if (index >= 0) {
-        values.set(index, "***");
-      }
+  /** The same rows, by a key with which an index begins, if the table has one. */
+  public Column<?> alongIndex() {
+    if (!sql.hasKey() || sql.isKeyless()) {
+      return this;
     }
-    return sql.id().isList() ? values : values.get(0);
+    return query("read", connection -> new IndexedKey(this, connection).find())
+        .<Column<?>>map(key -> new Column<>(sql.foundBy(key), encoding, route))
+        .orElse(this);
+  }
+
+  /** The declared ID, for messages. Where the column is part of the ID, its value is left out. */
+  public Object printable(I id) {
+    List<Object> values = new ArrayList<>();
+    for (String name : sql.declared().names()) {
+      boolean isSecret = name.equals(sql.column()) || name.equals(sql.source());
+      values.add(isSecret ? "***" : sql.id().values(id).get(sql.id().names().indexOf(name)));
+    }
+    return sql.declared().isList() ? values : values.get(0);
   }
 
   /** How many rows a run reads. */
@@ -54,12 +62,12 @@ public record Column<I>(JdbcColumnSql<I> sql, CiphertextEncoding encoding, Route
 
   /** Runs a count that ends with a condition, in ranges if the database cancels it. */
   long countInRanges(String query, List<?> parameters) {
-    return new Ranges<>(this)
-        .sum(
-            range -> {
-              Filter rows = new Filter(List.of(), parameters).and(range);
-              return counted(each -> count(each, query + rows.appended(), rows.parameters()));
-            });
+    return Ranges.sum(
+        this,
+        range -> {
+          Filter rows = new Filter(List.of(), parameters).and(range);
+          return counted(each -> count(each, query + rows.appended(), rows.parameters()));
+        });
   }
 
   /** Whether a column of the ID may be null. Looking for such rows may read the whole table. */

@@ -1,7 +1,5 @@
 package dev.latchkey.reencryption.internal.jdbc;
 
-import dev.latchkey.sql.internal.catalog.Syntax;
-import dev.latchkey.sql.internal.syntax.Filter;
 import java.nio.ByteBuffer;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -33,19 +31,21 @@ public record IdColumns<I>(Map<String, Class<?>> types, boolean isList) {
     return new IdColumns<>(all, true);
   }
 
-  /** The same ID with an expression for each column. */
-  IdColumns<I> as(UnaryOperator<String> expression) {
-    Map<String, Class<?>> all = new LinkedHashMap<>();
-    types.forEach((name, type) -> all.put(expression.apply(name), type));
-    return new IdColumns<>(all, isList);
+  /** An expression for each column. */
+  List<String> as(UnaryOperator<String> expression) {
+    return names().stream().map(expression).toList();
   }
 
   /** Reads an ID from the first columns of a result. */
-  @SuppressWarnings("unchecked") // as the factories declare it
   public I read(ResultSet row) throws SQLException {
+    return read(row, 1);
+  }
+
+  @SuppressWarnings("unchecked") // as the factories declare it
+  I read(ResultSet row, int first) throws SQLException {
     List<Object> values = new ArrayList<>(types.size());
     for (Class<?> type : types.values()) {
-      values.add(read(row, values.size() + 1, type));
+      values.add(read(row, first + values.size(), type));
     }
     return (I) (isList ? List.copyOf(values) : values.get(0));
   }
@@ -75,7 +75,7 @@ public record IdColumns<I>(Map<String, Class<?>> types, boolean isList) {
   }
 
   /** The value of each column. */
-  List<?> values(I id) {
+  public List<?> values(I id) {
     return isList && id instanceof List<?> list ? list : List.of(id);
   }
 
@@ -108,7 +108,7 @@ public record IdColumns<I>(Map<String, Class<?>> types, boolean isList) {
     return types.size();
   }
 
-  List<String> names() {
+  public List<String> names() {
     return List.copyOf(types.keySet());
   }
 
@@ -116,66 +116,6 @@ public record IdColumns<I>(Map<String, Class<?>> types, boolean isList) {
   @Override
   public String toString() {
     return String.join(", ", types.keySet());
-  }
-
-  /** Selects the rows after an ID. */
-  String after(Syntax syntax) {
-    return compared(">", ">", syntax);
-  }
-
-  /** Selects the rows up to an ID, and the rows that have it. */
-  String upTo(Syntax syntax) {
-    return compared("<", "<=", syntax);
-  }
-
-  /**
-   * Selects the rows after one ID and up to another. Columns in which both begin alike are compared
-   * on their own, or PostgreSQL would read the index until the first column changes.
-   */
-  Filter range(I first, I last, Syntax syntax) {
-    Filter common = Filter.ALL;
-    Map<String, Class<?>> others = new LinkedHashMap<>(types);
-    int same = 0;
-    for (; same < count() - 1 && isSameValue(first, last, same); same++) {
-      String name = names().get(same);
-      common = common.and(Filter.of(name + " = ?", List.of(values(last).get(same))));
-      others.remove(name);
-    }
-    IdColumns<List<?>> rest = new IdColumns<>(others, true);
-    List<?> after = rest.afterValues(values(first).subList(same, count()), syntax);
-    List<?> upTo = rest.afterValues(values(last).subList(same, count()), syntax);
-    return common.and(Filter.of(rest.after(syntax), after)).and(Filter.of(rest.upTo(syntax), upTo));
-  }
-
-  /** A random position has numbers of another type than the rows. */
-  private boolean isSameValue(I one, I other, int column) {
-    Object value = values(one).get(column);
-    return value instanceof Number
-        ? value.toString().equals(values(other).get(column).toString())
-        : keyOf(value).equals(keyOf(values(other).get(column)));
-  }
-
-  private String compared(String leading, String last, Syntax syntax) {
-    if (count() > 1 && syntax.comparesRows()) {
-      return "(%s) %s (%s)".formatted(this, last, marks(count()));
-    }
-    List<String> names = names();
-    String condition = "%s %s ?".formatted(names.get(count() - 1), last);
-    for (int i = count() - 2; i >= 0; i--) {
-      condition =
-          "(%1$s %3$s ? or (%1$s = ? and %2$s))".formatted(names.get(i), condition, leading);
-    }
-    return condition;
-  }
-
-  /** The parameters of {@link #after} and {@link #upTo}. */
-  List<?> afterValues(I id, Syntax syntax) {
-    if (syntax.comparesRows()) {
-      return values(id);
-    }
-    List<Object> twice = new ArrayList<>();
-    values(id).forEach(value -> twice.addAll(List.of(value, value)));
-    return twice.subList(0, twice.size() - 1);
   }
 
   String equal() {

@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * The SQL statements for one column. They contain names, which are validated first, and never
  * values.
  *
+ * @param id the columns by which rows are sorted and found
+ * @param declared the ID as the application knows it, which is part of {@code id}
  * @param source the same column, or the one from which it is computed
  * @param more further columns to read
  * @param others columns that are counted as well, of which this may be a view
@@ -23,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 public record JdbcColumnSql<I>(
     String table,
     IdColumns<I> id,
+    IdColumns<?> declared,
     String column,
     String source,
     List<String> more,
@@ -41,31 +44,41 @@ public record JdbcColumnSql<I>(
     require(TABLE, "table", table);
     requireNames(id);
     require(COLUMN, "column", column);
-    return new JdbcColumnSql<>(table, id, column, column, List.of(), List.of(), List.of());
+    return new JdbcColumnSql<>(table, id, id, column, column, List.of(), List.of(), List.of());
   }
 
   public JdbcColumnSql<I> with(String... columns) {
     for (String each : columns) {
       require(COLUMN, "column", each);
     }
-    return new JdbcColumnSql<>(table, id, column, source, List.of(columns), others, otherSources);
+    return new JdbcColumnSql<>(
+        table, id, declared, column, source, List.of(columns), others, otherSources);
   }
 
   public JdbcColumnSql<I> computedFrom(String other) {
     require(COLUMN, "column", other);
-    return new JdbcColumnSql<>(table, id, column, other, more, others, otherSources);
+    return new JdbcColumnSql<>(table, id, declared, column, other, more, others, otherSources);
   }
 
   public JdbcColumnSql<I> unlessComputedFrom(String other) {
     require(COLUMN, "column", other);
     List<String> all = new ArrayList<>(otherSources);
     all.add(other);
-    return new JdbcColumnSql<>(table, id, column, source, more, others, List.copyOf(all));
+    return new JdbcColumnSql<>(table, id, declared, column, source, more, others, List.copyOf(all));
   }
 
   public <J> JdbcColumnSql<J> identifiedBy(IdColumns<J> other) {
     requireNames(other);
-    return new JdbcColumnSql<>(table, other, column, source, more, others, otherSources);
+    return new JdbcColumnSql<>(table, other, other, column, source, more, others, otherSources);
+  }
+
+  <J> JdbcColumnSql<J> foundBy(IdColumns<J> key) {
+    return new JdbcColumnSql<>(table, key, declared, column, source, more, others, otherSources);
+  }
+
+  /** Whether rows are found by an {@link IndexedKey} instead of their declared ID. */
+  public boolean hasOtherKey() {
+    return !id.names().equals(declared.names());
   }
 
   public JdbcColumnSql<I> unlessViewOf(String otherTable, String otherColumn) {
@@ -73,7 +86,8 @@ public record JdbcColumnSql<I>(
     require(COLUMN, "column", otherColumn);
     List<Other> all = new ArrayList<>(others);
     all.add(new Other(otherTable, otherColumn));
-    return new JdbcColumnSql<>(table, id, column, source, more, List.copyOf(all), otherSources);
+    return new JdbcColumnSql<>(
+        table, id, declared, column, source, more, List.copyOf(all), otherSources);
   }
 
   /**
@@ -81,7 +95,7 @@ public record JdbcColumnSql<I>(
    */
   JdbcColumnSql<I> withHistory() {
     return new JdbcColumnSql<>(
-        table + Syntax.HISTORY, id, column, source, more, others, otherSources);
+        table + Syntax.HISTORY, id, declared, column, source, more, others, otherSources);
   }
 
   /** The table, whether its history is read or not. */
@@ -92,7 +106,8 @@ public record JdbcColumnSql<I>(
   /** Returns the statements for the column of this name in another table. */
   JdbcColumnSql<I> in(String otherTable) {
     require(TABLE, "table", otherTable);
-    return new JdbcColumnSql<>(otherTable, id, column, source, more, others, otherSources);
+    return new JdbcColumnSql<>(
+        otherTable, id, declared, column, source, more, others, otherSources);
   }
 
   private static void requireNames(IdColumns<?> id) {
@@ -142,7 +157,12 @@ public record JdbcColumnSql<I>(
   }
 
   int sourceIndex() {
-    return id.count() + 1 + selected().indexOf(source);
+    return declared.count() + 1 + selected().indexOf(source);
+  }
+
+  /** Where a page has the ID. Another key comes last, since the application reads the row too. */
+  int idIndex() {
+    return hasOtherKey() ? declared.count() + 1 + selected().size() : 1;
   }
 
   /**
@@ -151,24 +171,32 @@ public record JdbcColumnSql<I>(
    * @param conditions further ones, which all must hold
    * @param order the IDs, or other expressions for them
    */
-  String page(List<String> conditions, IdColumns<I> order, int size, Syntax syntax) {
+  String page(List<String> conditions, List<String> order, int size, Syntax syntax) {
     List<String> all = new ArrayList<>(List.of(hasValue()));
     all.addAll(conditions);
+    List<String> columns = selected();
+    if (hasOtherKey()) {
+      id.names().forEach(name -> columns.add(name + " as lk_key" + columns.size()));
+    }
     return "select %s, %s from %s where %s order by %s %s"
         .formatted(
-            id,
-            String.join(", ", selected()),
+            declared,
+            String.join(", ", columns),
             table,
             String.join(" and ", all),
-            order,
+            String.join(", ", order),
             syntax.limit(size));
   }
 
   /** Selects the ID that follows so many others among some rows. */
-  String idAfter(int skipped, Filter rows, IdColumns<I> order, Syntax syntax) {
+  String idAfter(int skipped, Span span, Syntax syntax) {
     return "select %s from %s where %s order by %s %s"
         .formatted(
-            id, table, String.join(" and ", rows.conditions()), order, syntax.rowAfter(skipped));
+            id,
+            table,
+            String.join(" and ", span.rows().conditions()),
+            String.join(", ", span.open()),
+            syntax.rowAfter(skipped));
   }
 
   /** Selects all values, in no order. */

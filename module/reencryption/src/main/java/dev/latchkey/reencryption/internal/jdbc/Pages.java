@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.reencryption.internal.Route;
-import dev.latchkey.sql.internal.catalog.Dialect;
 import dev.latchkey.sql.internal.dialect.Dialects;
 import dev.latchkey.sql.internal.syntax.Filter;
 import java.sql.Connection;
@@ -39,7 +38,7 @@ public final class Pages<I> implements Iterator<StoredRow<I>> {
   private Iterator<StoredRow<I>> page = Collections.emptyIterator();
   private @Nullable I last;
   private @Nullable I expected;
-  private IdColumns<I> order;
+  private List<String> order;
   private boolean started;
   private boolean ended;
   private long rowsRead;
@@ -69,7 +68,7 @@ public final class Pages<I> implements Iterator<StoredRow<I>> {
     this.column = column;
     this.sql = column.sql();
     this.id = sql.id();
-    this.order = id;
+    this.order = id.names();
     this.last = after;
     this.batch = batch;
     this.associatedData = associatedData;
@@ -111,12 +110,12 @@ public final class Pages<I> implements Iterator<StoredRow<I>> {
       requireIds(connection);
       order = id.as(Dialects.of(connection).sortable(sql.name()));
       if (batch > MEASURED_ROWS) {
-        measure(select(rest(connection), MEASURED_ROWS, /* data= */ null, connection));
+        measure(following(MEASURED_ROWS, /* data= */ null, connection));
       }
       started = true;
     }
     int size = (int) Math.min(rowsThatFit, batch);
-    List<StoredRow<I>> rows = select(rest(connection), size + 1, associatedData, connection);
+    List<StoredRow<I>> rows = following(size + 1, associatedData, connection);
     I following = rows.size() > size ? rows.get(size).id() : null;
     if (!sql.isKeyless()) {
       requireDistinct(rows);
@@ -147,12 +146,16 @@ public final class Pages<I> implements Iterator<StoredRow<I>> {
     }
   }
 
-  private Filter rest(Connection connection) throws SQLException {
-    if (last == null) {
-      return Filter.ALL;
+  private List<StoredRow<I>> following(
+      int limit, @Nullable AssociatedData data, Connection connection) throws SQLException {
+    Span all = Span.of(Filter.ALL, order);
+    List<StoredRow<I>> rows = new ArrayList<>();
+    for (Span span : last == null ? List.of(all) : all.after(id.values(last))) {
+      if (rows.size() < limit) {
+        rows.addAll(select(span, limit - rows.size(), data, connection));
+      }
     }
-    Dialect dialect = Dialects.of(connection);
-    return Filter.of(order.after(dialect), id.afterValues(last, dialect));
+    return rows;
   }
 
   /**
@@ -163,7 +166,10 @@ public final class Pages<I> implements Iterator<StoredRow<I>> {
       throws SQLException {
     List<StoredRow<I>> equals =
         select(
-            Filter.of(id.equal(), id.values(end)), Integer.MAX_VALUE, associatedData, connection);
+            Span.of(Filter.of(id.equal(), id.values(end)), order),
+            Integer.MAX_VALUE,
+            associatedData,
+            connection);
     Set<Object> keys = equals.stream().map(this::key).collect(Collectors.toSet());
     rows.removeIf(each -> keys.contains(key(each)));
     rows.addAll(equals);
@@ -174,14 +180,14 @@ public final class Pages<I> implements Iterator<StoredRow<I>> {
   }
 
   private List<StoredRow<I>> select(
-      Filter range, int limit, @Nullable AssociatedData data, Connection connection)
+      Span span, int limit, @Nullable AssociatedData data, Connection connection)
       throws SQLException {
-    Filter both = filter.and(range);
+    Filter both = filter.and(span.rows());
 
     List<StoredRow<I>> rows = new ArrayList<>();
     try (PreparedStatement statement =
         connection.prepareStatement(
-            sql.page(both.conditions(), order, limit, Dialects.of(connection)))) {
+            sql.page(both.conditions(), span.open(), limit, Dialects.of(connection)))) {
       IdColumns.set(statement, 1, both.parameters());
       try (ResultSet row = statement.executeQuery()) {
         int index = sql.sourceIndex();
@@ -189,7 +195,7 @@ public final class Pages<I> implements Iterator<StoredRow<I>> {
         while (row.next()) {
           rows.add(
               row(
-                  id.read(row),
+                  id.read(row, sql.idIndex()),
                   row,
                   sql.isComputed() ? Values.read(row, index, type) : null,
                   data));
@@ -212,7 +218,7 @@ public final class Pages<I> implements Iterator<StoredRow<I>> {
   private StoredRow<I> row(
       I rowId, ResultSet row, @Nullable Object source, @Nullable AssociatedData ofRow)
       throws SQLException {
-    Object stored = column.encoding().read(row, id.count() + 1);
+    Object stored = column.encoding().read(row, sql.declared().count() + 1);
     boolean isObsolete = sql.isComputed() && source == null;
     byte[] data = noData;
     RuntimeException failure = null;

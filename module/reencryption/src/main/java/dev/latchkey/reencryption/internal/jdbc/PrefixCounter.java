@@ -70,13 +70,12 @@ public final class PrefixCounter<I> {
     TextHeads heads = TextHeads.of(text, prefix);
     return heads == null
         ? OptionalLong.empty()
-        : OptionalLong.of(
-            new Ranges<>(column).sum(range -> countText(heads, hasPrefix, range, syntax)));
+        : OptionalLong.of(Ranges.sum(column, range -> countText(heads, hasPrefix, range, syntax)));
   }
 
   /** Reads all values, and counts those that match. */
   public long read(Predicate<byte[]> matches) {
-    return new Ranges<>(column).sum(range -> read(range, matches));
+    return Ranges.sum(column, range -> read(range, matches));
   }
 
   private long read(Filter filter, Predicate<byte[]> matches) {
@@ -84,8 +83,13 @@ public final class PrefixCounter<I> {
       return column.counted(connection -> readVersions(filter, matches, connection));
     }
     long count = 0;
-    for (Pages<I> rows =
-            new Pages<>(column, /* after= */ null, pageSize, /* associatedData= */ null, filter);
+    for (Pages<?> rows =
+            new Pages<>(
+                column.alongIndex(),
+                /* after= */ null,
+                pageSize,
+                /* associatedData= */ null,
+                filter);
         rows.hasNext(); ) {
       count += matches.test(rows.next().bytes()) ? 1 : 0;
     }

@@ -9,6 +9,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -32,12 +33,16 @@ public final class Ranges<I> {
 
   private final IdColumns<I> id;
 
+  /** The rows that remain, in the order in which they are read. Empty before the first range. */
+  private List<Span> remaining = List.of();
+
   /**
-   * Rows in the order of their IDs.
+   * The next rows.
    *
-   * @param end the ID of the last one; null if the range has no end
+   * @param passed how many they are; 0 if they are the last, and were not counted
+   * @param rest the rows that remain after them
    */
-  private record Range<I>(Filter rows, @Nullable I end) {}
+  private record Range(Filter rows, long passed, List<Span> rest) {}
 
   private enum Stage {
     WHOLE_TABLE,
@@ -50,18 +55,10 @@ public final class Ranges<I> {
 
   private int size;
 
-  private @Nullable I done;
-
   /** The ID after which the ranges began, and up to which they continue from the first row. */
   private @Nullable I start;
 
-  private boolean hasWrapped;
   private long passed;
-
-  /** Tries the whole table first. */
-  Ranges(Column<I> column) {
-    this(column, Stage.WHOLE_TABLE, MOST_ROWS);
-  }
 
   private Ranges(Column<I> column, Stage first, int size) {
     this.column = column;
@@ -92,7 +89,7 @@ public final class Ranges<I> {
   /** Begins after an ID, or at a random place if it is null. The rows before it come last. */
   public void startAfter(@Nullable I place) {
     start = place != null ? place : column.counted(this::randomPlace).orElse(null);
-    done = start;
+
     size = areScattered() ? Math.min(size, SCATTERED_ROWS) : size;
   }
 
@@ -120,11 +117,19 @@ public final class Ranges<I> {
     return passed;
   }
 
-  /** Adds up a count for filters that together select each row once. */
-  long sum(ToLongFunction<Filter> count) {
+  /**
+   * Adds up a count for filters that together select each row once. Tries the whole table first.
+   */
+  static long sum(Column<?> column, ToLongFunction<Filter> count) {
+    Optional<Long> whole =
+        new Ranges<>(column, Stage.WHOLE_TABLE, MOST_ROWS).next(count::applyAsLong);
+    if (whole.isPresent()) {
+      return whole.get();
+    }
+    Ranges<?> ranges = new Ranges<>(column.alongIndex(), Stage.ROWS_WITHOUT_ID, MOST_ROWS);
     long sum = 0;
-    while (!hasEnded()) {
-      sum += next(count::applyAsLong).orElse(0L);
+    while (!ranges.hasEnded()) {
+      sum += ranges.next(count::applyAsLong).orElse(0L);
     }
     return sum;
   }
@@ -148,12 +153,14 @@ public final class Ranges<I> {
       }
     }
     try {
-      Range<I> range = stage == Stage.WHOLE_TABLE ? new Range<>(Filter.ALL, null) : nextRange(rows);
+      Range range =
+          stage == Stage.WHOLE_TABLE
+              ? new Range(Filter.ALL, 0, List.of())
+              : column.counted(connection -> nextRange(rows, connection));
       T counted = count.apply(range.rows);
-      done = range.end;
-      passed += done == null ? 0 : rows;
-      stage = done == null && (start == null || hasWrapped) ? Stage.ENDED : Stage.RANGES;
-      hasWrapped |= done == null;
+      remaining = range.rest;
+      passed += range.passed;
+      stage = remaining.isEmpty() ? Stage.ENDED : Stage.RANGES;
       return Optional.of(counted);
     } catch (LatchkeyException ex) {
       if (stage == Stage.WHOLE_TABLE) {
@@ -168,29 +175,32 @@ public final class Ranges<I> {
     }
   }
 
-  private Range<I> nextRange(int rows) {
-    return column.counted(
-        connection -> {
-          Dialect dialect = Dialects.of(connection);
-          IdColumns<I> order = id.as(dialect.sortable(column.sql().name()));
-          Filter rest = Filter.of("not " + id.missing());
-          if (done != null) {
-            rest = rest.and(Filter.of(order.after(dialect), id.afterValues(done, dialect)));
-          }
-          if (start != null && hasWrapped) {
-            rest = rest.and(Filter.of(order.upTo(dialect), id.afterValues(start, dialect)));
-          }
-          String query = column.sql().idAfter(rows - 1, rest, order, dialect);
-          I end = first(query, rest, connection).orElse(null);
-          if (end == null) {
-            return new Range<>(rest, null);
-          }
-          return new Range<>(
-              done == null
-                  ? rest.and(Filter.of(order.upTo(dialect), id.afterValues(end, dialect)))
-                  : Filter.of("not " + id.missing()).and(order.range(done, end, dialect)),
-              end);
-        });
+  private Range nextRange(int rows, Connection connection) throws SQLException {
+    Dialect dialect = Dialects.of(connection);
+    List<Span> spans = new ArrayList<>(remaining.isEmpty() ? allRows(dialect) : remaining);
+    Span span = spans.remove(0);
+    Optional<I> end = first(column.sql().idAfter(rows - 1, span, dialect), span.rows(), connection);
+    spans.addAll(0, end.map(id::values).map(span::dividedAt).orElse(List.of(span)));
+    Filter range = spans.remove(0).rows();
+    if (end.isPresent() && span.open().size() == 1) {
+      return new Range(range, rows, spans);
+    }
+    if (id.count() == 1 || spans.isEmpty()) {
+      return new Range(range, 0, spans);
+    }
+    String count = column.sql().countWhere(String.join(" and ", range.conditions()));
+    return new Range(range, Column.count(connection, count, range.parameters()), spans);
+  }
+
+  private List<Span> allRows(Dialect dialect) throws SQLException {
+    Span all =
+        Span.of(Filter.of("not " + id.missing()), id.as(dialect.sortable(column.sql().name())));
+    if (start == null) {
+      return List.of(all);
+    }
+    List<Span> spans = new ArrayList<>(all.after(id.values(start)));
+    spans.addAll(all.upTo(id.values(start)));
+    return spans;
   }
 
   private Optional<I> first(String query, Filter filter, Connection connection)

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.sql.internal.catalog.Dialect;
 import dev.latchkey.sql.internal.dialect.Dialects;
+import dev.latchkey.sql.internal.syntax.Filter;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
@@ -23,11 +24,13 @@ class JdbcColumnSqlTests {
 
   @Test
   void usesStandardSqlWhenTheDatabaseSupportsIt() throws SQLException {
-    assertThat(sql.page(List.of(), ID, 500, dialectOf("PostgreSQL")))
+    assertThat(sql.page(List.of(), ID.names(), 500, dialectOf("PostgreSQL")))
         .isEqualTo(
             "select id, iban from shop.customer where iban is not null order by id"
                 + " offset 0 rows fetch next 500 rows only");
-    assertThat(sql.with("tenant", "name").page(List.of("id > ?"), ID, 500, dialectOf("Oracle")))
+    assertThat(
+            sql.with("tenant", "name")
+                .page(List.of("id > ?"), ID.names(), 500, dialectOf("Oracle")))
         .isEqualTo(
             "select id, iban, tenant, name from shop.customer where iban is not null and id > ?"
                 + " order by id offset 0 rows fetch next 500 rows only");
@@ -36,18 +39,17 @@ class JdbcColumnSqlTests {
   @ParameterizedTest
   @ValueSource(strings = {"MySQL", "MariaDB"})
   void usesItsDialectWhenTheDatabaseIsMySql(String product) throws SQLException {
-    assertThat(sql.page(List.of("id > ?"), ID, 500, dialectOf(product)))
+    assertThat(sql.page(List.of("id > ?"), ID.names(), 500, dialectOf(product)))
         .endsWith("order by id limit 500");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"Oracle", "Microsoft SQL Server", "DB2"})
-  void comparesEachColumnOfAnIdWhenTheDatabaseCannotCompareRows(String product)
-      throws SQLException {
-    IdColumns<List<Object>> id = sql.id().and("line", Long.class);
-
-    assertThat(id.after(dialectOf(product))).isEqualTo("(id > ? or (id = ? and line > ?))");
-    assertThat(id.afterValues(List.of(1, 2), dialectOf(product))).isEqualTo(List.of(1, 1, 2));
+  @Test
+  void comparesEachColumnOfAnIdOnItsOwn() {
+    assertThat(Span.of(Filter.ALL, List.of("id", "line")).after(List.of(1, 2)))
+        .map(Span::rows)
+        .containsExactly(
+            new Filter(List.of("id = ?", "line > ?"), List.of(1, 2)),
+            Filter.of("id > ?", List.of(1)));
   }
 
   @Test

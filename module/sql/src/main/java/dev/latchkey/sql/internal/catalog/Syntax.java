@@ -33,11 +33,6 @@ public interface Syntax {
     return "update %s set %s where %s".formatted(table, assignments, condition);
   }
 
-  /** Whether {@code (a, b) > (?, ?)} is valid and uses an index. */
-  default boolean comparesRows() {
-    return false;
-  }
-
   /** Whether {@link #utf8} is available, and large objects can be compared. */
   default boolean comparesBytes() {
     return false;

@@ -43,11 +43,6 @@ final class H2Dialect extends Dialect {
   }
 
   @Override
-  public boolean comparesRows() {
-    return true;
-  }
-
-  @Override
   public boolean comparesBytes() {
     return true;
   }

@@ -140,11 +140,6 @@ final class PostgresDialect extends Dialect {
   }
 
   @Override
-  public boolean comparesRows() {
-    return true;
-  }
-
-  @Override
   public boolean comparesBytes() {
     return true;
   }
