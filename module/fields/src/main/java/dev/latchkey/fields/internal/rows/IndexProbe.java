@@ -24,7 +24,8 @@ import java.util.stream.Stream;
  * @param keys the keys by whose indexes a search looks; at least one
  * @param timeoutSeconds after which the database cancels a query
  */
-public record IndexProbe(RowGroups<?> rows, Set<Long> keys, int timeoutSeconds) {
+public record IndexProbe(RowGroups<?> rows, Set<Long> keys, int timeoutSeconds)
+    implements IndexCounts {
 
   /** How many rows one look reads through a database index, each perhaps from its own page. */
   private static final int LOOKUPS = 1_000;
@@ -38,6 +39,16 @@ public record IndexProbe(RowGroups<?> rows, Set<Long> keys, int timeoutSeconds) 
    */
   public record Unindexed(
       long ciphertexts, List<String> ids, long plaintexts, boolean isDense, boolean isWhole) {
+
+    /** Adds the look at another tenant. Density matters only where rows were left out. */
+    public Unindexed plus(Unindexed other) {
+      return new Unindexed(
+          ciphertexts + other.ciphertexts,
+          ids,
+          plaintexts + other.plaintexts,
+          (isDense && !isWhole) || (other.isDense && !other.isWhole),
+          isWhole && other.isWhole);
+    }
 
     /** Takes a further look unless this one has seen all, and returns the better one. */
     private Unindexed orElse(Supplier<Unindexed> look) {
@@ -122,12 +133,12 @@ public record IndexProbe(RowGroups<?> rows, Set<Long> keys, int timeoutSeconds) 
     return new Unindexed(found[1], ids, found[2], isDense, LongStream.of(found).sum() < most);
   }
 
-  /** Counts the values without a usable index, up to a limit. */
+  @Override
   public long countUnindexed(RowGroups.Content content, long most) {
     return count(unusable().and(rows.with(content)), most);
   }
 
-  /** Counts the rows with a usable index, up to a limit. */
+  @Override
   public long countIndexed(long most) {
     return count(usable(), most);
   }

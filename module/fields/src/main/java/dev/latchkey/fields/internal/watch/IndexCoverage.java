@@ -3,6 +3,7 @@ package dev.latchkey.fields.internal.watch;
 import dev.latchkey.fields.internal.rows.IndexProbe;
 import dev.latchkey.fields.internal.rows.RowGroups;
 import dev.latchkey.fields.internal.watch.SearchRule.Effect;
+import dev.latchkey.internal.Printable;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.reencryption.internal.Route;
 import dev.latchkey.reencryption.internal.jdbc.Column;
@@ -21,6 +22,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -79,12 +81,17 @@ final class IndexCoverage {
   private final Map<Optional<String>, ProbeAttempts> probes = new ConcurrentHashMap<>();
   private final Set<Optional<String>> answered = ConcurrentHashMap.newKeySet();
   private final AtomicLong runs = new AtomicLong();
+  private final AllTenants tenants;
+
+  /** What the rule makes of all tenants together; null until a refused tenant has led to that. */
+  private volatile @Nullable Effect together;
 
   IndexCoverage(Index index, KeysetRegistry registry, Executor background, Clock clock) {
     this.index = index;
     this.registry = registry;
     this.background = background;
     this.clock = clock;
+    this.tenants = new AllTenants(index, place -> probeFor(place, keys()));
   }
 
   Index index() {
@@ -135,10 +142,55 @@ final class IndexCoverage {
         .anyMatch(gap -> gap.effect == Effect.REFUSED && gap.rows.count() > SomeRows.NAMED);
   }
 
-  private Optional<Effect> knownRefusal(Optional<String> tenant) {
-    return gaps.isEmpty()
-        ? Optional.empty()
-        : gapsOf(tenant).stream().map(Gap::effect).filter(Effect::refuses).findFirst();
+  /** A search of an unknown tenant is refused only if one tenant is, and also all together. */
+  Optional<Effect> knownRefusal(Optional<String> tenant) {
+    if (gaps.isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<Effect> one =
+        gapsOf(tenant).stream().map(Gap::effect).filter(Effect::refuses).findFirst();
+    if (one.isEmpty() || isRefused(tenant)) {
+      return one;
+    }
+    Effect all = together;
+    return all == null
+        ? one.filter(it -> !servesATenant())
+        : Optional.of(all).filter(Effect::refuses);
+  }
+
+  private boolean isRefused(Optional<String> tenant) {
+    return gaps.getOrDefault(tenant, NONE).effect.refuses();
+  }
+
+  private boolean servesATenant() {
+    return answered.stream().anyMatch(it -> it.isPresent() && !isRefused(it));
+  }
+
+  /** The tenants on whose rows alone the rule has an effect, as messages show them. */
+  List<String> tenantsWith(Effect effect) {
+    return gaps.entrySet().stream()
+        .filter(each -> each.getValue().effect == effect)
+        .flatMap(each -> each.getKey().stream())
+        .sorted()
+        .map(Printable::name)
+        .toList();
+  }
+
+  /** Applies the rule to all tenants together, if it refuses one of them. */
+  void judgeTogether() {
+    long run = runs.get();
+    try {
+      boolean isOpen = gaps.keySet().stream().anyMatch(it -> it.isPresent() && isRefused(it));
+      Effect effect = isOpen ? tenants.judge(together == Effect.REFUSED).orElse(null) : null;
+      synchronized (this) {
+        if (run == runs.get()) {
+          together = effect;
+        }
+      }
+    } catch (RuntimeException ex) {
+      logger.debug(
+          "The {} are judged again later: {}", index.direct.what(), ex.getClass().getName());
+    }
   }
 
   private List<Gap> gapsOf(Optional<String> tenant) {
@@ -170,6 +222,7 @@ final class IndexCoverage {
         failure = ex;
       }
     }
+    judgeTogether();
     if (failure != null) {
       throw failure;
     }
@@ -184,9 +237,7 @@ final class IndexCoverage {
     if (keys.enabled().isEmpty() || place.encoding().isText()) {
       return;
     }
-    IndexProbe probe =
-        new IndexProbe(
-            RowGroups.of(place), keys.enabled(), (int) ProbeAttempts.TIMEOUT.toSeconds());
+    IndexProbe probe = probeFor(place, keys);
     IndexProbe.Unindexed seen = probe.unindexed(Pass.RANGE, SomeRows.NAMED);
     SomeRows missed = new SomeRows(seen.ciphertexts(), seen.ids());
     Gap before = gaps.getOrDefault(tenant(place), NONE);
@@ -205,7 +256,12 @@ final class IndexCoverage {
     }
     SearchRule rule =
         new SearchRule(probe, index, missed.exist() ? index.failedRows.getAsLong() : 0);
-    keep(place, new Gap(missed, rule.apply(seen, before.effect == Effect.REFUSED)), run);
+    keep(place, new Gap(missed, rule.apply(seen, before.effect == Effect.REFUSED)), seen, run);
+  }
+
+  private static IndexProbe probeFor(Column<?> place, UsableKeys keys) {
+    return new IndexProbe(
+        RowGroups.of(place), keys.enabled(), (int) ProbeAttempts.TIMEOUT.toSeconds());
   }
 
   /**
@@ -223,7 +279,8 @@ final class IndexCoverage {
     if (share.hasEnded()
         && !missed.exist()
         && !SearchRule.hasRefusedPlaintext(index, share.tally().plaintext().count())) {
-      keep(share.rows(), NONE, run);
+      long seeded = share.tally().plaintext().count();
+      keep(share.rows(), NONE, new IndexProbe.Unindexed(0, List.of(), seeded, false, true), run);
       return;
     }
     Gap before = gaps.getOrDefault(tenant(share.rows()), NONE);
@@ -246,10 +303,11 @@ final class IndexCoverage {
     }
   }
 
-  private synchronized void keep(Column<?> place, Gap gap, long run) {
+  private synchronized void keep(Column<?> place, Gap gap, IndexProbe.Unindexed seen, long run) {
     if (run == runs.get()) {
       gaps.compute(tenant(place), (tenant, last) -> gap.equals(NONE) ? null : gap);
       answered.add(tenant(place));
+      tenants.found(place, seen);
     }
   }
 
@@ -268,6 +326,10 @@ final class IndexCoverage {
     answered.removeIf(tenant -> tenant.isPresent() && gaps.containsKey(tenant));
     probes.clear();
     gaps.values().removeIf(gap -> gap.effect != Effect.REFUSED_FOR_PLAINTEXT);
+    tenants.rewritten();
+    if (together == Effect.REFUSED) {
+      together = null;
+    }
     countedAll();
   }
 }

@@ -219,7 +219,7 @@ public final class KnownRows
   @Override
   public List<Problem> problems() {
     return Stream.of(
-            columns.stream().flatMap(RowProblems::of),
+            columns.stream().flatMap(each -> RowProblems.of(each, plainTenants(each))),
             indexes.stream().flatMap(RowProblems::of),
             unregistered.values().stream()
                 .filter(each -> registered(each.index().direct()) == null)
@@ -229,6 +229,14 @@ public final class KnownRows
                 .flatMap(RowProblems::ofPair),
             unexplainedReads().map(RowProblems::of))
         .flatMap(each -> each)
+        .distinct()
+        .toList();
+  }
+
+  private List<String> plainTenants(WatchedColumn values) {
+    return indexes.stream()
+        .filter(each -> haveSameSource(each.index().direct(), values.column().direct()))
+        .flatMap(each -> each.tenantsWith(SearchRule.Effect.REFUSED_FOR_PLAINTEXT).stream())
         .distinct()
         .toList();
   }

@@ -17,7 +17,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Turns what is known about rows into problems, each with its fix. */
@@ -49,18 +51,29 @@ final class RowProblems {
   private RowProblems() {}
 
   static Stream<Problem> of(WatchedColumn count) {
+    return of(count, List.of());
+  }
+
+  /**
+   * The problems of a column.
+   *
+   * @param plainTenants the tenants in which a probe has found mostly plaintext
+   */
+  static Stream<Problem> of(WatchedColumn count, List<String> plainTenants) {
     Pass.Result known = count.known();
-    if (known == null) {
-      return Stream.empty();
-    }
-    Tally tally = known.tally();
+    Tally tally = known == null ? Tally.EMPTY : known.tally();
     String what = count.column().what();
     ValueCipher<?> cipher = count.cipher();
     List<Problem> problems = new ArrayList<>();
-    if (cipher != null && tally.plaintext().exist() && !cipher.writesPlaintext()) {
+    if (cipher != null && !plainTenants.isEmpty()) {
+      problems.add(plaintextOf(plainTenants, tally.plaintext(), what, cipher));
+    } else if (known != null
+        && cipher != null
+        && tally.plaintext().exist()
+        && !cipher.writesPlaintext()) {
       problems.add(plaintext(known, what, cipher));
     }
-    if (cipher != null && tally.unusable().exist()) {
+    if (known != null && cipher != null && tally.unusable().exist()) {
       problems.add(undecryptable(known, what));
     }
     if (count.isOfNextIndexes() && tally.unusable().exist()) {
@@ -69,7 +82,9 @@ final class RowProblems {
     if (tally.stale().exist()) {
       problems.add(stale(tally.stale(), what));
     }
-    if (known.failure() != null && count.failures() > 1) { // one failure may be a failover
+    if (known != null
+        && known.failure() != null
+        && count.failures() > 1) { // one failure may be a failover
       problems.add(unknown(known.failure(), what));
     }
     return problems.stream().map(each -> each.about(Subject.keyset(count.column().keyset())));
@@ -101,6 +116,26 @@ final class RowProblems {
         : found
             .act("Check that the values are genuine, and were not saved again.")
             .send(Request.reencrypt().withProperty(modeProperty(cipher) + "=accept"));
+  }
+
+  /** A search of an unknown tenant may miss these rows, so they are reported before any count. */
+  private static Problem plaintextOf(
+      List<String> tenants, SomeRows counted, String what, ValueCipher<?> cipher) {
+    return PLAINTEXT_REFUSED
+        .of(
+            "%s cannot be read or found, because the column refuses plaintext, and most rows of %s are plaintext",
+            counted.exist() ? "at least " + counted.among(what) : what, named(tenants))
+        .act(
+            "Check that the values are genuine, and were not saved again. If a version without encryption still runs, follow the steps that `latchkey encrypt-column` prints instead.")
+        .send(Request.reencrypt().withProperty(modeProperty(cipher) + "=accept"));
+  }
+
+  private static String named(List<String> tenants) {
+    return tenants.stream()
+        .limit(SomeRows.NAMED)
+        .collect(
+            Collectors.joining(
+                ", tenant ", "tenant ", tenants.size() > SomeRows.NAMED ? ", and more" : ""));
   }
 
   static String modeProperty(ValueCipher<?> cipher) {
@@ -213,18 +248,26 @@ final class RowProblems {
         .filter(gap -> gap.rows().exist())
         .forEach(gap -> gaps.merge(gap.effect(), gap.rows(), SomeRows::plus));
     return Stream.concat(
-            gaps.entrySet().stream().map(each -> unindexed(each.getValue(), each.getKey(), what)),
+            gaps.entrySet().stream()
+                .map(each -> unindexed(each.getValue(), each.getKey(), coverage)),
             coverage.failure().map(failure -> unknown(failure, what)).stream())
         .map(each -> each.about(Subject.keyset(coverage.index().keyset())));
   }
 
-  private static Problem unindexed(SomeRows rows, SearchRule.Effect effect, String what) {
+  private static Problem unindexed(
+      SomeRows rows, SearchRule.Effect effect, IndexCoverage coverage) {
+    String what = coverage.index().direct().what();
+    String refused =
+        coverage.knownRefusal(Optional.empty()).isPresent()
+            ? "searches are refused"
+            : "for %s, searches are refused or miss them"
+                .formatted(named(coverage.tenantsWith(effect)));
     return (effect == SearchRule.Effect.MISSES_FEW ? INDEX_STRAY : INDEX_MISSING)
         .of(
             "at least %s have no index yet, or an index of an unusable key, so %s",
             rows.among(what),
             effect.refuses()
-                ? "searches are refused, and unique constraints miss them"
+                ? refused + ", and unique constraints miss them"
                 : "searches and unique constraints miss them")
         .send(Request.reencrypt());
   }

@@ -1,6 +1,7 @@
 package dev.latchkey.fields.internal.watch;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.fields.internal.rows.IndexCounts;
 import dev.latchkey.fields.internal.rows.IndexProbe;
 import dev.latchkey.fields.internal.rows.RowGroups.Content;
 import dev.latchkey.sql.internal.dialect.RowErrors;
@@ -12,7 +13,7 @@ import dev.latchkey.sql.internal.dialect.RowErrors;
  *
  * @param excused how many rows a run had to leave. They are reported as failed, and block no search
  */
-record SearchRule(IndexProbe probe, IndexCoverage.Index index, long excused) {
+record SearchRule(IndexCounts probe, IndexCoverage.Index index, long excused) {
 
   private static final int MOST_SEEDED = 100;
 

@@ -88,7 +88,7 @@ final class UnindexedRows {
     return new LatchkeyException(
         "%s cannot be searched: most rows of %s are plaintext, and have no index yet"
             .formatted(attribute.attribute(), column),
-        "The column refuses plaintext. Set %s=write, and follow the steps that `latchkey encrypt-column` prints."
+        "The column refuses plaintext. If the values are genuine, set %s=accept, and follow the steps that `latchkey encrypt-column` prints. If a version without encryption still runs, begin with those steps instead: that version cannot read what this mode saves."
             .formatted(RowProblems.modeProperty(column.declared().cipher())));
   }
 

@@ -151,6 +151,9 @@ final class WatchedColumn implements OnePassCount {
           coverage.counted(each, () -> isCurrent(pass));
         }
       }
+      if (pass.hasEnded() || !isAsked) {
+        coverage.judgeTogether();
+      }
     }
     accept(pass);
   }
