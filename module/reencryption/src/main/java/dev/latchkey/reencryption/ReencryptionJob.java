@@ -73,6 +73,7 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
   private final Duration interval;
   private final Duration heartbeat;
   private final Clock clock;
+  private final Instant createdAt;
   private volatile @Nullable Following following;
   private volatile @Nullable Stored stored;
   private volatile boolean looked;
@@ -108,6 +109,7 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
     this.interval = interval;
     this.heartbeat = Collections.min(List.of(interval, LONGEST_HEARTBEAT));
     this.clock = clock;
+    this.createdAt = clock.instant();
   }
 
   /** Sets what receives the names of the visited data when a run on any instance has ended. */
@@ -452,7 +454,14 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
   }
 
   private Optional<String> requester(@Nullable JobState last, Duration age) {
-    return checks.due(last, age).or(() -> triggers.due(last, age));
+    return checks
+        .due(last, age)
+        .or(() -> triggers.due(last, age))
+        .or(
+            () ->
+                last == null || checks.isPausing(last, age)
+                    ? Optional.empty()
+                    : triggers.dueAfterCount(last, age));
   }
 
   /** Whether the rows that a run has done need it again. */
@@ -494,6 +503,7 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
     JobState state = resumable(found);
     String instance = InstanceName.get();
     save(state.claimedBy(instance, heartbeat), generation);
+    triggers.claimed();
     logger.info(
         "{}: {} on {} (requested by {}){}",
         description(),
@@ -656,6 +666,8 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
         if (triggers.precedesRotation(next.state())) {
           keys.countSoon(); // a restored run does not show which keys have data
         }
+      } else if (keys.olderRows() > 0 && clock.instant().minus(next.age()).isAfter(createdAt)) {
+        afterRun.accept(visited(next.state())); // the count at startup may have preceded the end
       }
     }
     stored = next;

@@ -26,12 +26,13 @@ final class RunPlanner {
   private static final ProblemKind INDEX_OUTDATED = ProblemKind.warning("index-outdated");
 
   private static final String AFTER_ROTATION = "reencrypt=after-rotation";
-  private static final String LATE_ROWS = AFTER_ROTATION + ", for remaining rows";
+  static final String LATE_ROWS = AFTER_ROTATION + ", for remaining rows";
 
   private final DataReencryption.Keyset keyset;
   private final boolean automatic;
   private final boolean indexed;
   private volatile boolean referencesRemain;
+  private volatile long olderRowsBeforeRun;
 
   /**
    * @param automatic whether a re-encryption starts without a request
@@ -58,6 +59,11 @@ final class RunPlanner {
     return helps;
   }
 
+  /** Notes that this instance begins to work on a run. */
+  void claimed() {
+    olderRowsBeforeRun = keyset.olderRows();
+  }
+
   /** Notes that a run has completed, which outdates all earlier counts. */
   void completed() {
     referencesRemain = false;
@@ -77,6 +83,19 @@ final class RunPlanner {
       return Optional.of(AFTER_ROTATION);
     }
     return referencesRemain && (last == null || age.abs().compareTo(pauseAfter(last)) >= 0)
+        ? Optional.of(LATE_ROWS)
+        : Optional.empty();
+  }
+
+  /**
+   * Returns the requester of a run for rows that a count has found although the last run is
+   * complete. They were restored or written since, or that run had another database. Rows that have
+   * failed, or that this instance has already tried in vain, start no run.
+   */
+  Optional<String> dueAfterCount(JobState last, Duration age) {
+    Duration pause = pauseAfter(last);
+    long explained = Math.max(last.progress().failed(), pause.isZero() ? 0 : olderRowsBeforeRun);
+    return isAutomatic() && keyset.olderRows() > explained && age.abs().compareTo(pause) >= 0
         ? Optional.of(LATE_ROWS)
         : Optional.empty();
   }

@@ -127,7 +127,8 @@ final class StepChecks {
     }
     JobProgress progress = job.progress();
     if (progress.complete()) {
-      int before = List.of(MOVE, CHECK).contains(job.by()) ? stage.repairs() : 0;
+      int before =
+          List.of(MOVE, CHECK, RunPlanner.LATE_ROWS).contains(job.by()) ? stage.repairs() : 0;
       stage = stage.withRepairs(wasOvertaken || hasFindings(progress) ? before + 1 : 0);
     }
     return job.staged(wasOvertaken || progress.problem() != null ? stage.withoutCheck() : stage);
@@ -160,7 +161,7 @@ final class StepChecks {
     if (last == null || stage == null || isOutdated(last)) {
       return Optional.of(MOVE);
     }
-    if (age.abs().compareTo(pauseAfter(last, stage)) < 0) {
+    if (isPausing(last, age)) {
       return Optional.empty();
     }
     if (hasRowsOf(ColumnPair.Guard.OLDER_KEYS) && age.abs().compareTo(interval) >= 0) {
@@ -169,6 +170,11 @@ final class StepChecks {
     return isRequired(stage.keys(), stage.since()) && !hasPassed(last, stage, age)
         ? Optional.of(CHECK)
         : Optional.empty();
+  }
+
+  boolean isPausing(JobState last, Duration age) {
+    Stage stage = last.stage();
+    return stage != null && age.abs().compareTo(pauseAfter(last, stage)) < 0;
   }
 
   /** Rows that stay wrong, or become wrong again, must not keep the database busy. */

@@ -9,6 +9,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -92,6 +94,22 @@ final class Database implements AutoCloseable {
         end $$\
         """
             .formatted(backups - 1 - age % backups));
+  }
+
+  /** Copies the tables of the application, without the keysets. */
+  void dumpRows() {
+    forEachTable("drop table if exists %1$s_dump; create table %1$s_dump as table %1$s");
+  }
+
+  void restoreRows() {
+    forEachTable("delete from %1$s; insert into %1$s table %1$s_dump");
+  }
+
+  private void forEachTable(String statements) {
+    jdbc.execute(
+        Stream.of("customer", "invoice", "member")
+            .map(statements::formatted)
+            .collect(Collectors.joining("; ")));
   }
 
   /** Whether the stored document of a keyset names a key. Its metadata is not encrypted. */

@@ -6,6 +6,7 @@ import dev.latchkey.key.rotation.KeyAction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Performs a sequence of {@link IndexMove}s, and checks the {@link Members} after each. */
@@ -33,7 +34,9 @@ final class IndexRun {
       fleet.all().forEach(members::insert);
       moves.forEach(this::take);
       assertStillRotates();
+      database.dumpRows();
       assertStillRotates();
+      assertMovesRestoredRows();
     } catch (AssertionError | RuntimeException ex) {
       throw new AssertionError(
           "%s fails after %s moves: %s%n%s"
@@ -110,6 +113,20 @@ final class IndexRun {
     assertThat(activeKey())
         .as("the active key, with %s", fleet.newest().status(Column.INDEXES).next())
         .isNotEqualTo(before);
+  }
+
+  /** The rows alone go back to a time before the last rotation, whose run is complete. */
+  private void assertMovesRestoredRows() {
+    take(IndexMove.Kind.HURRY.onA());
+    take(IndexMove.Kind.HURRY.onB());
+    Map<Long, List<Long>> current = database.keysOfMembers();
+    history.add("a restore of the rows alone");
+    database.restoreRows();
+    fleet
+        .newest()
+        .countAndWorkUntil(
+            Column.INDEXES, () -> assertThat(database.keysOfMembers()).isEqualTo(current));
+    members.check(fleet.all());
   }
 
   private long activeKey() {

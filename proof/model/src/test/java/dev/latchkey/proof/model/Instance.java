@@ -1,6 +1,7 @@
 package dev.latchkey.proof.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.fields.BlindIndexes;
@@ -24,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.awaitility.core.ThrowingRunnable;
 import org.hibernate.SessionFactory;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -90,6 +92,19 @@ record Instance(
   /** Lets its re-encryptions work until they have nothing to do, or are held. */
   void settle() {
     Column.KEYSETS.forEach(each -> Job.of(keyset(each), wire).ifPresent(Job::settle));
+  }
+
+  /** Requests only counts. One that is running in the background may supersede the first. */
+  void countAndWorkUntil(String keyset, ThrowingRunnable assertion) {
+    await()
+        .pollInSameThread()
+        .atMost(Duration.ofSeconds(30))
+        .untilAsserted(
+            () -> {
+              assertThat(send(KeyAction.COUNT, keyset, null, false)).isEmpty();
+              settle();
+              assertion.run();
+            });
   }
 
   void advance(Duration by) {

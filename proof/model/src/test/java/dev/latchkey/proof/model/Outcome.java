@@ -29,5 +29,9 @@ enum Outcome {
   /** Rows needed a key that the last backup file lacked, and a status said so. */
   BACKUP_LACKED_ROWS,
   /** New instances started with only the keys of a backup file. */
-  RECOVERED
+  RECOVERED,
+  /** The rows alone were restored, and a count started a run. */
+  RESTORED_ROWS_MOVED,
+  /** The rows alone were restored, and their key could not end although its run was complete. */
+  RESTORED_ROWS_KEPT_THEIR_KEY
 }

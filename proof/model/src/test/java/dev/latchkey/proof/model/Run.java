@@ -212,5 +212,8 @@ final class Run {
     fleet.finishJobs();
     excuses.clear();
     checks.run();
+    current = "a restore of the rows alone";
+    RestoredRows rows = new RestoredRows(fleet, database, checks, reached::add);
+    Column.KEYSETS.forEach(keyset -> rows.check(keyset, seed % 2 == 0));
   }
 }

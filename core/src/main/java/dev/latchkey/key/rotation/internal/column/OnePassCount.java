@@ -26,6 +26,6 @@ public interface OnePassCount {
   /** Returns the last count, unless a run or a rotation has outdated it. Sends no query. */
   Optional<Totals> last();
 
-  /** Whether the last count, even of a part, has met a reference to the key. Sends no query. */
-  boolean hasSeen(long key);
+  /** How many references to a key the last count, even of a part, has met. Sends no query. */
+  long seen(long key);
 }

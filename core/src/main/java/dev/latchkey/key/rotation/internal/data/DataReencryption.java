@@ -109,6 +109,14 @@ public interface DataReencryption {
       return Duration.ZERO;
     }
 
+    /**
+     * How many rows had an older key in the counts since the last run. Always 0 in an action, which
+     * starts no run unasked. Sends no query.
+     */
+    default long olderRows() {
+      return 0;
+    }
+
     /** The stored names of the data that this instance has. */
     Set<String> ownData();
 

@@ -59,6 +59,7 @@ public final class KeysetData implements DataReencryption.Keyset {
   private final KeysetId keyset;
   private final Supplier<KeysetSnapshot> held;
   private final KeyEncryptionKeys keyEncryptionKeys;
+  private final Purpose purpose;
   private final References references;
   private final Databases databases;
 
@@ -93,6 +94,7 @@ public final class KeysetData implements DataReencryption.Keyset {
     this.olderKeyInUseUntil = olderKeyInUseUntil;
     this.keyset = keyset;
     this.held = held;
+    this.purpose = purpose;
     this.keyEncryptionKeys = documents.keyEncryptionKeys();
     LongSupplier generation = () -> held.get().generation();
     references = new References(keyset, clock);
@@ -256,6 +258,18 @@ public final class KeysetData implements DataReencryption.Keyset {
   public void countAll() {
     identifyDatabases();
     count(source -> true);
+    DataReencryption job = reencryption;
+    if (job != null && job.isAutomatic() && olderRows() > 0) {
+      job.wake();
+    }
+  }
+
+  @Override
+  public long olderRows() {
+    return purpose == Purpose.SERVICE
+        ? references.seenWithOlderKeys(
+            references.listed().values().stream().filter(it -> it.unique() != null), metadata())
+        : 0;
   }
 
   /**

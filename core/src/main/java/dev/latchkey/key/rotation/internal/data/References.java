@@ -4,7 +4,10 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.DurationText;
 import dev.latchkey.internal.Durations;
 import dev.latchkey.internal.problem.Remedy;
+import dev.latchkey.key.KeyMetadata;
+import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetId;
+import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.internal.column.HiddenRowsException;
 import dev.latchkey.key.rotation.internal.column.OnePassCount;
@@ -26,6 +29,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -262,6 +266,29 @@ final class References {
       }
     }
     return last;
+  }
+
+  /** How many references to a key a source had in a count since the last run. Sends no query. */
+  long seen(ReferenceSource source, long key) {
+    if (source.onePass() != null) {
+      return source.onePass().seen(key);
+    }
+    KeysetStatus.References last = counts.get(key);
+    return last == null || last.countedAt().isBefore(movedAt)
+        ? 0
+        : last.byData().getOrDefault(source.name(), 0L);
+  }
+
+  /** The same for several sources, and for all keys from which a run moves rows. */
+  long seenWithOlderKeys(Stream<ReferenceSource> among, KeysetMetadata keys) {
+    return among
+        .mapToLong(source -> olderKeys(keys).mapToLong(key -> seen(source, key.id())).sum())
+        .sum();
+  }
+
+  static Stream<KeyMetadata> olderKeys(KeysetMetadata keys) {
+    return keys.keys().stream()
+        .filter(key -> key.state() == KeyState.RETIRED || key.state() == KeyState.COMPROMISED);
   }
 
   /** The keys that recently had references, or could not be counted. */

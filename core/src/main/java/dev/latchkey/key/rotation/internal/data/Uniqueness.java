@@ -7,7 +7,6 @@ import dev.latchkey.internal.problem.ProblemKind;
 import dev.latchkey.internal.problem.Request;
 import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.KeyMetadata;
-import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.document.internal.ReferenceNames.Kind;
@@ -22,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -212,9 +212,10 @@ final class Uniqueness {
   }
 
   /**
-   * Returns the problem of a store from before a rotation, whose spare has already indexed rows. A
-   * run leaves those rows alone, so the spare has to become active again. The run of the lost
-   * rotation then seems complete, although rows were written with the former key in between.
+   * Returns the problem of rows whose key a unique index no longer compares. If the store is from
+   * before a rotation, they have the spare. A run leaves those rows alone, so the spare has to
+   * become active again. If the rows are from before a rotation, they need a run, whatever run is
+   * stored.
    */
   Optional<Problem> lostRotation(KeysetMetadata keys, KeysetStatus.@Nullable Reencryption run) {
     Optional<ProblemKind.Finding> ahead =
@@ -230,12 +231,20 @@ final class Uniqueness {
                           "Duplicates are accepted until the re-encryption is complete and no row has failed."))
               .send(Request.reencrypt()));
     }
-    if (keys.restores() == 0 || run == null || !run.complete() || run.failed() > 0) {
+    boolean isComplete = run != null && run.complete();
+    boolean isMerged = (run == null || run.outdated()) && wasMergedSinceRotation(keys);
+    Stream<ReferenceSource> unique =
+        unpaired.stream().flatMap(name -> Stream.ofNullable(references.listed().get(name)));
+    if (!(isComplete || isMerged)
+        || references.seenWithOlderKeys(unique, keys) <= (run == null ? 0 : run.failed())) {
       return Optional.empty();
     }
-    return keys.keys().stream()
-        .filter(key -> key.state() == KeyState.RETIRED)
-        .flatMap(key -> rowsOf(key, "after the last re-encryption").stream())
+    String when =
+        isComplete
+            ? "after the last re-encryption, or were restored or left out"
+            : "before the keyset was restored";
+    return References.olderKeys(keys)
+        .flatMap(key -> rowsOf(key, when).stream())
         .findFirst()
         .map(
             it ->
@@ -243,10 +252,18 @@ final class Uniqueness {
                     .send(Request.reencrypt()));
   }
 
+  /** A rotation adds the spare in the same write, and a merge publishes it again. */
+  private static boolean wasMergedSinceRotation(KeysetMetadata keys) {
+    Instant rotated = keys.active().since();
+    return keys.restores() > 0
+        && rotated != null
+        && keys.spare().map(KeyMetadata::since).filter(rotated::isBefore).isPresent();
+  }
+
   private Optional<ProblemKind.Finding> rowsOf(KeyMetadata key, String when) {
     return references.listed().entrySet().stream()
         .filter(it -> unpaired.contains(it.getKey()))
-        .filter(it -> it.getValue().onePass() != null && it.getValue().onePass().hasSeen(key.id()))
+        .filter(it -> references.seen(it.getValue(), key.id()) > 0)
         .findFirst()
         .map(
             it ->

@@ -54,6 +54,10 @@ final class TestData {
   KeysetSnapshot held = snapshot(0, key(1, RETIRED), key(2, ACTIVE), key(3, PENDING));
 
   TestData(PrimitiveFamily family) {
+    this(family, Purpose.SERVICE);
+  }
+
+  TestData(PrimitiveFamily family, Purpose purpose) {
     OwnedDocuments documents =
         new OwnedDocuments(
             store,
@@ -71,7 +75,7 @@ final class TestData {
             documents,
             time -> Optional.of(START.plus(time)),
             () -> Duration.ofMinutes(5),
-            Purpose.SERVICE,
+            purpose,
             clock);
   }
 
@@ -190,8 +194,8 @@ final class TestData {
     }
 
     @Override
-    public boolean hasSeen(long key) {
-      return rows.containsKey(key);
+    public long seen(long key) {
+      return rows.getOrDefault(key, 0L);
     }
   }
 

@@ -5,6 +5,7 @@ import static dev.latchkey.key.KeyState.RETIRED;
 import static dev.latchkey.key.rotation.internal.data.TestData.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.latchkey.internal.Purpose;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.document.internal.ReferenceNames.Kind;
@@ -14,6 +15,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** When a unique index prevents a rotation, or accepts duplicates after a restore. */
 class UniquenessTests {
@@ -111,15 +114,16 @@ class UniquenessTests {
   }
 
   @Test
-  void reportsRowsOfARetiredKeyOnlyWhenARunSeemsCompleteAfterARestore() {
+  void reportsRowsOfARetiredKeyOnlyWhenACompleteRunHasNotReportedThem() {
     TestData.Column emails = orders.column("emails");
     emails.unique = true;
     emails.rows.putAll(Map.of(1L, 4L, 2L, 9L));
     data.reencryptWith(orders.job);
     orders.start();
     assertThat(orders.mayRotate().isYes()).isFalse();
-    orders.job.report(true, 0);
     assertThat(problems()).isEmpty();
+    orders.job.report(true, 0);
+    assertThat(problems()).hasSize(1);
 
     orders.hold(1, key(2, ACTIVE), key(1, RETIRED));
 
@@ -128,9 +132,42 @@ class UniquenessTests {
         .asString()
         .contains("key 1 after the last re-encryption");
     orders.job.report(true, 1);
+    assertThat(problems()).hasSize(1);
+    orders.job.report(true, 4);
     assertThat(problems()).isEmpty();
     orders.job.report(false, 0);
     assertThat(problems()).isEmpty();
+  }
+
+  @Test
+  void reportsAnOlderKeyInAColumnThatIsOnlyCountedOnRequest() {
+    TestData.Column emails = new TestData.Column("emails");
+    emails.rows.put(1L, 4L);
+    data.add(ReferenceSource.of(emails).withUniqueness(() -> true));
+    data.reencryptWith(orders.job);
+    orders.job.report(true, 0);
+    orders.start();
+    assertThat(orders.mayRotate().isYes()).isFalse();
+
+    data.countAll();
+    assertThat(problems()).singleElement().asString().contains("accepts duplicates");
+
+    data.reencrypted();
+    assertThat(problems()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void letsOnlyAnInstanceStartARunAfterACount(Purpose purpose) {
+    TestData process = new TestData(PrimitiveFamily.PRF, purpose);
+    process.column("emails").rows.putAll(Map.of(1L, 4L, 2L, 9L, 3L, 1L));
+    process.job.automatic = true;
+    process.data.reencryptWith(process.job);
+
+    process.data.countAll();
+
+    assertThat(process.data.olderRows()).isEqualTo(purpose == Purpose.SERVICE ? 4 : 0);
+    assertThat(process.job.calls).hasSize(purpose == Purpose.SERVICE ? 1 : 0);
   }
 
   private List<String> problems() {

@@ -12,6 +12,7 @@ import dev.latchkey.internal.DaemonThreads;
 import dev.latchkey.internal.Inspectable;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemSource;
+import dev.latchkey.key.KeyState;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.internal.column.ColumnPair;
 import dev.latchkey.key.rotation.internal.column.ColumnStatus;
@@ -112,6 +113,7 @@ public final class KnownRows
               clock);
       indexes.add(coverage);
       count = WatchedColumn.ofIndexes(column, coverage, clock);
+      count.beforeReporting(key -> refreshIfBehind(column, key));
     } else if (column.reencryptor() instanceof NextIndexReencryptor
         && column.direct().sql().isComputed()) {
       count = WatchedColumn.ofNextIndexes(column, registry, clock);
@@ -125,6 +127,26 @@ public final class KnownRows
     }
     follow();
     return Optional.of(count);
+  }
+
+  /**
+   * Rows of the next key in a unique index mean that the store has lost a rotation, or only that
+   * this instance has yet to read it. An {@link IndexPair} refreshes the keys itself.
+   */
+  private void refreshIfBehind(RegisteredColumn index, long key) {
+    if (registry.snapshot(index.keyset()).metadata().state(key).orElse(null) == KeyState.PENDING
+        && pairOf(index).isEmpty()
+        && mayBeUnique(index)) {
+      boolean unused = pairing.refresh().test(index.keyset());
+    }
+  }
+
+  private static boolean mayBeUnique(RegisteredColumn index) {
+    try {
+      return index.parts().get().stream().anyMatch(each -> each.column().isUnique());
+    } catch (RuntimeException ex) {
+      return true;
+    }
   }
 
   private boolean refusesPlaintext(RegisteredColumn index) {

@@ -7,7 +7,9 @@ import dev.latchkey.reencryption.internal.jdbc.RegisteredColumn;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +38,7 @@ final class WatchedColumn implements OnePassCount {
   private volatile Pass.@Nullable Result known;
 
   private int failures;
+  private volatile LongConsumer keyListener = key -> {};
 
   private WatchedColumn(
       RegisteredColumn column,
@@ -66,6 +69,11 @@ final class WatchedColumn implements OnePassCount {
       RegisteredColumn column, KeysetRegistry registry, Clock clock) {
     return new WatchedColumn(
         column, () -> UsableKeys.ofIndexes(column.keyset(), registry), null, null, clock);
+  }
+
+  /** Sets what receives each key that a pass meets, before the result of the pass is known. */
+  void beforeReporting(LongConsumer listener) {
+    keyListener = listener;
   }
 
   /** Whether this count is for the next column of an index, which no search reads. */
@@ -144,7 +152,11 @@ final class WatchedColumn implements OnePassCount {
   }
 
   private void advance(Pass pass, boolean isAsked) {
+    Set<Long> met = pass.result().tally().byKey().keySet();
     List<Pass.Share> shares = pass.step();
+    pass.result().tally().byKey().keySet().stream()
+        .filter(key -> !met.contains(key))
+        .forEach(keyListener::accept);
     if (coverage != null) {
       for (Pass.Share each : shares) {
         if (each.hasEnded() || !isAsked) {
@@ -211,9 +223,9 @@ final class WatchedColumn implements OnePassCount {
   }
 
   @Override
-  public boolean hasSeen(long key) {
+  public long seen(long key) {
     Pass.Result last = known;
-    return last != null && last.tally().byKey().getOrDefault(key, 0L) > 0;
+    return last == null ? 0 : last.tally().byKey().getOrDefault(key, 0L);
   }
 
   private Optional<OnePassCount.Totals> totals(Pass.Result result) {
