@@ -144,6 +144,16 @@ public final class DatabaseWork {
   private void reencrypt(ConfigurableApplicationContext application) {
     long before = isMySql ? statements(application) : 0;
     Rotator keyset = application.getBean(RotationService.class).owned("customers").orElseThrow();
+    completeRun(keyset);
+    if (isMySql) {
+      System.out.printf(
+          Locale.ROOT,
+          "  The run sends %.2f statements for each row%n",
+          (statements(application) - before) / (double) rows);
+    }
+  }
+
+  static void completeRun(Rotator keyset) {
     keyset.perform(KeyAction.REENCRYPT, null, false, "benchmark");
     Awaitility.await()
         .atMost(Duration.ofHours(1))
@@ -155,12 +165,6 @@ public final class DatabaseWork {
               }
               return run != null && run.complete();
             });
-    if (isMySql) {
-      System.out.printf(
-          Locale.ROOT,
-          "  The run sends %.2f statements for each row%n",
-          (statements(application) - before) / (double) rows);
-    }
   }
 
   private static long statements(ConfigurableApplicationContext application) {

@@ -1,0 +1,5 @@
+/** An entity with a composite ID, apart from the packages that other benchmarks scan. */
+@NullMarked
+package dev.latchkey.benchmarks.tenants;
+
+import org.jspecify.annotations.NullMarked;
