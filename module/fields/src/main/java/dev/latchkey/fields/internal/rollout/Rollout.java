@@ -74,7 +74,9 @@ public final class Rollout {
     this.keysets = keysets;
     this.environment = environment;
     this.options = options;
-    this.plan = new RolloutPlan(options, List.of(environment.getActiveProfiles()));
+    this.plan =
+        new RolloutPlan(
+            options.concurrently, options.withPause, List.of(environment.getActiveProfiles()));
     this.out = new Lines(lines);
   }
 

@@ -19,20 +19,22 @@ final class RolloutPlan {
 
   private final Map<String, TablePlan> tables = new LinkedHashMap<>();
   private final Instructions steps = new Instructions();
-  private final Rollout.Options options;
+  private final boolean isConcurrent;
+  private final boolean hasPause;
   private final List<String> profiles;
 
-  RolloutPlan(Rollout.Options options, List<String> profiles) {
+  RolloutPlan(boolean isConcurrent, boolean hasPause, List<String> profiles) {
     this.profiles = profiles;
-    this.options = options;
+    this.isConcurrent = isConcurrent;
+    this.hasPause = hasPause;
   }
 
   boolean hasPause() {
-    return options.withPause();
+    return hasPause;
   }
 
   TablePlan table(String name) {
-    return tables.computeIfAbsent(name, it -> new TablePlan(hasPause()));
+    return tables.computeIfAbsent(name, it -> new TablePlan(hasPause));
   }
 
   /** The command with which the application rewrites all data of a keyset. */
@@ -48,7 +50,7 @@ final class RolloutPlan {
   }
 
   Instructions encrypting() {
-    if (hasPause() && all().anyMatch(TablePlan::isInSteps)) {
+    if (hasPause && all().anyMatch(TablePlan::isInSteps)) {
       alterInPause();
     } else {
       alterWhileRunning();
@@ -84,7 +86,7 @@ final class RolloutPlan {
   private Stream<String> toEncrypt() {
     return Stream.of(
             before(Stage.ENCRYPT)
-                .filter(each -> hasPause() && !each.isEncrypting())
+                .filter(each -> hasPause && !each.isEncrypting())
                 .map(each -> "Scale to zero first, and turn off automatic rollbacks."),
             before(Stage.ENCRYPT).map(each -> "Set %s=accept".formatted(each.property())),
             before(Stage.ENCRYPT)
@@ -256,7 +258,7 @@ final class RolloutPlan {
 
   private Script script(Collection<TablePlan> some, Step... parts) {
     return Stream.of(parts)
-        .flatMap(step -> some.stream().map(each -> each.script(step, options.concurrently())))
+        .flatMap(step -> some.stream().map(each -> each.script(step, isConcurrent)))
         .reduce(Script.EMPTY, Script::then);
   }
 
