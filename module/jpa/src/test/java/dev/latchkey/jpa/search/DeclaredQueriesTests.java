@@ -90,7 +90,7 @@ class DeclaredQueriesTests {
     @Query("select p.email as address from person p order by address")
     List<String> sortedByAlias();
 
-    @Query("select p.email from person p union select i.email from invitation i")
+    @Query("select p.email from person p union select q.email from person q")
     List<String> union();
 
     @Query("select p from person p where p.email > :#{[0].trim()}")
@@ -159,7 +159,7 @@ class DeclaredQueriesTests {
                       .toList();
 
               assertThat(
-                      Pattern.compile("The repository method (\\S+) will fail: Person.email")
+                      Pattern.compile("The repository method (\\S+) will fail: \\S*Person.email")
                           .matcher(output.getAll())
                           .results()
                           .map(found -> found.group(1)))
