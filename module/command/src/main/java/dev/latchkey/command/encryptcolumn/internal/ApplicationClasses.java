@@ -50,6 +50,9 @@ record ApplicationClasses(Path project, List<String> named, Console console) {
           "Annotate the attribute, and compile the project with all its modules. If the command does"
               + " not find a module with entities or repositories, add --classes for each such module.");
     }
+    named.stream()
+        .filter(each -> Files.notExists(project.resolve(each)))
+        .forEach(each -> console.line("Not examined: --classes %s does not exist.", each));
     noteOthers(every.stream().filter(each -> same(each, own).findAny().isEmpty()).toList(), all);
     return own.stream()
         .map(each -> same(each, every).findFirst().map(it -> completed(each, it)).orElse(each))

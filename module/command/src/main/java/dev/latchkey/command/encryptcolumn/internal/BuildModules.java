@@ -25,7 +25,10 @@ final class BuildModules {
 
   private static final Pattern GRADLE_PROJECT =
       Pattern.compile(
-          "(?m)^(?!\\s*(?://|\\w*[tT]est)).*?\\b(?:project\\s*\\(\\s*(?:path\\s*[:=]\\s*)?[\"']:?|projects\\.)([\\w.:-]+)");
+          "\\b(?:project\\s*\\(\\s*(?:path\\s*[:=]\\s*)?[\"']:?|projects\\.)([\\w.:-]+)");
+
+  private static final Pattern COMMENT_OR_TEST =
+      Pattern.compile("(?m)//.*|^\\s*(?:\\w*[tT]est.*|/\\*(?s:.*?)\\*/)");
 
   private final Map<Path, Element> poms = new LinkedHashMap<>();
 
@@ -83,7 +86,8 @@ final class BuildModules {
     return build.isEmpty() || root.isEmpty()
         ? Stream.empty()
         : GRADLE_PROJECT
-            .matcher(Files.readString(build.get(), ISO_8859_1))
+            .matcher(
+                COMMENT_OR_TEST.matcher(Files.readString(build.get(), ISO_8859_1)).replaceAll(""))
             .results()
             .map(each -> below(root.get(), each.group(1)));
   }

@@ -41,6 +41,7 @@ class SeveralModulesIntegrationTests extends ClubProject {
   @ValueSource(
       strings = {
         "implementation project(':libs:club-data')",
+        "implementation project(':domain'), project(':libs:club-data')",
         "runtimeOnly(project(path = \":libs:club-data\"))",
         "implementation(projects.libs.clubData)"
       })
@@ -93,6 +94,14 @@ class SeveralModulesIntegrationTests extends ClubProject {
         module.resolve("target"), Files.createDirectory(module.resolve("src")).resolve("main"));
 
     assertThat(Run.in(project, "encrypt-column").out()).contains("club-data has no classes");
+  }
+
+  @Test
+  void namesADirectoryThatDoesNotExist() throws IOException {
+    compile(Club.Card.class);
+
+    assertThat(Run.in(project, "encrypt-column", "--classes=target", "--classes=typo").out())
+        .contains("Not examined: --classes typo does not exist", "club_card.photo: 0 plain");
   }
 
   private void buildWithMaven() throws IOException {
