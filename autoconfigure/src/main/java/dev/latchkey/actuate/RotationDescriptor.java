@@ -21,6 +21,7 @@ import dev.latchkey.key.rotation.KeysetStatus.OpenDestruction;
 import dev.latchkey.key.rotation.KeysetStatus.Wrapping;
 import dev.latchkey.key.rotation.RotationPolicy;
 import dev.latchkey.key.rotation.RotationStatus;
+import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.key.rotation.internal.data.InstanceName;
 import dev.latchkey.secret.LookupStatus;
 import dev.latchkey.secret.SecretStatus;
@@ -48,6 +49,8 @@ import org.jspecify.annotations.Nullable;
  * @param certificates the SSL bundles whose certificates renew themselves, by name
  * @param application the name of the application, or null if it has none
  * @param instance the host and the process of the instance that responds
+ * @param lastBackup when the action {@code backup} last saved the keysets, or null if that is
+ *     unknown
  * @since 0.1
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -61,7 +64,34 @@ public record RotationDescriptor(
     List<Lookup> lookups,
     Map<String, CertificateDescriptor> certificates,
     @Nullable String application,
-    @Nullable String instance) {
+    @Nullable String instance,
+    @Nullable Instant lastBackup) {
+
+  /** The state of an application without a backup. */
+  public RotationDescriptor(
+      String status,
+      List<String> attention,
+      @Nullable Store store,
+      @Nullable Freshness freshness,
+      Map<String, Keyset> keysets,
+      Map<String, SecretDescriptor> secrets,
+      List<Lookup> lookups,
+      Map<String, CertificateDescriptor> certificates,
+      @Nullable String application,
+      @Nullable String instance) {
+    this(
+        status,
+        attention,
+        store,
+        freshness,
+        keysets,
+        secrets,
+        lookups,
+        certificates,
+        application,
+        instance,
+        null);
+  }
 
   /** The state of an instance without a name. */
   public RotationDescriptor(
@@ -134,7 +164,8 @@ public record RotationDescriptor(
         lookups.stream().map(Lookup::of).toList(),
         certificates,
         application,
-        InstanceName.get());
+        InstanceName.get(),
+        status instanceof RotationService service ? service.lastBackup().orElse(null) : null);
   }
 
   /**

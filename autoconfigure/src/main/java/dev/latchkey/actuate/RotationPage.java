@@ -36,6 +36,10 @@ final class RotationPage {
   /** A longer list is closed, except for what requires attention. */
   private static final int MAX_OPEN = 8;
 
+  private static final Markup DO_NOT_RESTART =
+      Markup.of(
+          "<p class=\"stop\" role=\"alert\"><strong>DO NOT RESTART.</strong> A new process could lack keys that running instances have. Stop deployments and autoscaling, and resolve the first problem below.</p>\n");
+
   private final RotationDescriptor status;
   private final List<Problem> problems;
   private final Function<String, KeysetNotes> notes;
@@ -78,9 +82,9 @@ final class RotationPage {
         <style>%s</style>
         </head>
         <body>
-        <header><h1>%s</h1><p class="status %s">%s</p><p class="soft">%s%sShown at %s. <a href="">Refresh</a></p></header>
+        <header><h1>%s</h1><p class="status %s">%s</p><p class="soft">%s%s%sShown at %s. <a href="">Refresh</a></p></header>
         <main>
-        %s%s%s%s%s%s%s
+        %s%s%s%s%s%s%s%s
         </main>
         </body>
         </html>
@@ -94,7 +98,11 @@ final class RotationPage {
         summary,
         status.instance() == null ? "" : "Instance %s. ".formatted(status.instance()),
         store(),
+        status.lastBackup() == null
+            ? Markup.NONE
+            : Markup.of("Last backup: %s. ", text.timeWithDistance(status.lastBackup())),
         text.time(text.now()),
+        problems.stream().anyMatch(Problem::forbidsRestart) ? DO_NOT_RESTART : Markup.NONE,
         section("Requires attention", "problems", problems, this::problem),
         named("Keysets", status.keysets(), this::keyset),
         status.keysets().values().stream().anyMatch(it -> TimeLine.of(it, text.now()).hasHistory())

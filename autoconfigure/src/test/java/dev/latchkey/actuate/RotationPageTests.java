@@ -71,6 +71,14 @@ class RotationPageTests {
   }
 
   @Test
+  void beginsWithABannerOnlyIfARestartCanLoseKeys() {
+    assertThat(page(KIND.of("it is gone").act("DO NOT RESTART: restore it."), example()))
+        .containsSubsequence("role=\"alert\"><strong>DO NOT RESTART", "Requires attention");
+    assertThat(page(KIND.of("row 'DO NOT RESTART' failed").act("Repair it."), example()))
+        .doesNotContain("role=\"alert\"");
+  }
+
+  @Test
   void showsCommandsWholeAndLeavesTheBackticksOfAUsersTextAlone() {
     Problem problem =
         KIND.of("rows of %s wait", "`a`")

@@ -30,9 +30,12 @@ import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.key.rotation.internal.RotationService;
+import dev.latchkey.key.rotation.internal.data.Databases;
 import dev.latchkey.property.internal.ActionLifecycle;
 import dev.latchkey.secret.rotating.internal.RotatingSecrets;
 import dev.latchkey.store.Backend;
+import dev.latchkey.store.internal.ChecksPolicy;
+import dev.latchkey.store.internal.ChecksPolicy.Gaps;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -48,7 +51,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.BeansException;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.util.StringUtils;
 
 /** Performs the action of a command line, in an application whose beans exist. */
 final class Action {
@@ -168,6 +173,11 @@ final class Action {
       return unknown(name);
     }
     inspect();
+    Gaps gaps = policyGaps();
+    problems.add(gaps::problems);
+    if (arguments.get(Option.FORMAT).equals(Optional.of("json"))) {
+      gaps.lines().forEach(each -> logger.warn("The policy of this login lacks: {}", each));
+    }
     String application = context.getEnvironment().getProperty("spring.application.name");
     RotationDescriptor status = operations.status(application);
     List<Problem> open = openProblems();
@@ -175,12 +185,29 @@ final class Action {
       new ProblemLog(logger).update(open); // the JSON for one name has no list of problems
     }
     String text =
-        statusText().of(status, name, open)
+        statusText().of(status, name, open, gaps.lines())
             + arguments.get(Option.PAGE).map(file -> savePage(file, application)).orElse("");
     return new Report(
         open.isEmpty() ? ExitCode.DONE : ExitCode.ATTENTION,
         text,
         name == null ? status : Objects.requireNonNull(operations.named(name)));
+  }
+
+  /** An application without Vault may have no store to open. */
+  private Gaps policyGaps() {
+    if (!StringUtils.hasText(context.getEnvironment().getProperty("latchkey.vault.uri"))) {
+      return Gaps.NONE;
+    }
+    try {
+      return context.getBean(Backend.class).connections().all().stream()
+          .filter(ChecksPolicy.class::isInstance)
+          .map(each -> ((ChecksPolicy) each).policyGaps())
+          .findFirst()
+          .orElse(Gaps.NONE);
+    } catch (BeansException | LatchkeyException ex) {
+      logger.warn("The policy was not checked: {}", ex.getMessage());
+      return Gaps.NONE;
+    }
   }
 
   private String savePage(String file, @Nullable String application) {
@@ -312,9 +339,17 @@ final class Action {
     return problems.current().stream()
         .filter(
             it ->
-                it.name() == null
-                    || arguments.name().map(name -> name.equals(it.name())).orElse(true))
+                it.name() == null || arguments.name().map(name -> concerns(it, name)).orElse(true))
         .toList();
+  }
+
+  /** Keysets that share another database have one entry, with the name of the first. */
+  private boolean concerns(Problem problem, String name) {
+    return name.equals(problem.name())
+        || (problem.kind().equals(Databases.KEYSET_SHARED)
+            && owners()
+                .flatMap(it -> it.problems().stream())
+                .anyMatch(it -> it.kind().equals(problem.kind())));
   }
 
   private Remedy advice(Remedy remedy) {

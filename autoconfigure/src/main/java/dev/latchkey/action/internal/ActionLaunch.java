@@ -4,6 +4,7 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.actuate.RotationOperations;
 import dev.latchkey.actuate.internal.text.InvalidRequestException;
 import dev.latchkey.internal.Causes;
+import dev.latchkey.internal.LostKeys;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.property.internal.ProcessPurpose;
 import java.util.List;
@@ -73,7 +74,8 @@ final class ActionLaunch {
           Report.error(
               ExitCode.REFUSED,
               "\"restore\" needs the keys in the memory of a running instance, and a new process has only those in the store",
-              "DO NOT RESTART the instances. The log and the status of each show a command, `touch .../latchkey-restore-...`. Run it on the machine of one that holds the newest keys. If no instance runs, use `latchkey backup recover`."));
+              LostKeys.WARNING
+                  + " The command in the log is `touch .../latchkey-restore-...`. Run it on the machine of an instance that holds the newest keys."));
     }
     process.begin(arguments.purpose());
     return new ActionLaunch(application, arguments, process);

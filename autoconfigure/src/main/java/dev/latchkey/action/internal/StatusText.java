@@ -49,19 +49,33 @@ final class StatusText {
    * The status, with the most urgent first.
    *
    * @param only the name of the one subject to show, with its details; or null
+   * @param missing the lines that the policy of this login lacks
    */
-  String of(RotationDescriptor status, @Nullable String only, List<Problem> problems) {
+  String of(
+      RotationDescriptor status,
+      @Nullable String only,
+      List<Problem> problems,
+      List<String> missing) {
     Predicate<String> isShown = name -> only == null || only.equals(name);
     Map<String, Keyset> keysets = new TreeMap<>(status.keysets());
     keysets.keySet().removeIf(isShown.negate());
     line(
         Objects.requireNonNullElse(status.application(), "application")
             + ": "
-            + ProblemText.summary(problems));
+            + ProblemText.summary(problems)
+            + (missing.isEmpty() ? "" : ", with an incomplete policy"));
+    if (!missing.isEmpty()) {
+      paragraph();
+      line("Unless this login is restricted on purpose, add these lines to its policy:");
+      missing.forEach(each -> line("  " + each));
+    }
     entries(problems, keysets);
     table(keysets);
     keysets.forEach(only == null ? this::progress : this::details);
     paragraph();
+    if (status.lastBackup() != null) {
+      line("Last backup: " + TimeText.of(status.lastBackup(), page.now()));
+    }
     named("Secret", status.secrets(), isShown, StartupSummary::describe);
     named("Certificate", status.certificates(), isShown, StartupSummary::describe);
     status.lookups().stream()

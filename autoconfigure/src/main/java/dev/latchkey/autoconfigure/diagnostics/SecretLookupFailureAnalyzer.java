@@ -2,7 +2,9 @@ package dev.latchkey.autoconfigure.diagnostics;
 
 import dev.latchkey.env.internal.text.SecretLookupException;
 import dev.latchkey.env.internal.text.SecretLookupException.Failure;
+import dev.latchkey.internal.LostKeys;
 import dev.latchkey.internal.Printable;
+import dev.latchkey.secret.AbsentSecretException;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -13,12 +15,20 @@ import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
+import org.springframework.core.env.Environment;
 
 /** Analyzes references that cannot be resolved, each with the property that contains it. */
 @Order(Ordered.HIGHEST_PRECEDENCE)
 final class SecretLookupFailureAnalyzer extends AbstractFailureAnalyzer<SecretLookupException> {
 
   private static final int SHOWN = 4;
+
+  private final @Nullable Environment environment;
+
+  /** The environment is null if startup fails before there is a context. */
+  SecretLookupFailureAnalyzer(@Nullable Environment environment) {
+    this.environment = environment;
+  }
 
   @Override
   protected FailureAnalysis analyze(Throwable rootFailure, SecretLookupException cause) {
@@ -38,7 +48,24 @@ final class SecretLookupFailureAnalyzer extends AbstractFailureAnalyzer<SecretLo
             .flatMap(failure -> Stream.of(failure.cause().action().split("\\R\\R")))
             .distinct()
             .collect(Collectors.joining(System.lineSeparator() + System.lineSeparator()));
-    return ErrorsPage.analysis(ErrorsPage.LOOKUPS, description.toString(), action, cause);
+    return ErrorsPage.analysis(
+        ErrorsPage.LOOKUPS, description.toString(), adviceOnLoss(failures) + action, cause);
+  }
+
+  /** Secrets are read before keysets, so this is the first failure on a store that was emptied. */
+  private String adviceOnLoss(List<Failure> failures) {
+    boolean mayBeInBackup =
+        environment != null
+            && environment.containsProperty("latchkey.backup.public-key")
+            && failures.stream()
+                .anyMatch(
+                    it ->
+                        it.cause() instanceof AbsentSecretException
+                            && it.reference().startsWith("vault@"));
+    return mayBeInBackup
+        ? "If the secret existed before, your backup has it, and the store may have lost keys too. %s%n%n"
+            .formatted(LostKeys.ADVICE)
+        : "";
   }
 
   private static void describe(

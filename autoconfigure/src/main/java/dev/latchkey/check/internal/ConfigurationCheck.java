@@ -2,6 +2,7 @@ package dev.latchkey.check.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.annotation.internal.MissingKeyset;
+import dev.latchkey.internal.LostKeys;
 import dev.latchkey.key.KeysetAccess;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.PrimitiveFamily;
@@ -70,7 +71,8 @@ public final class ConfigurationCheck {
                 new LatchkeyException(
                     "Keyset %s does not exist".formatted(keyset.id()),
                     keyset.access().owns()
-                        ? "Restore it from a backup. If it never existed, remove latchkey.keysets."
+                        ? LostKeys.ADVICE
+                            + " If the keyset never existed, remove latchkey.keysets."
                             + keyset.id().name()
                             + ".create=never for the first startup."
                         : "Start the application that owns it, or correct its name and owner."));

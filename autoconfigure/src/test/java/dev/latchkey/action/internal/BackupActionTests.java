@@ -15,6 +15,7 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.action.internal.Shop.Result;
 import dev.latchkey.backup.internal.Recovery;
 import dev.latchkey.backup.late.LateBeans;
+import dev.latchkey.internal.LostKeys;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.internal.Backup;
 import dev.latchkey.key.document.internal.BackupKey;
@@ -32,10 +33,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.actuate.audit.AuditEvent;
 import org.springframework.boot.actuate.audit.listener.AuditApplicationEvent;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Lazy;
@@ -210,6 +214,39 @@ final class BackupActionTests {
         .containsOnlyOnce("--latchkey.action=backup");
     assertThat(backUp().code()).isZero();
     assertThat(shop.act("action=status").code()).isZero();
+  }
+
+  @Test
+  void showsTheAgeOfTheLastBackup() {
+    shop.deploy();
+    String createdAt = backUp("format=json").json().path("createdAt").asString();
+    Path page = directory.resolve("status.html");
+
+    assertThat(shop.act("action=status", "page=" + page).out())
+        .containsPattern("Last backup: .* UTC \\(.+\\)");
+    assertThat(page).content().contains("Last backup: <time datetime=\"" + createdAt);
+    assertThat(shop.act("action=status", "format=json").json().path("lastBackup").asString())
+        .isEqualTo(createdAt);
+  }
+
+  @Test
+  void listsACompromiseAboveItsMissingBackup() {
+    shop.properties.add("latchkey.keysets.orders.rotation.emergency-propagation=12m");
+    shop.deploy();
+    shop.act("action=compromise", "keyset=orders");
+
+    assertThat(shop.act("action=status").out())
+        .containsSubsequence("(compromised-key-active)", "Wait:", "(key-not-backed-up)");
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void namesTheBackupWhenStartupMissesASecret(CapturedOutput log) {
+    shop.properties.add("a=${vault@secret/lost#password}");
+
+    assertThatThrownBy(shop::deploy).hasStackTraceContaining("secret/lost");
+
+    assertThat(log).contains(LostKeys.ADVICE);
   }
 
   @Test

@@ -66,6 +66,12 @@ public record Problem(
     return kind.severity();
   }
 
+  /** Whether a restart of this instance can lose keys, or fail. */
+  public boolean forbidsRestart() {
+    return kind.equals(ProblemKind.DO_NOT_RESTART)
+        || remedy.text().toString().startsWith("DO NOT RESTART");
+  }
+
   /** The name of the subject, or null if there is none. */
   public @Nullable String name() {
     return subject == null ? null : subject.name();

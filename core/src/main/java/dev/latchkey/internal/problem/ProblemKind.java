@@ -19,6 +19,12 @@ public record ProblemKind(String name, Severity severity) {
   /** The kind of data whose key does not decrypt on every instance. */
   public static final ProblemKind KEY_UNUSABLE = critical("key-unusable");
 
+  /** The kind of a key that data may need, and that no backup has. */
+  public static final ProblemKind NOT_BACKED_UP = critical("key-not-backed-up");
+
+  /** The kind of a backup that should be written again. */
+  public static final ProblemKind BACKUP_OUTDATED = warning("backup-outdated");
+
   public static ProblemKind critical(String name) {
     return new ProblemKind(name, Severity.CRITICAL);
   }
@@ -75,6 +81,11 @@ public record ProblemKind(String name, Severity severity) {
    */
   public ProblemKind unlessWarnedBy(String textOfStore) {
     return textOfStore.contains("DO NOT RESTART") ? DO_NOT_RESTART : this;
+  }
+
+  /** Whether the remedy is a new backup. */
+  public boolean asksForBackup() {
+    return equals(NOT_BACKED_UP) || equals(BACKUP_OUTDATED);
   }
 
   /** What is wrong. It becomes a problem only with a remedy. */

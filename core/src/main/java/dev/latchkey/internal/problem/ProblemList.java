@@ -20,6 +20,13 @@ public final class ProblemList {
 
   private static final ProblemKind CHECK_FAILED = ProblemKind.warning("check-failed");
 
+  /** A backup follows the problem that has caused the need for it, such as a compromise. */
+  private static final Comparator<Problem> URGENCY =
+      Comparator.comparing(Problem::severity)
+          .thenComparing(it -> !it.forbidsRestart())
+          .thenComparing(it -> it.kind().asksForBackup())
+          .thenComparing(it -> it.remedy().waits());
+
   private final Set<ProblemSource> sources;
   private final UnaryOperator<Problem> wording;
   private final List<Consumer<List<Problem>>> listeners = new CopyOnWriteArrayList<>();
@@ -60,7 +67,7 @@ public final class ProblemList {
     List<Problem> all = sources.stream().flatMap(source -> problemsOf(source).stream()).toList();
     return Outages.merged(Repetitions.removedFrom(all)).stream()
         .map(wording)
-        .sorted(Comparator.comparing(Problem::severity).thenComparing(it -> it.remedy().waits()))
+        .sorted(URGENCY)
         .toList();
   }
 

@@ -7,6 +7,7 @@ import com.google.crypto.tink.Aead;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.autoconfigure.RotatingKeyAutoConfiguration;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
+import dev.latchkey.internal.LostKeys;
 import dev.latchkey.key.KeysetAccess;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.KeyEncryptionKeys;
@@ -160,7 +161,9 @@ class AwsKmsProviderIntegrationTests {
                         ex ->
                             assertThat(ex.action())
                                 .isEqualTo(
-                                    """
+                                    LostKeys.ADVICE
+                                        + "\n\n"
+                                        + """
                                     Its key-encryption key does not exist either. If the keyset is \
                                     new, an operator runs:
 

@@ -13,6 +13,7 @@ import com.google.crypto.tink.jwt.RawJwt;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.autoconfigure.RotatingKeyAutoConfiguration;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
+import dev.latchkey.internal.LostKeys;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.SigningAlgorithm;
 import dev.latchkey.key.document.SigningKeys;
@@ -173,7 +174,9 @@ class Pkcs11KmsProviderIntegrationTests {
                         ex ->
                             assertThat(ex.action())
                                 .isEqualTo(
-                                    """
+                                    LostKeys.ADVICE
+                                        + "\n\n"
+                                        + """
                                     Its key-encryption key does not exist either. If the keyset is \
                                     new, an operator runs:
 

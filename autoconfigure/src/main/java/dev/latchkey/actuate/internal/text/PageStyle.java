@@ -30,6 +30,7 @@ public final class PageStyle {
       .soft { font-size: .9rem; }
       .status { padding: .1rem .7rem; border: 2px solid; border-radius: 1rem; font-weight: 600; }
       .ok { color: var(--good); }
+      .stop { padding: .75rem 1rem; border-radius: 8px; background: var(--bad); color: var(--page); font-size: 1.2rem; }
       .critical { --severity: var(--bad); } .warning { --severity: var(--warn); } .info { --severity: var(--wait); }
       .attention, .problems .tag { color: var(--severity); }
       .problems li { margin: .5rem 0; padding: .5rem .75rem; border-left: 4px solid var(--severity); background: var(--box); }

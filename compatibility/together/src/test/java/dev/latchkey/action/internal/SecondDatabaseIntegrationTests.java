@@ -15,7 +15,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** A second deployment has the keysets of the first, and a database of its own. */
-@Tag("thorough") // loads the application seven times
+@Tag("thorough") // loads the application nine times
 @ExtendWith(OutputCaptureExtension.class)
 final class SecondDatabaseIntegrationTests {
 
@@ -44,6 +44,11 @@ final class SecondDatabaseIntegrationTests {
       assertThat(shop.jar("action=status", "rotation.several-databases=true"))
           .contains("[exit code 0]");
       String status = shop.jar("action=status");
+      assertThat(status).containsOnlyOnce("(keyset-shared)");
+      assertThat(List.of("users", "emails"))
+          .allSatisfy(
+              it ->
+                  assertThat(shop.jar("action=status", "keyset=" + it)).contains("[exit code 4]"));
       List<String[]> advice =
           Pattern.compile("action=forget --latchkey\\.(keyset=\\w+) '?--latchkey\\.data='?([^']+)'")
               .matcher(status)

@@ -169,6 +169,8 @@ final class SituationsIntegrationTests {
                     System.getProperty("user.name") + " on " + InstanceName.get(), "ann on host")
                 .replace(InstanceName.get(), "host")
                 .replaceAll(
+                    "/proc/\\d+/exe -Xlog:gc:file=[^`]* ", "/proc/1/exe -Xlog:gc:file=FILE ")
+                .replaceAll(
                     "`[^`]*latchkey-restore-[^`]*`", "`touch /tmp/latchkey-restore-RANDOM`"))
         .replaceAll(
             id ->

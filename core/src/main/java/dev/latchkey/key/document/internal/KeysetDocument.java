@@ -6,6 +6,7 @@ import com.google.crypto.tink.RegistryConfiguration;
 import com.google.crypto.tink.TinkProtoKeysetFormat;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.JsonDocuments;
+import dev.latchkey.internal.LostKeys;
 import dev.latchkey.internal.NewerFormatException;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetMetadata;
@@ -209,7 +210,8 @@ final class KeysetDocument {
           "It was changed, moved, renamed or rolled back, or wrapped by another key-encryption key."
               + " Nothing was changed: put the document and its key-encryption key back where they"
               + " were. To replace the KMS, import the keyset into another table, path or"
-              + " directory.",
+              + " directory. "
+              + LostKeys.ADVICE,
           ex);
     }
   }
@@ -263,6 +265,7 @@ final class KeysetDocument {
         "%s %s".formatted(location, what),
         "Nothing was overwritten: restore the document of keyset %s from an earlier version or a"
                 .formatted(keyset)
-            + " backup of the store.");
+            + " backup of the store. "
+            + LostKeys.ADVICE);
   }
 }

@@ -3,6 +3,7 @@ package dev.latchkey.key.live.internal;
 import static dev.latchkey.key.KeyState.DESTROY_SCHEDULED;
 import static dev.latchkey.key.KeyState.DISABLED;
 
+import dev.latchkey.internal.LostKeys;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemKind;
 import dev.latchkey.internal.problem.Request;
@@ -87,8 +88,7 @@ final class EndedKeys {
             .of(
                 "a stored value names key %s, which %s",
                 keyId, state == null ? "this keyset does not have" : "is DESTROYED")
-            .act(
-                "Write the key back from an instance that still has it. If none does, the value needs a backup.")
+            .act("%s", LostKeys.ADVICE)
             .send(Request.restore()));
   }
 

@@ -1,14 +1,18 @@
 package dev.latchkey.key.rotation.internal;
 
+import static dev.latchkey.internal.problem.ProblemKind.BACKUP_OUTDATED;
+import static dev.latchkey.internal.problem.ProblemKind.NOT_BACKED_UP;
+
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.problem.Problem;
-import dev.latchkey.internal.problem.ProblemKind;
 import dev.latchkey.internal.problem.Remedy;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.internal.BackupRecord;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -17,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 /** Compares a keyset with the record of its last backup. It only reports: no step waits for it. */
 final class BackupWatch {
 
-  static final ProblemKind NOT_BACKED_UP = ProblemKind.critical("key-not-backed-up");
-  static final ProblemKind OUTDATED = ProblemKind.warning("backup-outdated");
+  /** How late an instance shows a backup that has changed nothing but the time of the last one. */
+  private static final Duration INTERVAL = Duration.ofMinutes(15);
 
   private final FollowedKeyset keyset;
   private final KeysetStore store;
@@ -30,6 +34,8 @@ final class BackupWatch {
   /** The write of the keyset that the record was last found to cover. */
   private @Nullable String covered;
 
+  private Instant readAt = Instant.EPOCH;
+
   BackupWatch(FollowedKeyset keyset, KeysetStore store, long recipient, Remedy backUp) {
     this.keyset = keyset;
     this.store = store;
@@ -37,22 +43,32 @@ final class BackupWatch {
     this.backUp = backUp;
   }
 
-  /** Reads the record after each change of the keyset, and then until a backup has caught up. */
+  /**
+   * Reads the record after each change of the keyset, then until a backup has caught up, and
+   * otherwise only for its time.
+   */
   void follow() {
     KeysetMetadata keys = keyset.metadata();
-    if (keys.operation().equals(covered)) {
+    Instant now = keyset.storeTime();
+    if (keys.operation().equals(covered)
+        && Duration.between(readAt, now).abs().compareTo(INTERVAL) < 0) {
       return;
     }
+    readAt = now;
     try {
       BackupRecord read = BackupRecord.load(store, keyset.id()).orElse(null);
       last = read;
       failure = null;
-      if (read != null && read.equals(BackupRecord.of(keys, read.createdAt(), recipient))) {
-        covered = keys.operation();
-      }
+      boolean covers =
+          read != null && read.equals(BackupRecord.of(keys, read.createdAt(), recipient));
+      covered = covers ? keys.operation() : null;
     } catch (LatchkeyException ex) {
       failure = ex;
     }
+  }
+
+  Optional<Instant> lastBackup() {
+    return Optional.ofNullable(last).map(BackupRecord::createdAt);
   }
 
   Optional<Problem> problem() {
@@ -62,7 +78,7 @@ final class BackupWatch {
       return Optional.of(
           failed == null
               ? NOT_BACKED_UP.of("no backup is recorded").with(backUp)
-              : OUTDATED.of("the last backup is unknown").because(failed));
+              : BACKUP_OUTDATED.of("the last backup is unknown").because(failed));
     }
     KeysetMetadata keys = keyset.metadata();
     Set<Long> missing = record.lacks(keys);
@@ -73,7 +89,8 @@ final class BackupWatch {
           NOT_BACKED_UP.of("the backup of %s lacks %s", record.createdAt(), ids).with(backUp));
     }
     return whyOutdated(record, keys)
-        .map(why -> OUTDATED.of("the backup of %s %s", record.createdAt(), why).with(backUp));
+        .map(
+            why -> BACKUP_OUTDATED.of("the backup of %s %s", record.createdAt(), why).with(backUp));
   }
 
   private Optional<String> whyOutdated(BackupRecord record, KeysetMetadata keys) {

@@ -1,6 +1,7 @@
 package dev.latchkey.key.rotation.internal;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.LostKeys;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetAccess;
@@ -156,7 +157,9 @@ public record KeysetDefinition(
           ("Keyset %s does not exist at %s, and its property 'create' is 'never' or its"
                   + " 'minimum-generation' is above 1")
               .formatted(id.name(), location),
-          createKeyAndStart(commands.apply(id))
+          LostKeys.ADVICE
+              + "\n\n"
+              + createKeyAndStart(commands.apply(id))
               + " the application once with create=if-absent and a policy that allows it, or check"
               + " mount, path and owner. If you set 'minimum-generation', the keyset has existed"
               + " before: restore it instead of creating other keys.");
@@ -165,7 +168,7 @@ public record KeysetDefinition(
 
   private static String createKeyAndStart(List<String> commands) {
     return commands.isEmpty()
-        ? "Start"
+        ? "If the keyset is new, start"
         : "Its key-encryption key does not exist either. If the keyset is new, an operator runs:\n\n%s\nThen start"
             .formatted(String.join("\n", commands).indent(4));
   }

@@ -3,6 +3,7 @@ package dev.latchkey.key.rotation.internal;
 import com.google.crypto.tink.Parameters;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.WriteConflictException;
+import dev.latchkey.internal.LostKeys;
 import dev.latchkey.internal.Purpose;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.Remedy;
@@ -33,6 +34,7 @@ import dev.latchkey.key.rotation.internal.plan.PromotionRule;
 import dev.latchkey.key.rotation.internal.remote.RemoteKeys;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -217,7 +219,8 @@ public final class KeysetOwner implements Rotator {
       throw new LatchkeyException(
           "Keyset %s does not exist at %s, and an action does not create keysets"
               .formatted(name(), keyset.location()),
-          "Use the version, profiles and environment of the deployed application. If the keyset is new or is to be imported, start the application first. If it was lost, do not restart running instances: their log shows how to restore it. Without one, use `latchkey backup recover`.");
+          "Use the version, profiles and environment of the deployed application. If the keyset is new or is to be imported, start the application first. "
+              + LostKeys.ADVICE);
     }
     if (first == null) {
       definition.requireMayCreate(keyset.location(), keyEncryptionKeys::commandsToCreate);
@@ -239,11 +242,8 @@ public final class KeysetOwner implements Rotator {
     if (counter.isPresent() && !keyset.open()) {
       throw new LatchkeyException(
           "Keyset %s is gone from %s, although it was used".formatted(name(), keyset.location()),
-          ("DO NOT RESTART instances that still run: their log shows the command for 'restore', which writes it back."
-                  + " If no instance runs, use `latchkey backup recover`, or another"
-                  + " backup. To create a new keyset, which decrypts no existing data, delete its"
-                  + " usage counter at %s.")
-              .formatted(counter.get()));
+          "%s To create a new keyset, which decrypts no existing data, delete its usage counter at %s."
+              .formatted(LostKeys.WARNING, counter.get()));
     }
     return counter.isPresent();
   }
@@ -265,6 +265,10 @@ public final class KeysetOwner implements Rotator {
     if (!registry.absent().contains(name())) {
       followBackups();
     }
+  }
+
+  Optional<Instant> lastBackup() {
+    return Optional.ofNullable(backups).flatMap(BackupWatch::lastBackup);
   }
 
   private void followBackups() {

@@ -3,6 +3,7 @@ package dev.latchkey.key.rotation.internal;
 import dev.latchkey.internal.DurationText;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemKind;
+import dev.latchkey.internal.problem.Request;
 import dev.latchkey.internal.problem.Severity;
 import dev.latchkey.internal.problem.Subject;
 import dev.latchkey.internal.problem.Text;
@@ -11,6 +12,7 @@ import dev.latchkey.key.KeyUsage;
 import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.KeysetStatus.Freshness;
 import dev.latchkey.key.rotation.KeysetStatus.OpenDestruction;
+import dev.latchkey.key.rotation.internal.data.Databases;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -70,8 +72,8 @@ public final class KeysetProblems {
   }
 
   /**
-   * Reports a wrong clock, a store that lags or a missing backup once: with the first of the
-   * keysets that it concerns.
+   * Reports a wrong clock, a store that lags, another database or a missing backup once: with the
+   * first of the keysets that it concerns.
    */
   static List<Problem> withSharedCausesOnce(List<Problem> problems) {
     Map<Object, List<Problem>> groups =
@@ -83,7 +85,7 @@ public final class KeysetProblems {
   }
 
   private static Object cause(Problem problem) {
-    if (List.of(BackupWatch.NOT_BACKED_UP, BackupWatch.OUTDATED).contains(problem.kind())) {
+    if (problem.kind().asksForBackup() || problem.kind().equals(Databases.KEYSET_SHARED)) {
       return problem.finding();
     }
     return List.of(WRONG_CLOCK, STALE).contains(problem.kind()) ? problem.remedy() : problem;
@@ -95,8 +97,21 @@ public final class KeysetProblems {
         group.stream().flatMap(it -> Stream.ofNullable(it.name())).distinct().toList();
     return names.size() < 2
         ? first
-        : first.withFinding(
-            Text.of("%s; this concerns the keysets %s", first.finding(), String.join(", ", names)));
+        : first
+            .withFinding(
+                Text.of(
+                    "%s; this concerns the keysets %s", first.finding(), String.join(", ", names)))
+            .with(
+                first
+                    .remedy()
+                    .withText(text -> text.replace(Request.class, it -> toEach(it, names))));
+  }
+
+  private static Text toEach(Request request, List<String> keysets) {
+    return keysets.stream()
+        .map(name -> Text.valueOf(request.to(name)))
+        .reduce((all, next) -> all.plus(", and ").plus(next))
+        .orElseThrow();
   }
 
   private static Optional<Problem> stale(KeysetStatus keyset, List<Problem> ofKeys) {
@@ -156,24 +171,28 @@ public final class KeysetProblems {
             .with(replacement.forced(keyset)));
   }
 
+  /**
+   * Shows only the command that is due: before the keyset is rewrapped, the last one locks every
+   * instance out.
+   */
   private static Optional<Problem> oldDocuments(KeysetStatus keyset) {
-    if (keyset.closingCommands().isEmpty()) {
+    List<String> commands = keyset.closingCommands();
+    if (commands.isEmpty()) {
       return Optional.empty();
     }
+    String finding = "a document from before the compromise could be restored";
     return Optional.of(
-        OLD_DOCUMENTS
-            .of("a document from before the compromise could be restored")
-            .act(
-                "%s",
-                keyset.closingCommands().size() > 1
-                    ? "Run the first command now, and the second only when the status shows it alone."
-                    : "")
-            .run(keyset.closingCommands())
-            .risking(
-                "Earlier copies of the keyset no longer open, including those in backups."
-                    + (keyset.closingCommands().size() > 1
-                        ? " If you run the second command too early, no instance can start."
-                        : "")));
+        commands.size() > 1
+            ? OLD_DOCUMENTS
+                .of("%s", finding)
+                .act(
+                    "Run this command. Once a running instance has rewrapped the keyset, the status shows the next one.")
+                .run(commands.subList(0, 1))
+            : OLD_DOCUMENTS
+                .of("%s, until you run one last command", finding)
+                .run(commands)
+                .risking(
+                    "This KMS then refuses earlier copies of the keyset. Files of the action 'backup' still open."));
   }
 
   private static Problem waiting(long key, OpenDestruction open) {

@@ -44,6 +44,15 @@ final class RestoreFile {
         Text.of(
             "For this instance, run the command on %s as the application's user or root. If its endpoint allows actions, you can %s instead.",
             InstanceName.get(), Request.restore());
+    if (File.separatorChar == '/') { // the second option ends that JVM before it takes memory
+      where =
+          where.then(
+              Text.of(
+                  "In a container without a shell, the command is `%s`.",
+                  Shell.command(
+                      "/proc/%s/exe -Xlog:gc:file=%s -Xlog:help",
+                      ProcessHandle.current().pid(), offered)));
+    }
     String command = (File.separatorChar == '/' ? "touch " : "New-Item ") + Shell.quote(offered);
     return problem.with(
         new Remedy(false, remedy.text().then(where), List.of(command), List.of(), remedy.risks()));

@@ -105,6 +105,7 @@ final class RotationEvents {
       Optional<KeyMetadata> earlier = before.find(key.id());
       KeyState from = earlier.map(KeyMetadata::state).orElse(null);
       if (from != key.state() && !before.isErased(key.id())) {
+        logIfUnusable(key);
         listener.accept(new KeyStateChanged(keyset, key.id(), from, key.state()));
       }
       if (key.compromised() && earlier.filter(KeyMetadata::compromised).isEmpty()) {
@@ -124,6 +125,18 @@ final class RotationEvents {
           keyset.name(),
           generation);
       listener.accept(new KeysetRestored(keyset, generation));
+    }
+  }
+
+  /** Also a schedule takes these steps, and then no request is in the log. */
+  private void logIfUnusable(KeyMetadata key) {
+    if (key.state() == KeyState.DISABLED) {
+      logger.info("Keyset {}: key {} is disabled", keyset.name(), key.id());
+    } else if (key.state() == KeyState.DESTROY_SCHEDULED) {
+      logger.info(
+          "Keyset {}: key {} is scheduled for destruction (schedule-destroy); cancel-destroy keeps it",
+          keyset.name(),
+          key.id());
     }
   }
 

@@ -18,6 +18,7 @@ import dev.latchkey.key.rotation.internal.data.KeysetData;
 import dev.latchkey.key.rotation.internal.data.ReferenceSource;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -302,6 +303,11 @@ public final class RotationService implements RotationStatus, ProblemSource {
   @Override
   public Optional<KeysetStatus> keyset(String name) {
     return find(name).filter(this::exists).map(Rotator::status);
+  }
+
+  /** The time of the last backup, or the earliest if keysets differ; empty if none is recorded. */
+  public Optional<Instant> lastBackup() {
+    return owners().stream().flatMap(each -> each.lastBackup().stream()).min(Instant::compareTo);
   }
 
   @Override

@@ -17,6 +17,7 @@ import com.google.crypto.tink.subtle.AesGcmJce;
 import com.google.crypto.tink.subtle.Bytes;
 import com.google.crypto.tink.subtle.Random;
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.LostKeys;
 import dev.latchkey.key.KeyDestruction;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
@@ -339,7 +340,8 @@ class KeysetDocumentTests {
                 assertThat(ex.action())
                     .isEqualTo(
                         "Nothing was overwritten: restore the document of keyset shop/orders from"
-                            + " an earlier version or a backup of the store."));
+                            + " an earlier version or a backup of the store. "
+                            + LostKeys.ADVICE));
     assertThatExceptionOfType(LatchkeyException.class)
         .isThrownBy(() -> document.open(stored("hello, world", 1)))
         .withMessage(LOCATION + " is not canonical Base64");

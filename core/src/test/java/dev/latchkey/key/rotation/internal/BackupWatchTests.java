@@ -86,6 +86,16 @@ class BackupWatchTests {
   }
 
   @Test
+  void noticesALaterBackupOfTheSameKeys() {
+    backUp(RECIPIENT);
+    clock.advance(Duration.ofMinutes(15));
+
+    backUp(RECIPIENT);
+
+    assertThat(instance.rotator.lastBackup()).contains(clock.instant());
+  }
+
+  @Test
   void reportsARecordThatItCannotRead() {
     records.beforeLoad =
         () -> {

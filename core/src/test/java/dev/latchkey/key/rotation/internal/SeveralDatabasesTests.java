@@ -3,6 +3,9 @@ package dev.latchkey.key.rotation.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetTemplate;
@@ -23,6 +26,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 /** Deployments with the same columns in separate databases use one keyset. */
 class SeveralDatabasesTests {
@@ -53,6 +57,21 @@ class SeveralDatabasesTests {
     assertThat(second.problems()).isEmpty();
     assertThat(stateAWeekLater(second)).isEqualTo(KeyState.DESTROY_SCHEDULED);
     assertThat(stateAWeekLater(production)).isEqualTo(KeyState.DESTROYED);
+  }
+
+  @Test
+  void logsADestructionThatNoOperatorHasScheduled() {
+    ListAppender<ILoggingEvent> log = new ListAppender<>();
+    log.start();
+    Logger logger = (Logger) LoggerFactory.getLogger(RotationEvents.class);
+    logger.addAppender(log);
+
+    assertThat(stateAWeekLater(production)).isEqualTo(KeyState.DESTROY_SCHEDULED);
+
+    logger.detachAppender(log);
+    assertThat(log.list)
+        .map(ILoggingEvent::getFormattedMessage)
+        .anyMatch(it -> it.contains("key %s is scheduled for destruction".formatted(old)));
   }
 
   @Test

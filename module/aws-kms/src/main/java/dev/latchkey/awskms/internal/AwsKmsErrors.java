@@ -2,6 +2,7 @@ package dev.latchkey.awskms.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.aws.internal.AwsErrors;
+import dev.latchkey.internal.LostKeys;
 import dev.latchkey.internal.Shell;
 import dev.latchkey.key.KeysetId;
 import java.util.List;
@@ -109,8 +110,8 @@ record AwsKmsErrors(
     if (!wrapping.isEmpty()) {
       return refusal(
           "does not exist in this account: it wrapped keyset %s".formatted(keyset),
-          "Use the account of %s. If the key was deleted, DO NOT RESTART instances that still run: they can save the keyset. If no instance runs, use `latchkey backup recover`."
-              .formatted(wrapping));
+          "Use the account of %s. If the key was deleted, %s"
+              .formatted(wrapping, LostKeys.WARNING));
     }
     return key.isAlias()
         ? refusal(

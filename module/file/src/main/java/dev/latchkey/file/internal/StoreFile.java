@@ -6,6 +6,7 @@ import com.google.crypto.tink.subtle.Random;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.file.internal.PendingChanges.Change;
+import dev.latchkey.internal.LostKeys;
 import dev.latchkey.internal.NewerFormatException;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
@@ -211,7 +212,9 @@ final class StoreFile {
   private static LatchkeyException damaged(StoreDirectory directory, String what) {
     return new LatchkeyException(
         "%s %s".formatted(directory.storeFile(), what),
-        "Restore an earlier copy of the directory. Nothing was changed. To start with an empty"
+        "Restore an earlier copy of the directory. Nothing was changed. "
+            + LostKeys.ADVICE
+            + " To start with an empty"
             + " store and new keys instead, move %s away.".formatted(directory.path()));
   }
 
@@ -220,7 +223,9 @@ final class StoreFile {
         "The embedded store at %s cannot be opened: its key is not at %s"
             .formatted(directory.path(), keyFile.path()),
         "Restore the key file. It belongs to the user who created the store, and without it nothing"
-            + " in the store can be read. To start with an empty store and new keys instead,"
+            + " in the store can be read. "
+            + LostKeys.ADVICE
+            + " To start with an empty store and new keys instead,"
             + " move %s away.".formatted(directory.path()));
   }
 

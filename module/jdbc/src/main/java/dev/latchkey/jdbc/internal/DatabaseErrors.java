@@ -3,6 +3,7 @@ package dev.latchkey.jdbc.internal;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.ValueTooLargeException;
+import dev.latchkey.internal.LostKeys;
 import dev.latchkey.internal.problem.Outage;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
@@ -195,16 +196,16 @@ record DatabaseErrors(
     return new LatchkeyException(
         "Table %s lost its rows, at least the one named 'latchkey'".formatted(table),
         """
-        DO NOT RESTART instances that still run. The table was truncated, or restored without its \
-        data. Restore its rows from a backup.
+        %s
 
-        If there is no backup, insert the row, and write every keyset from the memory of a running \
+        The table was truncated, or restored without its data. If a backup of the database has \
+        its rows, restore them. Otherwise, insert the row, and write every keyset from the memory of a running \
         instance: its log then shows the command for "restore". If the table is new, and \
         only a part of its script ran, it is enough to insert the row:
 
             INSERT INTO %s (name, generation, created_at)
               VALUES ('latchkey', 0, CURRENT_TIMESTAMP);
         """
-            .formatted(table));
+            .formatted(LostKeys.WARNING, table));
   }
 }

@@ -145,7 +145,9 @@ class RowStatusIntegrationTests {
     LatchkeyException indexes = refusal(importing(moved, "customers"));
 
     assertThat(values).hasMessageContaining("Keyset customers does not exist in this store");
-    assertThat(values.action()).contains("customers.import-from", "customers.create=despite-rows");
+    assertThat(values.action())
+        .containsSubsequence(
+            "latchkey backup recover", "customers.import-from", "customers.create=despite-rows");
     assertThat(indexes).hasMessageContainingAll("Keyset index does not exist", "account.hash");
     run(
         moved.withPropertyValues("latchkey.keysets.index.create=despite-rows"),

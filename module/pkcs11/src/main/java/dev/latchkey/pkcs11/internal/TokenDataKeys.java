@@ -3,6 +3,7 @@ package dev.latchkey.pkcs11.internal;
 import com.google.crypto.tink.subtle.Random;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
+import dev.latchkey.internal.LostKeys;
 import dev.latchkey.key.envelope.internal.DataKeys;
 import dev.latchkey.key.envelope.internal.DataKeys.DataKey;
 import dev.latchkey.key.envelope.internal.WrappedKey;
@@ -126,10 +127,8 @@ final class TokenDataKeys implements DataKeys {
   private static LatchkeyException wrappedByMissing(String kek) {
     return new LatchkeyException(
         "The HSM has no key %s, which wraps the stored keyset".formatted(kek),
-        "If the store was restored from a backup, DO NOT RESTART instances that still run: their log shows"
-            + " the command for 'restore', which writes the keyset back. Otherwise check that"
-            + " latchkey.kms.pkcs11.* names the right token, or restore the key in the HSM."
-            + " If the key is lost and no instance runs, use `latchkey backup recover`.");
+        "Check that latchkey.kms.pkcs11.* names the right token, or restore the key in the HSM. If the key is lost, or the store was restored from a backup, "
+            + LostKeys.WARNING);
   }
 
   @Override

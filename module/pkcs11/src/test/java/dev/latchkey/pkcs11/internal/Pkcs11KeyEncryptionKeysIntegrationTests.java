@@ -11,6 +11,7 @@ import com.google.crypto.tink.subtle.Bytes;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.WriteConflictException;
+import dev.latchkey.internal.LostKeys;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetTemplate;
 import dev.latchkey.key.document.KekVersion;
@@ -287,7 +288,7 @@ class Pkcs11KeyEncryptionKeysIntegrationTests extends KeyEncryptionKeysContract 
 
     assertThatThrownBy(() -> instance().forKeyset(orders).decrypt(wrapped, BOUND))
         .hasMessageContaining("The HSM has no key " + own)
-        .satisfies(ex -> assertThat(ex.toString()).contains("DO NOT RESTART", "'restore'"));
+        .satisfies(ex -> assertThat(ex.toString()).contains(LostKeys.WARNING));
     assertThatThrownBy(() -> keys.forKeyset(orders).encrypt(KEYSET, BOUND))
         .hasMessageContainingAll(own, "DO NOT RESTART");
   }

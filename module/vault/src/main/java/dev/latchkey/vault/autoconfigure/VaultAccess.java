@@ -11,6 +11,7 @@ import dev.latchkey.secret.SecretSource;
 import dev.latchkey.store.Connection;
 import dev.latchkey.store.StoreContext;
 import dev.latchkey.store.StorePolicies;
+import dev.latchkey.store.internal.ChecksPolicy;
 import dev.latchkey.vault.LoginFactory;
 import dev.latchkey.vault.internal.client.PolicyLine;
 import dev.latchkey.vault.internal.client.VaultConnection;
@@ -22,6 +23,7 @@ import dev.latchkey.vault.internal.keyset.VaultKeysetStore;
 import dev.latchkey.vault.internal.kv.Mount;
 import dev.latchkey.vault.internal.login.VaultLogin;
 import dev.latchkey.vault.internal.policy.Policies;
+import dev.latchkey.vault.internal.policy.PolicyGaps;
 import dev.latchkey.vault.internal.policy.SecretRules;
 import dev.latchkey.vault.internal.secret.VaultSecretSource;
 import dev.latchkey.vault.internal.shell.IgnoredVariables;
@@ -37,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * The application's one connection to Vault and its one login, for everything that uses them. Its
  * policies cover what is used, and need no connection.
  */
-final class VaultAccess implements Connection, StorePolicies, VaultServer {
+final class VaultAccess implements Connection, StorePolicies, VaultServer, ChecksPolicy {
 
   private final StoreContext context;
   private final VaultStoreProperties mounts;
@@ -95,12 +97,7 @@ final class VaultAccess implements Connection, StorePolicies, VaultServer {
     VaultConnection open = connection;
     if (open == null) {
       open = connect(requiredBy);
-      open.startupNeeds(
-          () ->
-              policies(
-                      ConfiguredPolicies.accessIn(context.environment(), storesKeysets),
-                      engineRules())
-                  .requiredRules());
+      open.startupNeeds(() -> configuredPolicies().requiredRules());
       connection = open;
     }
     return open;
@@ -118,6 +115,16 @@ final class VaultAccess implements Connection, StorePolicies, VaultServer {
     return registered != null
         ? VaultConnection.to(settings, registered::create, context::nanoTime)
         : new VaultLogin(context, properties.ssl().bundle()).connect(settings);
+  }
+
+  private Policies configuredPolicies() {
+    return policies(
+        ConfiguredPolicies.accessIn(context.environment(), storesKeysets), engineRules());
+  }
+
+  @Override
+  public Gaps policyGaps() {
+    return connection().map(open -> PolicyGaps.of(configuredPolicies(), open)).orElse(Gaps.NONE);
   }
 
   private List<PolicyLine> engineRules() {

@@ -56,6 +56,7 @@ class MissingPermissionsIntegrationTests {
             .filter(rule -> rule.group(2) != null)
             .map(rule -> rule.group(1))
             .toList();
+    assertThat(action.lastIndexOf("# missing")).isLessThan(action.indexOf(granted));
     assertThat(marked)
         .doesNotHaveDuplicates()
         .doesNotContain(granted)

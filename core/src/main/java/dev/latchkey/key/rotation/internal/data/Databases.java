@@ -24,7 +24,8 @@ import java.util.stream.Collectors;
  */
 public final class Databases {
 
-  private static final ProblemKind KEYSET_SHARED = ProblemKind.warning("keyset-shared");
+  /** The kind of a keyset that is also used with another database. */
+  public static final ProblemKind KEYSET_SHARED = ProblemKind.warning("keyset-shared");
 
   private static final String PREFIX = "database ";
 

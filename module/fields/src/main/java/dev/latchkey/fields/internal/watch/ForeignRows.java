@@ -3,6 +3,7 @@ package dev.latchkey.fields.internal.watch;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.internal.mapping.AttributeColumn;
 import dev.latchkey.fields.internal.rows.KeySample;
+import dev.latchkey.internal.LostKeys;
 import dev.latchkey.key.live.internal.AbsentKeysets;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.reencryption.internal.DataSources;
@@ -239,12 +240,14 @@ final class ForeignRows {
         "Keyset %s does not exist in this store, but %s were written with other keys"
             .formatted(keyset, rows),
         """
-        The keyset was not created. If its keys are in another store, import them, for example \
+        The keyset was not created. %3$s
+        If its keys are in another store, import them, for example \
         from the embedded store:
             latchkey.keysets.%1$s.import-from=file-store:.latchkey
         If the store is the right one, check spring.application.name, latchkey.owner and the name \
         of the keyset. If these rows need not be %2$s, as in a copy of production, create new keys:
             latchkey.keysets.%1$s.create=despite-rows"""
-            .formatted(keyset, isIndex ? "found until they are re-encrypted" : "read"));
+            .formatted(
+                keyset, isIndex ? "found until they are re-encrypted" : "read", LostKeys.ADVICE));
   }
 }

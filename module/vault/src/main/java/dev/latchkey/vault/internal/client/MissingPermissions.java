@@ -1,6 +1,7 @@
 package dev.latchkey.vault.internal.client;
 
 import dev.latchkey.LatchkeyException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -69,6 +70,7 @@ final class MissingPermissions {
       return "";
     }
     return needed.stream()
+        .sorted(Comparator.comparing(line -> !missing.contains(line)))
         .map(line -> "\n  " + line + (missing.contains(line) ? " # missing" : ""))
         .collect(
             Collectors.joining(
@@ -76,6 +78,12 @@ final class MissingPermissions {
                 "Add the lines marked 'missing' to a policy of the application's token.\n\n"
                     + "The application's configuration needs:",
                 ""));
+  }
+
+  /** Of some rules, those that Vault says the token lacks; none if the token may not ask. */
+  List<PolicyLine> knownToBeMissing(List<PolicyLine> needed) {
+    JsonNode granted = granted(needed);
+    return granted.isObject() ? missing(needed, granted) : List.of();
   }
 
   /** Of some rules, those that the token lacks, or the one that allows it to ask for that. */

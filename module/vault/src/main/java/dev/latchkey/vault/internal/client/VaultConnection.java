@@ -197,6 +197,11 @@ public final class VaultConnection implements AutoCloseable {
     return permissions.missing(needed);
   }
 
+  /** Like {@link #missing}, but returns no rule if Vault does not answer the question. */
+  public List<PolicyLine> knownToBeMissing(List<PolicyLine> needed) {
+    return permissions.knownToBeMissing(needed);
+  }
+
   /** Lets every denial during startup show the application's whole policy. */
   public void startupNeeds(Supplier<List<PolicyLine>> policy) {
     permissions.startupNeeds(policy);

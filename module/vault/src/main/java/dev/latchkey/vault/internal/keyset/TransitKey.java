@@ -1,6 +1,7 @@
 package dev.latchkey.vault.internal.keyset;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.LostKeys;
 import dev.latchkey.internal.problem.Remedy;
 import dev.latchkey.internal.problem.Request;
 import dev.latchkey.internal.problem.Text;
@@ -201,8 +202,8 @@ final class TransitKey {
   LatchkeyException missing() {
     return new LatchkeyException(
         "The Transit key %s does not exist in %s".formatted(this, connection),
-        "If it existed before, a running instance can still save the keys: do not restart it, and follow its status."
-            + " Without one, use `latchkey backup recover`, or restore a backup of the server: a new key decrypts nothing."
+        LostKeys.ADVICE
+            + " You can also restore a backup of the server: a new key decrypts nothing."
             + " If it is new, create it: `%s`.".formatted(commandToCreate()));
   }
 

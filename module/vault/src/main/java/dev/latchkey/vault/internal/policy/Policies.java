@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -72,6 +73,20 @@ public record Policies(
         .filter(line -> !DocumentChanges.isListing(line) && !DocumentChanges.isMarking(line))
         .toList();
   }
+
+  /** The rules to write the document of a keyset and to wrap it; empty unless Vault does both. */
+  public Optional<Writing> writing(Keyset keyset) {
+    return isOwn(keyset) && mount != null && transitMount != null
+        ? Optional.of(
+            new Writing(
+                keyset.id().name(),
+                PolicyLine.allowing(document(keyset), "update"),
+                PolicyLine.allowing(transit("encrypt", keyset), "update")))
+        : Optional.empty();
+  }
+
+  /** The two rules that each change of a keyset needs. */
+  public record Writing(String keyset, PolicyLine write, PolicyLine wrap) {}
 
   private List<PolicyLine> applicationRules() {
     List<PolicyLine> lines = new ArrayList<>();
