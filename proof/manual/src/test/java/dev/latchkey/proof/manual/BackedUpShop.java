@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -47,7 +48,7 @@ final class BackedUpShop implements AutoCloseable {
   private final ExistingProject project;
   private final String user;
   private ConfigurableApplicationContext instance;
-  private String pepper;
+  private List<String> secrets;
 
   /** {@code user} is a new user of the database. */
   BackedUpShop(Path home, String user) throws IOException {
@@ -93,6 +94,8 @@ final class BackedUpShop implements AutoCloseable {
         spring.datasource.username=%s
         spring.datasource.password=${vault@secret/shop/prod#password}
         app.pepper=${vault@secret/shop/generated?generate=32#pepper}
+        app.old-key=${vault@secret/shop/api?version=2#key}
+        app.key=${vault@secret/shop/api#key}
         latchkey.owner=shop-prod
         latchkey.vault.uri=%s
         latchkey.vault.authentication=approle
@@ -103,24 +106,45 @@ final class BackedUpShop implements AutoCloseable {
             .formatted(postgres.url(), user, vault.uri(), file("secret-id"), store));
     laptop.variables.put("VAULT_ADDR", vault.uri().toString());
     laptop.variables.put("VAULT_TOKEN", vault.rootToken());
-    follow("Create the key pair");
+    assertThat(follow("Create the key pair")).doesNotContain("Warning");
+    laptop.type("cp ~/offline.json .", 0); // for the drill and the script
     vault.delete("sys/mounts/secret");
-    follow("Prepare an empty Vault");
+    prepareVault();
     vault.post(
         "secret/data/shop/prod", Map.of("data", Map.of("password", ExistingProject.PASSWORD)));
+    Stream.of("first-api-key", "second-api-key", "third-api-key")
+        .forEach(key -> vault.post("secret/data/shop/api", Map.of("data", Map.of("key", key))));
     start("--spring.jpa.hibernate.ddl-auto=create-only");
-    pepper = instance.getEnvironment().getRequiredProperty("app.pepper");
+    secrets = secrets();
     register();
     rotate();
     assertThat(problems()).extracting(it -> it.kind().name()).containsOnly("key-not-backed-up");
 
-    String log = follow("Schedule the backup");
-
+    String log =
+        laptop.type(section("Schedule the backup").first("sh").replace("/backups", "."), 0);
     laptop.type("mv shop-*.backup shop.backup", 0);
     assertThat(log)
         .contains(BackupKey.digest(Files.readAllBytes(file("shop.backup"))))
-        .doesNotContain(pepper, ExistingProject.PASSWORD);
+        .doesNotContain(secrets);
     awaitOk();
+  }
+
+  /** Follows the guide, and adds the lines for the lazy bean, which no printed policy has. */
+  void prepareVault() throws Exception {
+    follow("Prepare an empty Vault");
+    String late =
+        vault.policy(
+            "path \"secret/+/shop/late\" { capabilities = [\"create\", \"read\", \"update\"] }");
+    vault.post("auth/approle/role/shop-prod", Map.of("token_policies", List.of("shop-prod", late)));
+  }
+
+  /** The value of each property and each {@code @Value} that has a reference. */
+  private List<String> secrets() {
+    return Stream.concat(
+            Stream.of("spring.datasource.password", "app.pepper", "app.old-key", "app.key")
+                .map(instance.getEnvironment()::getRequiredProperty),
+            Stream.of(instance.getBean("salt", String.class)))
+        .toList();
   }
 
   /** Follows the blocks of a section, and returns what its commands print. */
@@ -206,7 +230,7 @@ final class BackedUpShop implements AutoCloseable {
           assertThatThrownBy(() -> accounts.register(email))
               .hasStackTraceContaining("duplicate key");
         });
-    assertThat(instance.getEnvironment().getProperty("app.pepper")).isEqualTo(pepper);
+    assertThat(secrets()).isEqualTo(secrets);
     Files.delete(file("shop.backup"));
     assertThat(BackupWriter.write(file("shop.backup"), instance).attention()).isEmpty();
     awaitOk();

@@ -10,14 +10,18 @@ import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.test.internal.process.Python;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -48,6 +52,48 @@ class RecoveryIntegrationTests {
     shop.follow(RECOVER);
 
     shop.assertNothingIsLost();
+  }
+
+  @Test
+  @Tag("thorough")
+  void recoversFromTheSecondNightOfTheCronJob(@TempDir Path pod) throws Exception {
+    CronJob job = new CronJob(shop.laptop, pod);
+    job.buildImage();
+    job.run();
+    useKeysThatNoFileHas();
+    String log = job.run();
+    assertThat(job.volume().toFile().list()).hasSize(2);
+    Files.copy(
+        Path.of(find("is saved as (.*)\\.", log)),
+        shop.file("shop.backup"),
+        StandardCopyOption.REPLACE_EXISTING);
+    shop.stop();
+    replaceServer();
+
+    shop.laptop.type(applyCommand() + " --sha256 " + find("SHA-256: (\\w+)", log), 0);
+
+    shop.assertNothingIsLost();
+  }
+
+  @Test
+  @Tag("thorough")
+  void printsTheCommandForAPepperThatAFailingStartupHasGenerated() throws Exception {
+    shop.stop();
+    deletePaths();
+    assertThatThrownBy(shop::start).hasStackTraceContaining("latchkey backup recover");
+
+    String printed = shop.laptop.type(applyCommand(), 0);
+    shop.laptop.type("latchkey " + find("(backup recover .*--replace.*)", printed), 0);
+
+    shop.assertNothingIsLost();
+  }
+
+  private static String applyCommand() {
+    return section(RECOVER).first("sh").lines().toList().get(1);
+  }
+
+  private static String find(String pattern, String text) {
+    return Pattern.compile(pattern).matcher(text).results().findFirst().orElseThrow().group(1);
   }
 
   @Test
@@ -135,7 +181,7 @@ class RecoveryIntegrationTests {
     shop.stop();
     deleteTransitKey(shop);
     assertThatThrownBy(shop::start).hasStackTraceContaining("does not exist");
-    String apply = section(RECOVER).first("sh").lines().toList().get(1);
+    String apply = applyCommand();
 
     assertThat(shop.laptop.type(apply, 1)).contains("add --force");
     shop.laptop.type(apply + " --force", 0);
@@ -156,6 +202,7 @@ class RecoveryIntegrationTests {
 
   @Test
   @Tag("thorough")
+  @EnabledOnOs(OS.LINUX)
   void restoresAnEmptyServerFromARunningInstanceWithoutAShell(CapturedOutput log) throws Exception {
     useKeysThatNoFileHas();
     replaceServer();
@@ -217,8 +264,12 @@ class RecoveryIntegrationTests {
       String shown = each.remedy().commands().get(0);
       assertThat(shown).startsWith("touch ");
       await().atMost(TIMEOUT).until(() -> log.getAll().contains(shown));
-      shop.laptop.type(
-          line.replace("/tmp/latchkey-restore-RANDOM", shown.substring("touch ".length())), 0);
+      String command =
+          line.strip()
+              .replace("/PID/", "/%s/".formatted(ProcessHandle.current().pid()))
+              .replace("/tmp/latchkey-restore-RANDOM", shown.substring("touch ".length()));
+      assertThat(each.asText()).contains(command);
+      shop.laptop.type(command, 0);
     }
     await().atMost(TIMEOUT).untilAsserted(() -> assertThat(warningsAgainstRestart()).isEmpty());
     shop.follow(RECOVER);
@@ -243,6 +294,6 @@ class RecoveryIntegrationTests {
   private static void replaceServer() throws Exception {
     List.of("auth/approle", "policies/acl/shop-prod", "mounts/secret", "mounts/transit")
         .forEach(each -> shop.vault.delete("sys/" + each));
-    shop.follow("Prepare an empty Vault");
+    shop.prepareVault();
   }
 }

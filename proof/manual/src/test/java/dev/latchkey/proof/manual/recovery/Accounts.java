@@ -14,11 +14,14 @@ import dev.latchkey.jpa.EncryptedEntitiesAutoConfiguration;
 import dev.latchkey.reencryption.ReencryptionAutoConfiguration;
 import io.jsonwebtoken.Jwts;
 import jakarta.persistence.EntityManagerFactory;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
 
 /** An application with an encrypted, unique address and with tokens. It has no endpoint. */
 @Configuration(proxyBeanMethods = false)
@@ -45,6 +48,13 @@ public class Accounts {
   Accounts(EntityManagerFactory entities, @RotatingKey("tokens") JjwtKeys keys) {
     this.entities = entities;
     this.keys = keys;
+  }
+
+  /** A secret that no startup resolves. */
+  @Bean
+  @Lazy
+  String salt(@Value("${vault@secret/shop/late?generate=32#salt}") String salt) {
+    return salt;
   }
 
   /** Saves a customer, and returns a token. */
