@@ -1,10 +1,9 @@
 package dev.latchkey.store.internal;
 
-import dev.latchkey.store.Connection;
 import javax.sql.DataSource;
 
 /** The connection of a store in the application's database, for a process without its beans. */
-public interface DatabaseConnection extends Connection {
+public interface DatabaseConnection {
 
   /**
    * Connects to the database of {@code spring.datasource}.

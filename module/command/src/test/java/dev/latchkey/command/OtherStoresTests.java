@@ -24,16 +24,17 @@ class OtherStoresTests {
   })
   void checksTheRestAndAdvisesTheJarForKeysetsOutOfReach(String store, String kms, String reason) {
     TestProject project =
-        project(store, kms, "latchkey.directory.root=mounted\na=${dir@token}")
+        project(store, kms, "latchkey.directory.root=mounted\na=${dir@token#}")
             .file("mounted/other", "text")
             .resource(FACTORIES, "dev.latchkey.store.StoreProvider=shop.Consul");
-    assertThat(project.run("check").code()).isOne();
+    assertThat(project.run("check").out()).contains("PROBLEM  dir@token#");
 
     Run check = project.file("mounted/token", "text").run("check");
 
     assertThat(check.code()).as("%s", check).isZero();
     assertThat(check.out())
-        .contains("skipped  keyset orders", reason, "--latchkey.action=status", "dir@token: exists")
+        .contains(
+            "skipped  keyset orders", reason, "--latchkey.action=status", "dir@token#: exists")
         .doesNotContain("Add the dependency");
   }
 

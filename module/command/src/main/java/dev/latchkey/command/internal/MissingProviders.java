@@ -50,14 +50,14 @@ public record MissingProviders(Path project) {
     return values;
   }
 
-  /** Gives the stand-in of a store a KMS, since the missing store may have a default. */
+  /** Gives the substitute for a store a KMS, since the missing store may have a default. */
   static ConfigurableEnvironment openable(ConfigurableEnvironment environment) {
     return Environments.text(STORE, environment).equals(STAND_IN)
         ? Environments.overridden(environment, Map.of(KMS, STAND_IN))
         : environment;
   }
 
-  /** The setting that has a stand-in, such as {@code latchkey.kms.type=pkcs11}. */
+  /** The setting that has a substitute, such as {@code latchkey.kms.type=pkcs11}. */
   public static Optional<String> replacedIn(ConfigurableEnvironment environment) {
     return Optional.ofNullable(environment.getProperty(REPLACED));
   }

@@ -16,7 +16,7 @@ public record ProjectSealedFile(Path project, ConfigurableEnvironment environmen
   /**
    * The file, which need not exist.
    *
-   * @throws LatchkeyException if the configuration names none
+   * @throws LatchkeyException if the configuration has no sealed file
    */
   public Path file() {
     String location =

@@ -3,7 +3,7 @@ package dev.latchkey.command.internal;
 import dev.latchkey.sealed.internal.SealedSettings;
 import org.springframework.core.env.ConfigurableEnvironment;
 
-/** The stores that answer {@code vault@} references. The constants are the values of options. */
+/** The stores for {@code vault@} references. The constants are the values of options. */
 public enum SecretStore {
   vault,
   /** The embedded store. */

@@ -19,7 +19,7 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
  *
  * @since 0.1
  */
-public final class Database implements DatabaseConnection {
+public final class Database implements dev.latchkey.store.Connection, DatabaseConnection {
 
   /** Bounds waiting for locks, too. */
   private static final int STATEMENT_SECONDS = 5;

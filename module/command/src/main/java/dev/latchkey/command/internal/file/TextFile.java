@@ -30,6 +30,9 @@ public record TextFile(Path path, String name, String text, Charset charset, Fil
         Encoding.wide(bytes)
             .orElseGet(() -> kind == FileKind.PROPERTIES ? ISO_8859_1 : Encoding.narrow(bytes));
     String text = new String(bytes, charset);
+    if (text.startsWith("latchkey-sealed-1 ")) { // whatever its name, it has no settings
+      return new TextFile(path, name, text, charset, FileKind.OTHER);
+    }
     boolean isScript = kind == FileKind.OTHER && LineSettings.isShellScript(text);
     return new TextFile(path, name, text, charset, isScript ? FileKind.SCRIPT : kind);
   }
