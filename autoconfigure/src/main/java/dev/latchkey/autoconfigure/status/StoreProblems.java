@@ -8,6 +8,7 @@ import dev.latchkey.key.rotation.RotationStatus;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.secret.rotating.internal.RotatingSecrets;
 import dev.latchkey.store.Backend;
+import dev.latchkey.store.Connection;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -34,6 +35,11 @@ record StoreProblems(
     if (rotation.store().isPresent() || !certificates.status().isEmpty()) {
       Backend opened = backend.getObject();
       opened.connections().problem().map(CALL_OVERDUE::described).ifPresent(problems::add);
+      for (Connection each : opened.connections().all()) {
+        if (each instanceof ProblemSource source) {
+          problems.addAll(source.problems());
+        }
+      }
       sources.add(opened.secrets());
     }
     secrets

@@ -2,13 +2,16 @@ package dev.latchkey.store.internal;
 
 import javax.sql.DataSource;
 
-/** The connection of a store in the application's database, for a process without its beans. */
+/** The connection of a store in the application's database. */
 public interface DatabaseConnection {
 
   /**
-   * Connects to the database of {@code spring.datasource}.
+   * Connects to the database of {@code spring.datasource}, in a process without beans.
    *
    * @throws dev.latchkey.LatchkeyException if it is unavailable, or is not known to have the store
    */
   void connect(DataSource database);
+
+  /** Whether the database runs outside of this process. Ask after a keyset has been read. */
+  boolean isServer();
 }

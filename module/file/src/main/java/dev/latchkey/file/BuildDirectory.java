@@ -19,17 +19,31 @@ final class BuildDirectory {
   private static final Pattern CLASSES =
       Pattern.compile("target/classes|build/classes/\\w+/main|bin/main|out/production/[^/]+");
 
+  private static final Pattern TESTS =
+      Pattern.compile(
+          "target/test-classes|(build/classes/\\w+|bin)/(test|\\w+Test)|out/test/[^/]+");
+
   /** A subproject of Gradle needs no build file of its own, so sources count too. */
   private static final List<String> PROJECT =
       List.of("pom.xml", "build.gradle", "build.gradle.kts", "src/main");
 
   private BuildDirectory() {}
 
-  /** Asks the class loader, since an IDE may hide a long class path in the manifest of a jar. */
   static boolean isUsedBy(ClassLoader application) {
+    return has(CLASSES, application);
+  }
+
+  /** Whether the project's compiled tests are on the class path. */
+  static boolean hasTestsOf(ClassLoader application) {
+    return has(TESTS, application);
+  }
+
+  /** Asks the class loader, since an IDE may hide a long class path in the manifest of a jar. */
+  private static boolean has(Pattern classes, ClassLoader application) {
     try {
       for (URL root : Collections.list(application.getResources(""))) {
-        if (root.getProtocol().equals("file") && hasCompiledClasses(Path.of(root.toURI()))) {
+        if (root.getProtocol().equals("file")
+            && hasCompiledClasses(classes, Path.of(root.toURI()))) {
           return true;
         }
       }
@@ -39,9 +53,9 @@ final class BuildDirectory {
     }
   }
 
-  private static boolean hasCompiledClasses(Path directory) {
+  private static boolean hasCompiledClasses(Pattern classes, Path directory) {
     for (Path project = directory.getParent(); project != null; project = project.getParent()) {
-      if (CLASSES.matcher(project.relativize(directory).toString().replace('\\', '/')).matches()) {
+      if (classes.matcher(project.relativize(directory).toString().replace('\\', '/')).matches()) {
         return PROJECT.stream().map(project::resolve).anyMatch(Files::exists);
       }
     }

@@ -23,13 +23,35 @@ final class Containers {
   private static final List<String> DEVELOPMENT =
       List.of("REMOTE_CONTAINERS", "DEVCONTAINER", "CODESPACES");
 
+  /** Of Cloud Run, App Engine, Lambda, Azure Container Apps, Fly.io, Render and Railway. */
+  private static final List<String> HOSTED =
+      List.of(
+          "K_SERVICE",
+          "GAE_INSTANCE",
+          "AWS_LAMBDA_FUNCTION_NAME",
+          "CONTAINER_APP_NAME",
+          "FLY_MACHINE_ID",
+          "RENDER_INSTANCE_ID",
+          "RAILWAY_REPLICA_ID");
+
   private Containers() {}
 
   static boolean surround(Map<String, String> variables, Predicate<Path> exists) {
-    if (DEVELOPMENT.stream().anyMatch(name -> isTrue(variables.get(name)))) {
+    if (isForDevelopment(variables)) {
       return false;
     }
     return MARKS.stream().anyMatch(exists) || VARIABLES.stream().anyMatch(variables::containsKey);
+  }
+
+  /** Also accepts weaker evidence than {@link #surround}, which is enough for a warning. */
+  static boolean discardDisk(Map<String, String> variables, Predicate<Path> exists, Mounts mounts) {
+    return surround(variables, exists)
+        || (!isForDevelopment(variables)
+            && (mounts.rootIsImage() || HOSTED.stream().anyMatch(variables::containsKey)));
+  }
+
+  private static boolean isForDevelopment(Map<String, String> variables) {
+    return DEVELOPMENT.stream().anyMatch(name -> isTrue(variables.get(name)));
   }
 
   private static boolean isTrue(@Nullable String value) {

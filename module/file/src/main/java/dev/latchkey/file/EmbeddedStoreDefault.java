@@ -37,7 +37,7 @@ final class EmbeddedStoreDefault {
     return fromBuildDirectory && profiles.allMatch(DEVELOPMENT::contains) && platform() == null;
   }
 
-  private @Nullable CloudPlatform platform() {
+  @Nullable CloudPlatform platform() {
     CloudPlatform platform = CloudPlatform.getActive(environment);
     return platform == CloudPlatform.NONE ? null : platform;
   }

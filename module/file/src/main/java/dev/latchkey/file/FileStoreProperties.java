@@ -57,6 +57,8 @@ record FileStoreProperties(
     throw new LatchkeyException(
         "Invalid latchkey.store.file.key: not the absolute path of a file",
         "Set it to the path of a file outside the application's directories, never to a key"
-            + " itself. If you remove it, the key is stored in your home directory.");
+            + " itself. If your platform can only pass a key in a variable, use"
+            + " latchkey.store.type=jdbc with latchkey.kms.type=master-key: `latchkey secret keygen`"
+            + " creates a key for the variable LATCHKEY_MASTER_KEY.");
   }
 }

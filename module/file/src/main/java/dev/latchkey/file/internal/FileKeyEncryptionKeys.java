@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class FileKeyEncryptionKeys implements KeyEncryptionKeys {
 
   private final KeyFiles files;
+  private final KeyFileListener listener;
   private final Map<String, DerivedKeys> keys = new ConcurrentHashMap<>();
 
   /**
@@ -30,7 +31,12 @@ public final class FileKeyEncryptionKeys implements KeyEncryptionKeys {
    *     $CREDENTIALS_DIRECTORY/latchkey} if it exists, else {@code ~/.config/latchkey/[owner].key}
    */
   public FileKeyEncryptionKeys(@Nullable Path keyFile, Host host) {
+    this(keyFile, host, new KeyFileListener() {});
+  }
+
+  public FileKeyEncryptionKeys(@Nullable Path keyFile, Host host, KeyFileListener listener) {
     this.files = new KeyFiles(keyFile, host, null);
+    this.listener = listener;
   }
 
   @Override
@@ -59,7 +65,7 @@ public final class FileKeyEncryptionKeys implements KeyEncryptionKeys {
 
   private DerivedKeys existing(KeysetId keyset) {
     KeyFile file = files.locate(keyset.owner());
-    return file.read()
+    return read(file)
         .map(key -> new DerivedKeys(key, file))
         .orElseThrow(
             () ->
@@ -78,7 +84,23 @@ public final class FileKeyEncryptionKeys implements KeyEncryptionKeys {
         keyset.owner(),
         owner -> {
           KeyFile file = files.locate(owner);
-          return new DerivedKeys(file.read().orElseGet(file::create), file);
+          return new DerivedKeys(read(file).orElseGet(() -> create(file)), file);
         });
+  }
+
+  private Optional<StoreKey> read(KeyFile file) {
+    Optional<StoreKey> key = file.read();
+    if (key.isPresent()) {
+      listener.found(KeyFiles.realPath(file.path()));
+    }
+    return key;
+  }
+
+  private StoreKey create(KeyFile file) {
+    Path path = KeyFiles.realPath(file.path());
+    listener.beforeCreation(path);
+    StoreKey key = file.create();
+    listener.created(path);
+    return key;
   }
 }

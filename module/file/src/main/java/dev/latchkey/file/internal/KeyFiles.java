@@ -75,7 +75,7 @@ record KeyFiles(@Nullable Path given, Host host, @Nullable Path storeDirectory) 
   }
 
   /** The real path, as far as the file exists. */
-  private static Path realPath(Path path) {
+  static Path realPath(Path path) {
     Path absolute = path.toAbsolutePath().normalize();
     try {
       return absolute.toRealPath();

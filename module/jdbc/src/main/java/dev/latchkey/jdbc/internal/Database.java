@@ -116,6 +116,11 @@ public final class Database implements dev.latchkey.store.Connection, DatabaseCo
     new KeysetTable(statements()).initialize(initialization);
   }
 
+  @Override
+  public boolean isServer() {
+    return !statements().inProcess();
+  }
+
   Statements statements() {
     Statements current = statements;
     if (current == null) {
