@@ -13,6 +13,7 @@ import dev.latchkey.key.rotation.RotationPolicy;
 import dev.latchkey.key.rotation.internal.KeysetDefinition;
 import dev.latchkey.key.rotation.internal.PropagationRule;
 import dev.latchkey.key.rotation.internal.plan.PromotionRule;
+import dev.latchkey.store.internal.ApplicationName;
 import dev.latchkey.store.internal.UnnamedApplication;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -309,8 +310,7 @@ final class KeysetDefinitions {
       return owner;
     }
     if (StringUtils.hasText(applicationName)) {
-      requireOwner("spring.application.name", applicationName);
-      return applicationName;
+      return ApplicationName.asOwner(applicationName);
     }
     return UnnamedApplication.owner(shared);
   }

@@ -27,6 +27,7 @@ import dev.latchkey.property.internal.ProcessPurpose;
 import dev.latchkey.store.Backend;
 import dev.latchkey.store.LatchkeyStoreProperties;
 import dev.latchkey.store.StoreContext;
+import dev.latchkey.store.internal.ApplicationName;
 import dev.latchkey.store.internal.ImportProblems;
 import java.util.List;
 import java.util.Map;
@@ -71,7 +72,7 @@ final class KeysetsConfiguration {
       ApplicationTime time,
       ImportProblems problems,
       EventRelay events) {
-    String applicationName = environment.getProperty("spring.application.name");
+    String applicationName = ApplicationName.in(environment).orElse(null);
     // refuse what no store accepts before one is opened, and perhaps created
     new KeysetDefinitions(properties, refresh.interval(), applicationName, false).all();
     Backend opened = backend.getObject();

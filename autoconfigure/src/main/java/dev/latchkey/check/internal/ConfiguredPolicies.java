@@ -13,6 +13,7 @@ import dev.latchkey.store.StoreContext;
 import dev.latchkey.store.StorePolicies.Access;
 import dev.latchkey.store.StorePolicies.Keyset;
 import dev.latchkey.store.StorePolicies.Secret;
+import dev.latchkey.store.internal.ApplicationName;
 import dev.latchkey.store.internal.SecretsWithoutStore;
 import dev.latchkey.store.internal.UnnamedApplication;
 import java.time.Clock;
@@ -136,13 +137,13 @@ public final class ConfiguredPolicies {
   /** The owner of a keyset; empty if the application has no name. */
   public static Optional<String> owner(String keyset, Environment environment) {
     return text("latchkey.keysets.%s.owner".formatted(keyset), environment)
-        .or(() -> owner(environment));
+        .or(() -> text("latchkey.owner", environment))
+        .or(() -> ApplicationName.in(environment).map(ApplicationName::asOwner));
   }
 
   /** The owner of the keysets without an owner of their own. */
   public static Optional<String> owner(Environment environment) {
-    return text("latchkey.owner", environment)
-        .or(() -> text("spring.application.name", environment));
+    return text("latchkey.owner", environment).or(() -> ApplicationName.in(environment));
   }
 
   private static List<String> withBackupRecord(List<String> documents, Environment environment) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.crypto.tink.Aead;
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.check.internal.ConfiguredPolicies;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.KeysetStatus.Freshness;
@@ -192,16 +193,20 @@ class KeysetAutoConfigurationTests {
                     .isEqualTo("shop"));
   }
 
-  @Test
-  void failsWhenTheApplicationNameCannotBePartOfAPath() {
+  @ParameterizedTest
+  @CsvSource({"our shop,our-shop", "com.example.shop,com-example-shop", "商店,-"})
+  void acceptsAnyApplicationNameInMemory(String name, String owner) {
     runner
         .withPropertyValues(
-            "spring.application.name=our shop", "latchkey.keysets.orders.template=AES256_GCM")
+            "spring.application.name=" + name, "latchkey.keysets.orders.template=AES256_GCM")
         .run(
-            context ->
-                assertThat(failure(context))
-                    .hasMessage(
-                        "spring.application.name: 'our shop' is not a valid owner of keysets"));
+            context -> {
+              assertThat(
+                      context.getBean(KeysetRegistry.class).snapshot("orders").metadata().owner())
+                  .isEqualTo(owner);
+              assertThat(ConfiguredPolicies.owner("orders", context.getEnvironment()))
+                  .hasValue(owner);
+            });
   }
 
   /** With the name of the application instead, it would silently create other keys. */
@@ -262,7 +267,9 @@ class KeysetAutoConfigurationTests {
             "latchkey.keysets.orders.template=AES256_GCM")
         .run(
             context -> {
-              assertThat(failure(context)).hasMessageContaining("'our shop'");
+              assertThat(failure(context))
+                  .hasMessage(
+                      "spring.application.name: 'our shop' is not a valid owner of keysets, so set latchkey.owner");
               assertThat(directory).isEmptyDirectory();
             });
   }
