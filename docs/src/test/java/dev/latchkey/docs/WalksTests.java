@@ -17,6 +17,10 @@ class WalksTests {
         "A reference becomes a property",
         "A key rotates",
         "A value reaches its column",
+        "A run re-encrypts rows",
+        "Keys reach a backup file",
+        "A problem reaches the operator",
+        "Locks",
         "Add a database",
         "Add a finding about a table",
         "Add an action"
