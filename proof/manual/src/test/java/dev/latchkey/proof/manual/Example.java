@@ -109,7 +109,7 @@ record Example(String properties, String java) {
     return application;
   }
 
-  private List<String> unusedAutoConfigurations() {
+  List<String> unusedAutoConfigurations() {
     return ImportCandidates.load(AutoConfiguration.class, null).getCandidates().stream()
         .filter(this::isUnused)
         .toList();

@@ -52,7 +52,7 @@ class GettingStartedIntegrationTests {
         Block block = blocks.get(i);
         switch (block.language()) {
           case "properties" -> addProperties(shop, block.text());
-          case "java" -> Sources.write(shop.project, "Customer", block.text());
+          case "java" -> Sources.write(shop.project, "Block" + i, block.text());
           case "xml" -> shop.append("pom.xml", Shop.pom(block.text()));
           case "sh" -> assertShows(blocks.get(++i), run(shop, block.text().strip()), shop);
           case "sql" -> awaitRow(database, block, blocks.get(++i), shop);

@@ -1,0 +1,5 @@
+/** The example that encrypts a large file. */
+@NullMarked
+package dev.latchkey.proof.manual.streams;
+
+import org.jspecify.annotations.NullMarked;
