@@ -12,8 +12,10 @@ import com.google.crypto.tink.aead.PredefinedAeadParameters;
 import dev.latchkey.key.rotation.RotationStatus;
 import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
 import dev.latchkey.memory.internal.MemoryKeysetStore;
+import dev.latchkey.sealed.internal.MasterKey;
 import dev.latchkey.test.internal.software.SoftHsm;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Map;
@@ -198,6 +200,8 @@ class FirstExamplesIntegrationTests {
       case "stores/database#The embedded store" -> {
         return example.replace("/var/lib", directory.toString().replace('\\', '/'));
       }
+      case "stores/database" ->
+          MasterKey.generate().save(Files.createDirectories(files).resolve("master-key"));
       case "stores/hsm" -> {
         Servers.write(files, "hsm-pin", SoftHsm.PIN);
         return example.replaceAll("/usr/lib/\\S+", SoftHsm.shared().library().toString());
