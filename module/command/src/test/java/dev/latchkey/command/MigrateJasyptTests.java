@@ -26,6 +26,8 @@ class MigrateJasyptTests {
           true  | src/main/resources/bootstrap.yml     | a: ${A:%s}
           true  | src/test/resources/application.yml   | a: %s
           true  | lib/src/main/resources/db.properties | a=%s
+          true  | ../mail/src/main/resources/mail.yml  | a: %s
+          false | ../other/src/main/resources/a.yml    | a: %s
           true  | compose.yaml                         | - MAIL_PASSWORD=%s
           true  | src/main/java/Api.java               | @Value("${a:%s}")
           true  | src/main/java/Api.java               | import org.jasypt.encryption.StringEncryptor;
@@ -38,7 +40,10 @@ class MigrateJasyptTests {
       throws IOException {
     TestProject project =
         new TestProject(home.resolve("shop"))
-            .file("build.gradle", "api 'com.github.ulisesbocchio:jasypt-spring-boot-starter'")
+            .file(
+                "build.gradle",
+                "api 'com.github.ulisesbocchio:jasypt-spring-boot-starter'\napi project(':mail')")
+            .file("../settings.gradle", "")
             .file("src/main/java/Mail.java", "@PropertySource(\"mail.properties\")")
             .resource("application.properties", "db.password=" + encrypted("Zk48qLp2-one"))
             .file(file, line.replace("%s", encrypted("Zk48qLp2-two")));

@@ -75,6 +75,25 @@ class MigrateSealedTests {
   }
 
   @Test
+  void leavesAnEncryptedDefault() {
+    project.resource("application.yml", "b.secret: ${KEY:%s}".formatted(encrypted("Zk48qLp2")));
+
+    assertThat(run(developer, "migrate --profiles prod --jasypt-password-file ~/jasypt").out())
+        .contains("b.secret: a default that needs jasypt", "secret put secret/shop/prod KEY")
+        .doesNotContain("+ b.secret", "- com.github");
+  }
+
+  @Test
+  void movesAVariableThatAnotherModuleUses() {
+    project
+        .file("build.gradle", "api project(':tokens')")
+        .file("../settings.gradle", "")
+        .file("../tokens/src/main/java/Tokens.java", "@Value(\"${JWT_SECRET}\")");
+
+    assertThat(run(developer, VARIABLES).out()).contains("keep all others:\nJWT_SECRET\n");
+  }
+
+  @Test
   void asksForTheKeyOnlyToCompareAValue() throws IOException {
     run(developer, "migrate --profiles prod --apply");
     project.resource("application.yml", "b.secret: ${JWT_SECRET}");

@@ -3,6 +3,7 @@ package dev.latchkey.command.encryptcolumn.internal;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.Launcher;
+import dev.latchkey.command.internal.file.BuildModules;
 import dev.latchkey.fields.internal.mapping.AttributeDescription;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -82,7 +82,7 @@ final class Defaults {
    * @param isGeneral whether it is plaintext in the main file, without a condition
    */
   boolean keep(Setting setting, Activation activation, boolean isGeneral, String location) {
-    boolean isWhole = isOverridden(setting, activation) || (isGeneral && standsIn(setting));
+    boolean isWhole = isOverridden(setting, activation) || (isGeneral && isSubstitute(setting));
     Setting bare = setting.withValue(hidden(setting.value()));
     if (isWhole || !rules.findOrExample(setting).equals(rules.findOrExample(bare))) {
       kept.add(setting);
@@ -112,10 +112,10 @@ final class Defaults {
   }
 
   /**
-   * Whether a property of the main file only stands in for a variable: under the variable's own
-   * name, or as in <code>${KEY:${app.development-key}}</code>.
+   * Whether a property of the main file is only a substitute for a variable: under the variable's
+   * own name, or as in <code>${KEY:${app.development-key}}</code>.
    */
-  private boolean standsIn(Setting setting) {
+  private boolean isSubstitute(Setting setting) {
     List<Use> naming =
         uses.placeholders().stream().filter(each -> each.name().equals(setting.name())).toList();
     return !naming.isEmpty()

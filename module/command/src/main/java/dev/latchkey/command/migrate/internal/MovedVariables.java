@@ -135,7 +135,7 @@ final class MovedVariables {
     return secrets;
   }
 
-  /** A property needs no line if it has nothing but the placeholder of its own variable. */
+  /** A property needs no line if it has only the placeholder of its own variable. */
   private Stream<String> properties() {
     Set<ConfigurationPropertyName> inFiles =
         uses.settings().stream()

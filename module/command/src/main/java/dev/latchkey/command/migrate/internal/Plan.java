@@ -4,6 +4,7 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.internal.Advice;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.SecretStore;
+import dev.latchkey.command.internal.file.BuildModules;
 import dev.latchkey.command.internal.file.Setting;
 import dev.latchkey.command.internal.file.Setting.Form;
 import dev.latchkey.command.internal.file.TextFile;
@@ -88,7 +89,9 @@ public final class Plan {
             .collect(Collectors.toSet());
     cloud.byHand().forEach(each -> manual.addAll(each.lines().toList()));
     PropertySourceFiles annotated = PropertySourceFiles.in(scan);
-    VariableUses uses = VariableUses.in(scan, settings, annotated);
+    List<TextFile> ofModules =
+        envFile == null && jasypt == null ? List.of() : BuildModules.sources(project.directory());
+    VariableUses uses = VariableUses.in(scan, ofModules, settings, annotated);
     this.variables =
         envFile == null
             ? null
@@ -107,7 +110,8 @@ public final class Plan {
     advised.addAll(defaults.kept());
     Optional<BuildFile> build = BuildFile.in(project.directory());
     if (jasypt != null || build.filter(each -> each.has(BuildFile.JASYPT)).isPresent()) {
-      needsJasypt |= manual.addAll(JasyptUsers.in(project.directory(), configuration, markers));
+      needsJasypt |=
+          manual.addAll(JasyptUsers.in(project.directory(), ofModules, configuration, markers));
     }
     if (build.isPresent()) {
       // With a bootstrap file, Spring Cloud Vault reads its paths without an import.
@@ -317,12 +321,15 @@ public final class Plan {
     }
     boolean isEncrypted = markers.occurIn(setting.value());
     boolean isGeneral = target(configuration, activation).equals(path) && !isEncrypted;
-    if (!keepsDefaults(setting) || !defaults.keep(setting, activation, isGeneral, location)) {
+    boolean hasEncryptedDefault = isEncrypted && !markers.occurIn(Defaults.hidden(setting.value()));
+    if (!keepsDefaults(setting)
+        || !(defaults.keep(setting, activation, isGeneral, location) || hasEncryptedDefault)) {
       return Optional.empty();
     }
     if (isEncrypted) {
       manual.add(
-          location + ": a default that needs jasypt; replace it with a value for development");
+          location
+              + ": a default that needs jasypt; if a server uses it, set it as a whole value in that profile, then remove it here");
     }
     return Optional.of(setting.value());
   }

@@ -25,7 +25,7 @@ final class ProfileFile {
   private ProfileFile() {}
 
   /**
-   * Returns the profile's file, or an empty one beside the main file.
+   * Returns the profile's file, or an empty one next to the main file.
    *
    * @param profile null for the main file
    */

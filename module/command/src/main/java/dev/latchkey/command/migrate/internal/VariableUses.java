@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  */
 record VariableUses(List<Setting> settings, List<Use> placeholders, Map<String, String> direct) {
 
-  /** Stands in for a value, so that only the name and the position show a secret. */
+  /** Replaces a value, so that only the name and the position show a secret. */
   static final String ANY_VALUE = "tiger42";
 
   private static final Pattern NAME = Pattern.compile("\\$\\{([\\w.\\[\\]-]++)[:}]");
@@ -89,7 +89,11 @@ record VariableUses(List<Setting> settings, List<Use> placeholders, Map<String, 
     }
   }
 
-  static VariableUses in(Scan scan, List<Setting> configuration, PropertySourceFiles annotated)
+  static VariableUses in(
+      Scan scan,
+      List<TextFile> ofModules,
+      List<Setting> configuration,
+      PropertySourceFiles annotated)
       throws IOException {
     VariableUses uses =
         new VariableUses(new ArrayList<>(configuration), new ArrayList<>(), new HashMap<>());
@@ -102,6 +106,7 @@ record VariableUses(List<Setting> settings, List<Use> placeholders, Map<String, 
         uses.addCode(TextFile.read(each.getValue(), name));
       }
     }
+    ofModules.forEach(uses::addCode);
     uses.placeholders.addAll(0, uses.settings.stream().flatMap(Use::in).toList());
     return uses;
   }
@@ -113,7 +118,10 @@ record VariableUses(List<Setting> settings, List<Use> placeholders, Map<String, 
         .matcher(text)
         .results()
         .forEach(each -> direct.putIfAbsent(each.group(1), file.name()));
-    if (!isLogging && (file.kind() == FileKind.SOURCE || file.kind() == FileKind.XML)) {
+    if (!isLogging
+        && (file.kind() == FileKind.SOURCE
+            || file.kind() == FileKind.XML
+            || file.name().startsWith("../"))) {
       IN_CODE
           .matcher(file.name().endsWith(".kt") ? withoutTemplates(text) : text)
           .results()
@@ -126,7 +134,7 @@ record VariableUses(List<Setting> settings, List<Use> placeholders, Map<String, 
     return kotlin.replaceAll("(?<!\\\\|\\$\")\\$\\{", "");
   }
 
-  /** A deployment's value is no example, whatever it looks like. */
+  /** A deployment's value is not an example, whatever it looks like. */
   static boolean isSecret(String name, String value, SecretRules rules) {
     return !name.matches("(?:OLD)?PWD") && rules.findOrExample(setting(name, value)).isPresent();
   }

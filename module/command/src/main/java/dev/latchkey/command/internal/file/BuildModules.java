@@ -1,4 +1,4 @@
-package dev.latchkey.command.encryptcolumn.internal;
+package dev.latchkey.command.internal.file;
 
 import static dev.latchkey.command.internal.file.PomXml.all;
 import static dev.latchkey.command.internal.file.PomXml.children;
@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.w3c.dom.Element;
 
 /** Finds the modules of a Maven or Gradle build on which an application depends at run time. */
-final class BuildModules {
+public final class BuildModules {
 
   private static final Pattern GRADLE_PROJECT =
       Pattern.compile(
@@ -35,7 +35,7 @@ final class BuildModules {
   private BuildModules() {}
 
   /** The directories of its direct and transitive dependencies. */
-  static List<Path> of(Path application) throws IOException {
+  public static List<Path> of(Path application) throws IOException {
     BuildModules build = new BuildModules();
     upFrom(application).forEach(build::addPom);
     List<Path> found = new ArrayList<>(List.of(application));
@@ -46,6 +46,25 @@ final class BuildModules {
           .forEachOrdered(found::add);
     }
     return found.subList(1, found.size());
+  }
+
+  /** The main sources and resources of those modules, named relative to the application. */
+  public static List<TextFile> sources(Path application) throws IOException {
+    List<TextFile> files = new ArrayList<>();
+    for (Path module : of(application)) {
+      Path main = module.resolve("src/main");
+      String prefix = application.relativize(main).toString().replace('\\', '/') + "/";
+      if (Files.isDirectory(main) && !main.startsWith(application)) {
+        ProjectFiles.below(main, path -> false)
+            .read(
+                name -> FileKind.of(name) != FileKind.OTHER && !FileKind.isExample(name),
+                it ->
+                    files.add(
+                        new TextFile(
+                            it.path(), prefix + it.name(), it.text(), it.charset(), it.kind())));
+      }
+    }
+    return files;
   }
 
   private void addPom(Path path) {
