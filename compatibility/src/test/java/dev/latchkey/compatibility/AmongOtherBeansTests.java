@@ -115,6 +115,73 @@ final class AmongOtherBeansTests {
   }
 
   @Test
+  void listsTheBeansWhoseNamedMethodWasSkippedUntilTheirValueReturns() {
+    try (ConfigurableApplicationContext context = run(Gateways.class)) {
+      assertThat(attention(context)).isEmpty();
+      for (String key : List.of("key-2", "key-3")) {
+        changeKey(context, key);
+
+        awaitThat(() -> !attention(context).isEmpty());
+        assertThat(attention(context))
+            .singleElement()
+            .asString()
+            .contains(
+                "may have kept the old value: inferred, inferredClose, neverStarted, validated.",
+                "add @RefreshScope, or name both initMethod and destroyMethod")
+            .doesNotContain("key-");
+      }
+
+      changeKey(context, "key-1");
+      awaitThat(() -> attention(context).isEmpty());
+    }
+  }
+
+  @Test
+  void listsEachBeanThatRunsWithAnotherKeyThanAfterARestart() {
+    try (ConfigurableApplicationContext context = run(Gateways.class)) {
+      changeKey(context, "key-2");
+      awaitThat(() -> !attention(context).isEmpty());
+      List<String> words = List.of(attention(context).get(0).split("[ ,.]+"));
+
+      try (ConfigurableApplicationContext twin = run(Gateways.class)) {
+        for (String bean :
+            List.of(
+                "restarted",
+                "closeable",
+                "inferred",
+                "inferredClose",
+                "neverStopped",
+                "scopedTarget.scoped")) {
+          boolean follows =
+              context
+                  .getBean(bean, Gateway.class)
+                  .calls
+                  .containsAll(twin.getBean(bean, Gateway.class).calls);
+          assertThat(words.contains(bean)).as(bean).isNotEqualTo(follows);
+        }
+      }
+    }
+  }
+
+  @Test
+  void listsABeanThatWasNotRestartedWhenItsFieldIsRemoved() {
+    partners.write(Map.of("gateway.key", "g-1", "note", "n"));
+    try (ConfigurableApplicationContext context = run(Gateways.class)) {
+      partners.write(Map.of("note", "n"));
+
+      awaitThat(() -> !context.getBean(Beans.class).changedKeys.isEmpty());
+      awaitThat(() -> attention(context).toString().contains("did not restart ofPartner."));
+    }
+  }
+
+  private void changeKey(ConfigurableApplicationContext context, String key) {
+    List<String> changed = context.getBean(Beans.class).changedKeys;
+    changed.clear();
+    bank.write(Map.of("key", key, "port", "1"));
+    awaitThat(() -> !changed.isEmpty());
+  }
+
+  @Test
   void refreshesNoBeanIfRefreshIsDisabled() {
     try (ConfigurableApplicationContext context =
         run(Beans.class, "--spring.cloud.refresh.enabled=false")) {
@@ -366,6 +433,31 @@ final class AmongOtherBeansTests {
     @ConfigurationProperties("bank")
     Gateway inferred() {
       return new Gateway();
+    }
+
+    @Bean(initMethod = "start")
+    @ConfigurationProperties("bank")
+    Gateway inferredClose() {
+      return new CloseableGateway();
+    }
+
+    @Bean(initMethod = "start")
+    @RefreshScope
+    @ConfigurationProperties("bank")
+    Gateway scoped() {
+      return new CloseableGateway();
+    }
+
+    @Bean(initMethod = "start")
+    @ConfigurationProperties("partners.gateway")
+    Gateway ofPartner() {
+      return new CloseableGateway();
+    }
+
+    @Bean(destroyMethod = "close")
+    @ConfigurationProperties("bank")
+    Gateway onlyClosed() {
+      return new CloseableGateway();
     }
 
     @Bean(destroyMethod = "shutdown")

@@ -313,6 +313,10 @@ public final class FollowedLookups {
                     each.getValue().stream()
                         .filter(values.holders()::isFrozen)
                         .map(Holder::name)
+                        .toList(),
+                    each.getValue().stream()
+                        .filter(values.holders()::wasNotRestarted)
+                        .map(Holder::name)
                         .toList()))
         .toList();
   }

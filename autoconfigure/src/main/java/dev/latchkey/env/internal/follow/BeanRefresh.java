@@ -70,7 +70,10 @@ public final class BeanRefresh {
     List<RefreshableBean> beans = refreshable(names);
     List<RefreshFailure> failures = new ArrayList<>();
     for (RefreshableBean bean : beans) {
-      if (bean instanceof PropertiesBean) {
+      if (bean instanceof PropertiesBean properties) {
+        if (properties.skipsMethod()) {
+          holders.skipsRestart(bean.name());
+        }
         attempt(bean, bean::release, failures);
         attempt(bean, () -> holders.rebinding(bean.name(), () -> bean.refresh(change)), failures);
       }

@@ -49,6 +49,9 @@ public final class Holders implements BeanPostProcessor {
   /** The holders that are properties, which Latchkey keeps as they were at startup. */
   private final Set<Holder> frozen = ConcurrentHashMap.newKeySet();
 
+  /** The properties beans that were bound again without their named init or stop method. */
+  private final Set<String> notRestarted = ConcurrentHashMap.newKeySet();
+
   public Holders(ConfigurableListableBeanFactory beans, Supplier<FixedProperties> fixed) {
     this.beans = beans;
     this.fixed = fixed;
@@ -101,6 +104,16 @@ public final class Holders implements BeanPostProcessor {
     return frozen.contains(holder);
   }
 
+  /** Notes that a bean may keep using the texts that it had before it is bound again. */
+  void skipsRestart(String bean) {
+    notRestarted.add(bean);
+  }
+
+  /** Whether a holder stands for what a bean may have kept, because it was not restarted. */
+  public boolean wasNotRestarted(Holder holder) {
+    return !holder.certain() && notRestarted.contains(holder.name());
+  }
+
   /** Runs a task whose reads leave no copy. */
   void ignoring(Runnable task) {
     runAs(NO_BEAN, task);
@@ -126,6 +139,7 @@ public final class Holders implements BeanPostProcessor {
     texts.forEach(
         (holder, text) -> {
           if (refreshed.contains(holder.name())
+              && !wasNotRestarted(holder)
               && text.isPresent()
               && current.apply(holder.reference()).isEmpty()) {
             passOn(holder, text);
@@ -179,9 +193,12 @@ public final class Holders implements BeanPostProcessor {
 
   /**
    * Marks the beans that received a properties bean as holders too. They may have copied its
-   * values, as Spring Boot's beans do.
+   * values, as Spring Boot's beans do. So may the bean itself, if it is not restarted.
    */
   private void passOn(Holder rebound, Optional<String> earlier) {
+    if (notRestarted.contains(rebound.name())) {
+      texts.putIfAbsent(new Holder(rebound.reference(), rebound.name(), false), earlier);
+    }
     Class<?> type = beans.getType(rebound.name(), false);
     boolean certain = type != null && type.getName().startsWith("org.springframework.boot.");
     users(rebound.name())

@@ -29,34 +29,51 @@ public record NamedCallbacks(Object bean, RootBeanDefinition definition) {
             : new RootBeanDefinition());
   }
 
-  /**
-   * A bean that Spring would stop with an inferred method is still running, so it is not started.
-   */
   public void initialize() {
-    if (infersDestroyMethod()
-        && !(bean instanceof DisposableBean)
-        && definition.getExternallyManagedDestroyMethods().isEmpty()
-        && Stream.of("close", "shutdown")
-            .anyMatch(name -> ClassUtils.hasMethod(bean.getClass(), name))) {
-      return;
+    if (!isStillRunning()) {
+      initMethods().forEach(this::call);
     }
-    methods(definition.getInitMethodNames(), definition.getExternallyManagedInitMethods().stream())
-        .filter(each -> !is(each, InitializingBean.class, "afterPropertiesSet"))
-        .forEach(this::call);
   }
 
   /** The bean stays in use, so it is never closed, and only stopped if both methods are named. */
   public void destroy() {
-    if (definition.getInitMethodNames() != null && !infersDestroyMethod()) {
-      methods(
-              definition.getDestroyMethodNames(),
-              definition.getExternallyManagedDestroyMethods().stream())
-          .filter(
-              each ->
-                  !is(each, DisposableBean.class, "destroy")
-                      && !is(each, AutoCloseable.class, "close"))
-          .forEach(this::call);
+    if (definition.getInitMethodNames() != null) {
+      stopMethods().forEach(this::call);
     }
+  }
+
+  /** Whether a refresh leaves out a named method other than {@code close}. */
+  boolean skipsMethod() {
+    return definition.getInitMethodNames() == null
+        ? stopMethods().anyMatch(each -> !each.getName().equals("close"))
+        : isStillRunning() && initMethods().findAny().isPresent();
+  }
+
+  /**
+   * A bean that Spring would stop with an inferred method is still running, so it is not started.
+   */
+  private boolean isStillRunning() {
+    return infersDestroyMethod()
+        && !(bean instanceof DisposableBean)
+        && definition.getExternallyManagedDestroyMethods().isEmpty()
+        && Stream.of("close", "shutdown")
+            .anyMatch(name -> ClassUtils.hasMethod(bean.getClass(), name));
+  }
+
+  private Stream<Method> initMethods() {
+    return methods(
+            definition.getInitMethodNames(), definition.getExternallyManagedInitMethods().stream())
+        .filter(each -> !is(each, InitializingBean.class, "afterPropertiesSet"));
+  }
+
+  private Stream<Method> stopMethods() {
+    return methods(
+            infersDestroyMethod() ? null : definition.getDestroyMethodNames(),
+            definition.getExternallyManagedDestroyMethods().stream())
+        .filter(
+            each ->
+                !is(each, DisposableBean.class, "destroy")
+                    && !is(each, AutoCloseable.class, "close"));
   }
 
   private boolean infersDestroyMethod() {

@@ -15,12 +15,14 @@ import java.util.stream.Collectors;
  *
  * @param properties those that resolve to the reference
  * @param frozen the properties that Latchkey keeps as they were at startup
+ * @param notRestarted the beans among the holders whose named init or stop method was skipped
  */
 public record OutdatedHolders(
     SecretReference reference,
     Collection<String> properties,
     List<Holder> holders,
-    List<String> frozen) {
+    List<String> frozen,
+    List<String> notRestarted) {
 
   private static final ProblemKind OUTDATED = ProblemKind.warning("lookup-outdated");
 
@@ -39,7 +41,16 @@ public record OutdatedHolders(
                 new TreeSet<>(frozen)),
             clause("these beans still hold", certain),
             clause("these readers of the property may have kept", unknown))
-        .act("Restart all instances before you revoke the old value: other copies may exist.");
+        .act(
+            "Restart all instances before you revoke the old value: other copies may exist.%s",
+            howToFollow());
+  }
+
+  private String howToFollow() {
+    return notRestarted.isEmpty()
+        ? ""
+        : " Latchkey did not restart %s. To let such a bean follow, add @RefreshScope, or name both initMethod and destroyMethod in its @Bean."
+            .formatted(String.join(", ", new TreeSet<>(notRestarted)));
   }
 
   private static String clause(String words, Collection<String> names) {

@@ -75,6 +75,11 @@ record PropertiesBean(
     }
   }
 
+  /** Whether a refresh leaves out a method that may start or stop the bean. */
+  boolean skipsMethod() {
+    return NamedCallbacks.of(name, target, context.getBeanFactory()).skipsMethod();
+  }
+
   @Override
   public void rehearse() {
     bindNewInstance(name, target.getClass(), context);
