@@ -3,9 +3,11 @@ package dev.latchkey.client;
 import dev.latchkey.internal.Causes;
 import dev.latchkey.secret.RotatingSecret;
 import dev.latchkey.secret.SecretValue;
+import dev.latchkey.secret.internal.FallbackLogin;
 import dev.latchkey.secret.internal.SecretNeeds;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -87,6 +89,17 @@ public final class RotatingCredentials {
    */
   public UsernamePassword current() {
     return of(secret.current());
+  }
+
+  /**
+   * Replaced credentials for a replica that does not know the current ones yet. They are present
+   * until shortly before their overlap ends: close their connections then. A KV secret has none.
+   * Asking for them costs no I/O.
+   */
+  public Optional<UsernamePassword> fallback() {
+    return secret instanceof FallbackLogin logins
+        ? logins.fallback().map(value -> of(value))
+        : Optional.empty();
   }
 
   private UsernamePassword of(SecretValue value) {

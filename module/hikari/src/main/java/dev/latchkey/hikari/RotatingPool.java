@@ -49,6 +49,7 @@ final class RotatingPool {
   private final Duration drain;
   private final ScheduledExecutorService executor;
   private final AtomicBoolean unhurried = new AtomicBoolean();
+  private volatile Runnable handOver = this::softEvict;
 
   private RotatingPool(
       HikariDataSource pool,
@@ -105,6 +106,7 @@ final class RotatingPool {
       RotatingDataSource logins = new RotatingDataSource(target, credentials, role);
       pool.setDataSource(logins);
       probe = new LoginProbe(logins, credentials, clock)::start;
+      rotatingPool.awaitLogins(logins, credentials);
     }
     pool.setExceptionOverride(
         new SessionWatch(secret, rotatingPool::hurry, probe, clock, pool.getExceptionOverride()));
@@ -133,13 +135,30 @@ final class RotatingPool {
             null);
   }
 
+  /** From now on, connections stay until the new credentials work. */
+  private void awaitLogins(RotatingDataSource logins, RotatingCredentials credentials) {
+    handOver =
+        new Handover(
+                credentials,
+                () -> hasConnections() && logins.rejectsCurrent(),
+                task -> schedule(task, SETTLING),
+                this::softEvict)
+            ::begin;
+    logins.onFallback(() -> schedule(handOver, SETTLING));
+  }
+
+  private boolean hasConnections() {
+    HikariPoolMXBean started = pool.getHikariPoolMXBean();
+    return started != null && started.getTotalConnections() > 0;
+  }
+
   private void retire() {
     Duration overlap = secret.overlap();
     if (secret.previous().isEmpty()) {
       softEvict(); // open sessions no longer work
     }
     if (!overlap.isZero()) {
-      schedule(this::softEvict, Collections.min(List.of(SETTLING, overlap.dividedBy(PARTS))));
+      schedule(handOver, Collections.min(List.of(SETTLING, overlap.dividedBy(PARTS))));
     } else if (unhurried.compareAndSet(false, true)) {
       schedule(this::evictUnhurried, SETTLING.plus(share(drain)));
     }
@@ -155,7 +174,7 @@ final class RotatingPool {
 
   private void evictUnhurried() {
     if (unhurried.compareAndSet(true, false)) {
-      softEvict();
+      handOver.run();
     }
   }
 

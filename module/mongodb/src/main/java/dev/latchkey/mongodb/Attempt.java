@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param calls the calls that lead from the client to the operation
  * @param retries how often it may still be repeated
  * @param completed how many commands the generation had completed when it began
+ * @param mayFallBack whether it may still be repeated with replaced credentials
  */
 record Attempt(
     Generations generations,
@@ -25,7 +26,8 @@ record Attempt(
     Function<Generation, Object> resolver,
     List<Call> calls,
     int retries,
-    long completed) {
+    long completed,
+    boolean mayFallBack) {
 
   /** The error code that is the only sign, on an open connection, that its user was dropped. */
   private static final int UNAUTHORIZED = 13;
@@ -51,7 +53,8 @@ record Attempt(
       @Nullable ClientSession session) {
     Generation generation = session == null ? generations.current() : generations.of(session);
     int retries = session == null ? RETRIES : 0;
-    return new Attempt(generations, generation, resolver, calls, retries, generation.completed());
+    return new Attempt(
+        generations, generation, resolver, calls, retries, generation.completed(), session == null);
   }
 
   static boolean isRejection(Throwable failure) {
@@ -82,13 +85,27 @@ record Attempt(
     boolean mayHaveBegun =
         generation.completed() != completed
             && calls.stream().map(Call::name).anyMatch(IN_STEPS::contains);
+    Optional<Generation> older = generations.fallback().filter(each -> each != generation);
+    if (mayFallBack && !mayHaveBegun && isFailedLogin(failure) && older.isPresent()) {
+      return Optional.of(on(older.get(), retries + 1)); // one more, to return if that fails too
+    }
     Generation next =
         lacksPrivilege(failure)
             ? generations.afterDenial()
             : generations.afterRejection(generation);
     return retries == 0 || mayHaveBegun || (next == generation && !isFailedLogin(failure))
         ? Optional.empty()
-        : Optional.of(
-            new Attempt(generations, next, resolver, calls, retries - 1, next.completed()));
+        : Optional.of(on(next, retries - 1));
+  }
+
+  private Attempt on(Generation next, int retriesLeft) {
+    return new Attempt(
+        generations,
+        next,
+        resolver,
+        calls,
+        retriesLeft,
+        next.completed(),
+        /* mayFallBack= */ false);
   }
 }

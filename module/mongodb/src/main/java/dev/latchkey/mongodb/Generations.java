@@ -10,6 +10,7 @@ import dev.latchkey.secret.StaleSecretException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Deque;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -68,6 +69,13 @@ final class Generations {
     } catch (LatchkeyException ex) {
       return latest;
     }
+  }
+
+  /** The generation for a secondary that does not know the newest user yet. */
+  Optional<Generation> fallback() {
+    return credentials
+        .fallback()
+        .flatMap(login -> open.stream().filter(each -> each.login().equals(login)).findFirst());
   }
 
   Generation of(ClientSession session) {

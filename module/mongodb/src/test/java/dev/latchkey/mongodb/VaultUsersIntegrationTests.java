@@ -3,6 +3,7 @@ package dev.latchkey.mongodb;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.latchkey.secret.rotating.internal.RotatingSecrets;
 import dev.latchkey.test.BaoServer;
 import dev.latchkey.test.internal.Workload;
 import java.time.Duration;
@@ -20,13 +21,7 @@ final class VaultUsersIntegrationTests {
   @Test
   void failsNothingWhileLeasesExpire() {
     try (BaoServer vault = hashiCorpVault();
-        Shop shop =
-            new Shop(
-                "latchkey.store.type=vault",
-                "latchkey.vault.uri=" + vault.uri(),
-                "latchkey.vault.token=" + vault.rootToken(),
-                "spring.application.name=shop",
-                "latchkey.secrets.catalog.reference=vault@" + role(vault))) {
+        Shop shop = shop(vault, role(vault))) {
       AtomicInteger rotations = new AtomicInteger();
       shop.secret().onRotation(value -> rotations.incrementAndGet());
       String first = shop.secret().get("username");
@@ -44,6 +39,36 @@ final class VaultUsersIntegrationTests {
       System.out.printf(
           "MEASURED %d leases: %d operations, 0 failures%n", rotations.get(), shop.count());
     }
+  }
+
+  /** A dropped user stands for one that has not reached a secondary yet. */
+  @Test
+  void usesTheOldUserWhileTheServerDoesNotKnowTheNewOne() {
+    try (BaoServer vault = hashiCorpVault()) {
+      String path = role(vault);
+      vault.post("database/roles/catalog", Map.of("default_ttl", "1h", "max_ttl", "1h"));
+      try (Shop shop = shop(vault, path)) {
+        shop.increment();
+        shop.bean(RotatingSecrets.class).rotate("catalog");
+        String late = shop.secret().get("username");
+        MongoServer.shared().drop(late);
+
+        shop.increment();
+        shop.incrementReactively().block();
+
+        assertThat(shop.count()).isEqualTo(3);
+        assertThat(shop.secret().get("username")).isEqualTo(late);
+      }
+    }
+  }
+
+  private static Shop shop(BaoServer vault, String path) {
+    return new Shop(
+        "latchkey.store.type=vault",
+        "latchkey.vault.uri=" + vault.uri(),
+        "latchkey.vault.token=" + vault.rootToken(),
+        "spring.application.name=shop",
+        "latchkey.secrets.catalog.reference=vault@" + path);
   }
 
   private static BaoServer hashiCorpVault() {

@@ -10,9 +10,13 @@ import io.r2dbc.spi.ConnectionFactory;
 import io.r2dbc.spi.ConnectionFactoryMetadata;
 import io.r2dbc.spi.Wrapped;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
 import java.util.WeakHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
@@ -20,12 +24,17 @@ import reactor.core.scheduler.Schedulers;
 /** Opens the connections of a pool, and knows which of them logged in before a rotation. */
 final class PooledSessions implements ConnectionFactory, Wrapped<ConnectionFactory> {
 
+  private static final Duration PROBE_INTERVAL = Duration.ofSeconds(1);
+
   private final ConnectionFactory factory;
   private final RotatingCredentials credentials;
   private final SessionFailures failures;
   private final PrivilegeWatch privileges;
   private final Map<Connection, UsernamePassword> logins =
       Collections.synchronizedMap(new WeakHashMap<>());
+
+  /** The credentials of the last login. While they are the fallback, its connections stay. */
+  private volatile @Nullable UsernamePassword working;
 
   PooledSessions(ConnectionFactory factory, RotatingCredentials credentials) {
     this.factory = factory;
@@ -42,10 +51,42 @@ final class PooledSessions implements ConnectionFactory, Wrapped<ConnectionFacto
     return Mono.defer(
         () -> {
           UsernamePassword before = credentials.current();
-          return Mono.from(factory.create())
-              .map(connection -> StatementWatch.of(connection, ex -> failed(ex, before)))
-              .doOnNext(connection -> logins.put(connection, before));
+          AtomicBoolean usedCurrent = new AtomicBoolean();
+          UsernamePassword fallback = credentials.fallback().orElse(before);
+          return new LoginRequest(/* mayFallBack= */ true, () -> usedCurrent.set(true))
+              .sendTo(factory)
+              .map(connection -> opened(connection, usedCurrent.get() ? before : fallback));
         });
+  }
+
+  private Connection opened(Connection connection, UsernamePassword login) {
+    Connection watched = StatementWatch.of(connection, ex -> failed(ex, login));
+    logins.put(watched, login);
+    working = login;
+    return watched;
+  }
+
+  /**
+   * Completes when the database accepts the current credentials, or the overlap of the old ones
+   * ends. Any failure but a rejection, such as too many connections, ends the wait too.
+   */
+  Mono<Void> awaitNewLogin(BooleanSupplier hasConnections) {
+    BooleanSupplier waits = () -> isKept(working) && hasConnections.getAsBoolean();
+    if (!waits.getAsBoolean()) {
+      return Mono.empty();
+    }
+    return Mono.usingWhen(create(), connection -> Mono.empty(), Connection::close)
+        .then(Mono.defer(() -> waits.getAsBoolean() ? Mono.delay(PROBE_INTERVAL) : Mono.empty()))
+        .repeat(waits)
+        .doOnError(failure -> working = null)
+        .onErrorComplete()
+        .then();
+  }
+
+  private boolean isKept(@Nullable UsernamePassword login) {
+    return login != null
+        && login.equals(working)
+        && credentials.fallback().filter(login::equals).isPresent();
   }
 
   private void failed(Throwable failure, UsernamePassword login) {
@@ -72,9 +113,11 @@ final class PooledSessions implements ConnectionFactory, Wrapped<ConnectionFacto
   }
 
   private void probe() {
+    LoginRequest request = new LoginRequest(/* mayFallBack= */ false, () -> {});
     Mono.fromSupplier(credentials.secret()::current)
         .zipWhen(
-            value -> Mono.usingWhen(factory.create(), PooledSessions::tables, Connection::close))
+            value ->
+                Mono.usingWhen(request.sendTo(factory), PooledSessions::tables, Connection::close))
         .publishOn(Schedulers.boundedElastic())
         .onErrorComplete()
         .subscribe(result -> privileges.loggedIn(result.getT1(), result.getT2()));
@@ -89,7 +132,8 @@ final class PooledSessions implements ConnectionFactory, Wrapped<ConnectionFacto
 
   boolean isOutdated(Connection connection) {
     try {
-      return !credentials.current().equals(logins.get(connection));
+      UsernamePassword login = logins.get(connection);
+      return !credentials.current().equals(login) && !isKept(login);
     } catch (LatchkeyException ex) {
       return false; // the secret is stale or incomplete, and no other connection could be opened
     }

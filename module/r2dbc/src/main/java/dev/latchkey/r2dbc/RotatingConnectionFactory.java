@@ -6,19 +6,22 @@ import static io.r2dbc.spi.ConnectionFactoryOptions.USER;
 import dev.latchkey.client.ReactiveLogin;
 import dev.latchkey.client.RotatingCredentials;
 import dev.latchkey.client.UsernamePassword;
+import dev.latchkey.internal.Causes;
 import io.r2dbc.spi.Connection;
 import io.r2dbc.spi.ConnectionFactories;
 import io.r2dbc.spi.ConnectionFactory;
 import io.r2dbc.spi.ConnectionFactoryMetadata;
 import io.r2dbc.spi.ConnectionFactoryOptions;
 import java.util.Objects;
+import java.util.function.Function;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
 /**
  * Opens R2DBC connections with rotating credentials. Each version of the secret gets a factory of
  * the driver, so username and password always belong together. If the database rejects a login,
- * Latchkey reads the secret again and retries. Nothing blocks the subscribing thread.
+ * Latchkey reads the secret again and retries. While a replica does not know new credentials yet,
+ * it gets the replaced ones. Nothing blocks the subscribing thread.
  *
  * <p>To pool the connections, use {@link RotatingConnectionPool}.
  *
@@ -49,10 +52,34 @@ public final class RotatingConnectionFactory implements ConnectionFactory {
 
   @Override
   public Mono<Connection> create() {
-    return ReactiveLogin.with(
-        credentials,
-        used -> factory(used).flatMap(factory -> Mono.from(factory.create())),
-        R2dbcErrors::rejectsLogin);
+    return Mono.deferContextual(context -> logIn(LoginRequest.in(context)));
+  }
+
+  /** A rejection asks for a newer user, so it is only reported if the fallback is rejected too. */
+  private Mono<Connection> logIn(LoginRequest request) {
+    Function<UsernamePassword, Mono<Connection>> withCurrent =
+        used -> connect(used).doOnNext(connection -> request.usedCurrent().run());
+    Mono<Connection> reporting =
+        ReactiveLogin.with(credentials, withCurrent, R2dbcErrors::rejectsLogin);
+    UsernamePassword fallback = credentials.fallback().orElse(null);
+    if (fallback == null || !request.mayFallBack()) {
+      return reporting;
+    }
+    UsernamePassword current = credentials.current();
+    return withCurrent
+        .apply(current)
+        .doOnNext(connection -> credentials.accept(current))
+        .onErrorResume(RotatingConnectionFactory::isRejection, failure -> connect(fallback))
+        .onErrorResume(RotatingConnectionFactory::isRejection, failure -> reporting);
+  }
+
+  private static boolean isRejection(Throwable failure) {
+    return Causes.of(failure)
+        .anyMatch(each -> each instanceof Exception ex && R2dbcErrors.rejectsLogin(ex));
+  }
+
+  private Mono<Connection> connect(UsernamePassword used) {
+    return factory(used).flatMap(factory -> Mono.from(factory.create()));
   }
 
   /** Building a factory reads files: the class path's services, and certificates. */

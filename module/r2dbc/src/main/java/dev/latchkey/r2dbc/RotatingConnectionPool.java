@@ -16,8 +16,9 @@ import reactor.pool.PoolBuilder;
 import reactor.pool.PooledRefMetadata;
 
 /**
- * A pool that retires its connections after a rotation: idle ones immediately, and the others when
- * they are returned. Its limits for idle time and lifetime still apply.
+ * A pool that retires its connections after a rotation, once the new login works: idle ones
+ * immediately, and the others when they are returned. Its limits for idle time and lifetime still
+ * apply.
  *
  * @since 0.1
  */
@@ -45,7 +46,14 @@ public final class RotatingConnectionPool extends ConnectionPool implements Disp
     settings.accept(builder);
     builder.connectionFactory(sessions).customizer(pool -> evictOutdated(pool, sessions));
     RotatingConnectionPool pool = new RotatingConnectionPool(builder.build());
-    credentials.secret().onRotation(value -> pool.retireIdle());
+    credentials
+        .secret()
+        .onRotation(
+            value ->
+                sessions
+                    .awaitNewLogin(pool::hasConnections)
+                    .doOnTerminate(pool::retireIdle)
+                    .subscribe());
     return pool;
   }
 
@@ -58,6 +66,10 @@ public final class RotatingConnectionPool extends ConnectionPool implements Disp
     BiPredicate<Connection, PooledRefMetadata> limits = empty.config().evictionPredicate();
     empty.dispose();
     builder.evictionPredicate(limits.or((connection, metadata) -> sessions.isOutdated(connection)));
+  }
+
+  private boolean hasConnections() {
+    return !isDisposed() && getMetrics().filter(metrics -> metrics.allocatedSize() > 0).isPresent();
   }
 
   /** The pool tests idle connections only while it looks for one to hand out. */

@@ -7,6 +7,7 @@ import dev.latchkey.secret.RotatingSecret;
 import dev.latchkey.secret.SecretValue;
 import dev.latchkey.secret.StaleSecretException;
 import dev.latchkey.secret.internal.DeniedUsers;
+import dev.latchkey.secret.internal.FallbackLogin;
 import dev.latchkey.secret.internal.LostPrivileges;
 import dev.latchkey.secret.internal.SecretNeeds;
 import dev.latchkey.secret.internal.SecretProblems;
@@ -25,7 +26,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The secret that consumers hold: the newest value, swapped by its follower. */
-final class LiveSecret implements RotatingSecret, SecretNeeds.Holder, DeniedUsers {
+final class LiveSecret implements RotatingSecret, SecretNeeds.Holder, DeniedUsers, FallbackLogin {
 
   private final RotatingSecretDefinition definition;
   private final Clock clock;
@@ -33,6 +34,7 @@ final class LiveSecret implements RotatingSecret, SecretNeeds.Holder, DeniedUser
   private final Leases leases;
   private final RejectedLogins logins;
   private final LostPrivileges privileges;
+  private final ReplacedLogins replaced;
   private final SecretNeeds needs = new SecretNeeds();
   private final List<Consumer<SecretValue>> listeners = new CopyOnWriteArrayList<>();
   private final AtomicReference<@Nullable SecretValue> rejected = new AtomicReference<>();
@@ -48,6 +50,7 @@ final class LiveSecret implements RotatingSecret, SecretNeeds.Holder, DeniedUser
     this.leases = leases;
     this.logins = new RejectedLogins(clock);
     this.privileges = new LostPrivileges(clock);
+    this.replaced = new ReplacedLogins(leases, clock);
     this.wantedOverlap = definition.overlap();
   }
 
@@ -94,6 +97,11 @@ final class LiveSecret implements RotatingSecret, SecretNeeds.Holder, DeniedUser
   /** By the clock, since the thread that revokes leases may be waiting for a response. */
   private boolean isValid(SecretValue previous) {
     return previous.lease().map(lease -> leases.isKept(lease, clock.instant())).orElse(true);
+  }
+
+  @Override
+  public Optional<SecretValue> fallback() {
+    return replaced.oldest();
   }
 
   @Override
@@ -248,6 +256,11 @@ final class LiveSecret implements RotatingSecret, SecretNeeds.Holder, DeniedUser
     State held = state;
     SecretValue before = held == null ? null : held.current;
     Confirmation last = held == null ? Confirmation.at(readAt) : held.confirmed;
+    if (!keepsPrevious) {
+      replaced.clear();
+    } else if (before != null && mayStillWork(before)) {
+      replaced.add(before, wantedOverlap);
+    }
     state =
         new State(
             next,
@@ -258,6 +271,16 @@ final class LiveSecret implements RotatingSecret, SecretNeeds.Holder, DeniedUser
       listeners.forEach(listener -> tell(listener, next));
       events.rotated(next, before);
     }
+  }
+
+  /** A KV secret has no fallback, which would hide a wrong password. */
+  private boolean mayStillWork(SecretValue value) {
+    return switch (value.kind()) {
+      case KV -> false;
+      case STATIC_ROLE -> true;
+      case LEASE ->
+          !privileges.isDenied(value) && !(logins.rejects(value) && logins.wasAccepted(value));
+    };
   }
 
   private void tell(Consumer<SecretValue> listener, SecretValue next) {

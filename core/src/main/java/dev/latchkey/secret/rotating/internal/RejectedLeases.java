@@ -2,16 +2,20 @@ package dev.latchkey.secret.rotating.internal;
 
 import dev.latchkey.internal.Backoff;
 import dev.latchkey.secret.SecretValue;
+import dev.latchkey.secret.internal.FallbackLogin;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
 /**
  * Replaces a lease whose user a server rejects, which the store would still renew. A server that
  * has lost one user gets the next immediately. One that rejects every user costs leases after 4,
- * 16, 64 and 256 seconds, and then one in five minutes.
+ * 16, 64 and 256 seconds, and then one in five minutes. The user of a regular rotation first gets
+ * time to reach the replicas.
  */
 final class RejectedLeases {
 
@@ -34,6 +38,7 @@ final class RejectedLeases {
   private final Clock clock;
   private final SecretEvents events;
   private long doublings;
+  private boolean isFromRotation;
   private Instant lastRejected = Instant.EPOCH;
 
   RejectedLeases(LiveSecret live, Leases leases, Clock clock, SecretEvents events) {
@@ -41,6 +46,11 @@ final class RejectedLeases {
     this.leases = leases;
     this.clock = clock;
     this.events = events;
+  }
+
+  /** Called when a lease follows another one. */
+  void rotated() {
+    isFromRotation = true;
   }
 
   /** How long until the lease in use is replaced; empty unless a server rejects its user. */
@@ -63,6 +73,7 @@ final class RejectedLeases {
     int steps = wasAccepted() ? 1 : 2;
     boolean isRejected = live.logins().rejects(Objects.requireNonNull(live.held()));
     read.run();
+    isFromRotation = false;
     doublings += steps;
     if (isRejected) {
       events.leaseRejected(rejected.lease());
@@ -86,6 +97,9 @@ final class RejectedLeases {
       return Duration.ZERO;
     }
     Duration pause = Backoff.doubled(wasAccepted ? FIRST_IF_ACCEPTED : FIRST, doublings, LONGEST);
+    if (isFromRotation && !wasAccepted) {
+      pause = Collections.max(List.of(pause, FallbackLogin.REPLICATION_TIME));
+    }
     return pause.compareTo(age) > 0 ? pause.minus(age) : Duration.ZERO;
   }
 

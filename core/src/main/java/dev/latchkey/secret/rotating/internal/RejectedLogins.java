@@ -8,13 +8,13 @@ import dev.latchkey.secret.internal.SecretProblems;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The clients of one secret whose last login was rejected. They are kept apart, since one server
@@ -33,7 +33,7 @@ final class RejectedLogins {
 
   private final Clock clock;
   private final Map<String, Series> clients = new ConcurrentHashMap<>();
-  private volatile @Nullable SecretValue accepted;
+  private final Map<String, SecretValue> accepted = new ConcurrentHashMap<>();
 
   RejectedLogins(Clock clock) {
     this.clock = clock;
@@ -52,8 +52,9 @@ final class RejectedLogins {
 
   /** Records a successful login, which ends the client's rejections. */
   void accepted(SecretValue value, String client) {
-    if (accepted != value) {
-      accepted = value;
+    if (accepted.get(client) != value) {
+      accepted.values().removeIf(older -> older != value);
+      accepted.put(client, value);
     }
     if (!clients.isEmpty()) {
       clients.remove(client);
@@ -70,8 +71,13 @@ final class RejectedLogins {
     clients.clear();
   }
 
+  /** Whether a value has worked. A success on a primary does not count for a replica's client. */
   boolean wasAccepted(SecretValue value) {
-    return accepted == value;
+    List<String> rejecting =
+        recent().filter(series -> series.value == value).map(Series::client).toList();
+    return (rejecting.isEmpty() || rejecting.contains(UNNAMED))
+        ? accepted.values().stream().anyMatch(each -> each == value)
+        : rejecting.stream().anyMatch(client -> accepted.get(client) == value);
   }
 
   /** Whether the last login of any client was rejected with this value. */

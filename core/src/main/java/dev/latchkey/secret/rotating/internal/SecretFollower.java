@@ -321,6 +321,9 @@ final class SecretFollower implements Followed {
     if (anotherLogin) {
       leases.endWith(previousLoginEndsAt); // the lease may have been taken with that login
     }
+    if (before != null) {
+      rejected.rotated();
+    }
     held = next;
     live.publish(
         numbered(next).withReadAt(at), at, !leaseExpired, next.proved() ? confirmation(at) : null);

@@ -146,6 +146,68 @@ class RejectedLoginsTests {
   }
 
   @Test
+  void givesTheUserOfARotationTwentySecondsAlthoughAnotherClientLogsIn() {
+    open(Kind.LEASE);
+    follower.rotate();
+    accept("the primary");
+
+    rejectForSeconds(20);
+    assertThat(leases()).isEqualTo(2);
+
+    rejectForSeconds(1);
+    assertThat(leases()).isEqualTo(3);
+  }
+
+  @Test
+  void replacesTheUserOfARotationImmediatelyWhenItHasWorked() {
+    open(Kind.LEASE);
+    follower.rotate();
+    accept(POOL);
+
+    reject(POOL);
+
+    assertThat(leases()).isEqualTo(3);
+  }
+
+  @Test
+  void offersTheOldestLeaseAsAFallbackUntilShortlyBeforeItIsRevoked() {
+    open(Kind.LEASE);
+    SecretValue first = secret.current();
+    follower.rotate();
+    SecretValue second = secret.current();
+    clock.advance(Duration.ofSeconds(27));
+    follower.rotate();
+    assertThat(secret.fallback()).containsSame(first);
+
+    clock.advance(SECOND);
+    assertThat(secret.fallback()).containsSame(second);
+    clock.advance(Duration.ofSeconds(27));
+    assertThat(secret.fallback()).isEmpty();
+  }
+
+  @Test
+  void offersNoFallbackWhenTheServerHasLostTheUser() {
+    open(Kind.LEASE);
+    accept(POOL);
+
+    reject(POOL);
+
+    assertThat(secret.previous()).isPresent();
+    assertThat(secret.fallback()).isEmpty();
+  }
+
+  @Test
+  void offersNoFallbackForAFixedPassword() {
+    open(Kind.KV);
+    source.holds("wrong", 2);
+
+    follower.step();
+
+    assertThat(secret.previous()).isPresent();
+    assertThat(secret.fallback()).isEmpty();
+  }
+
+  @Test
   void replacesALeaseImmediatelyAgainAfterTheServerHasRecovered() {
     open(Kind.LEASE);
     rejectForSeconds(600);

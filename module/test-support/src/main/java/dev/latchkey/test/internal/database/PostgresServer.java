@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -17,6 +18,8 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * A real PostgreSQL on a free port of the loopback interface, with one table, {@code orders}, that
@@ -35,6 +38,7 @@ public final class PostgresServer implements AutoCloseable {
       local all all reject
       host all %s 127.0.0.1/32 trust
       host all all 127.0.0.1/32 scram-sha-256
+      host replication %1$s 127.0.0.1/32 trust
       """
           .formatted(SUPERUSER);
 
@@ -50,24 +54,61 @@ public final class PostgresServer implements AutoCloseable {
 
   /** Starts a server and waits until it responds. */
   public static PostgresServer start() {
+    PostgresServer server = launch(PostgresServer::lock);
+    server.execute("CREATE ROLE " + READERS);
+    server.execute("CREATE TABLE orders (id int PRIMARY KEY, item text)");
+    server.execute("INSERT INTO orders SELECT n, 'item ' || n FROM generate_series(1, 100) n");
+    server.execute("GRANT SELECT ON orders TO " + READERS);
+    return server;
+  }
+
+  private static PostgresServer launch(Consumer<File> prepare) {
     try {
       Path data = Files.createTempDirectory("postgres");
       EmbeddedPostgres postgres =
           EmbeddedPostgres.builder()
               .setDataDirectory(data)
-              .setDataDirectoryCustomizer(PostgresServer::lock)
+              .setDataDirectoryCustomizer(prepare)
               .setPort(BaoServer.freePort())
               .setPGStartupWait(Duration.ofSeconds(60))
               .start();
-      PostgresServer server = new PostgresServer(data, postgres, watch(data));
-      server.execute("CREATE ROLE " + READERS);
-      server.execute("CREATE TABLE orders (id int PRIMARY KEY, item text)");
-      server.execute("INSERT INTO orders SELECT n, 'item ' || n FROM generate_series(1, 100) n");
-      server.execute("GRANT SELECT ON orders TO " + READERS);
-      return server;
+      return new PostgresServer(data, postgres, watch(data));
     } catch (IOException ex) {
       throw new UncheckedIOException(ex);
     }
+  }
+
+  /** Starts a standby that streams from this server. Nothing may write until that returns. */
+  public PostgresServer startStandby() {
+    execute("CHECKPOINT");
+    return launch(directory -> copyTo(directory.toPath()));
+  }
+
+  private void copyTo(Path standby) {
+    try (Stream<Path> files = Files.walk(data)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        if (!file.endsWith("postmaster.pid") && !file.endsWith("epg-lock")) {
+          Path copy = standby.resolve(data.relativize(file));
+          Files.createDirectories(copy.getParent());
+          Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING);
+        }
+      }
+      Files.createFile(standby.resolve("standby.signal"));
+      Files.writeString(
+          standby.resolve("postgresql.auto.conf"),
+          "primary_conninfo = 'host=127.0.0.1 port=%s user=%s'%n".formatted(port(), SUPERUSER));
+    } catch (IOException ex) {
+      throw new UncheckedIOException(ex);
+    }
+  }
+
+  /** Lets a standby lag until {@link #resumeReplay()}. */
+  public void pauseReplay() {
+    execute("SELECT pg_wal_replay_pause()");
+  }
+
+  public void resumeReplay() {
+    execute("SELECT pg_wal_replay_resume()");
   }
 
   private static Watchdog watch(Path data) throws IOException {
