@@ -12,6 +12,7 @@ import dev.latchkey.follow.internal.Followers;
 import dev.latchkey.imports.internal.ImportFrom;
 import dev.latchkey.imports.internal.KeysetImports;
 import dev.latchkey.internal.ApplicationTime;
+import dev.latchkey.internal.LostKeys;
 import dev.latchkey.internal.problem.Remedy;
 import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.live.internal.KeysetRegistry;
@@ -157,7 +158,7 @@ final class KeysetsConfiguration {
               .formatted(name, status.generation(), name, minimum),
           "An older document was restored: find out who changed the store, and restore the newest"
               + " one. Lower the property only if the store was restored from a backup on"
-              + " purpose.");
+              + " purpose. " + LostKeys.ADVICE);
     }
   }
 
@@ -207,7 +208,7 @@ final class KeysetsConfiguration {
             .ifPresent(
                 key -> {
                   Remedy backUp =
-                      Remedy.act(Text.NONE).run(List.of(JarCommands.in(environment).backup()));
+                      Remedy.act(Text.of("Start your backup job, or run this command and keep its file outside of any container.")).run(List.of(JarCommands.in(environment).backup()));
                   latchkeyRotationService
                       .owners()
                       .forEach(

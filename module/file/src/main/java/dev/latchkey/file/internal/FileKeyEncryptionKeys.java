@@ -2,6 +2,7 @@ package dev.latchkey.file.internal;
 
 import com.google.crypto.tink.Aead;
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.LostKeys;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.KekVersion;
 import dev.latchkey.key.document.KeyEncryptionKeys;
@@ -74,7 +75,7 @@ public final class FileKeyEncryptionKeys implements KeyEncryptionKeys {
                         .formatted(keyset.name(), file.path()),
                     "Restore the key file. It belongs to the user who created the keyset, and"
                         + " without it nothing that the keyset protects can be read. If another KMS"
-                        + " wrapped the keyset, set latchkey.kms.type to it."));
+                        + " wrapped the keyset, set latchkey.kms.type to it. " + LostKeys.ADVICE));
   }
 
   /** AES-GCM binds associated data, so there is nothing to prove. */
