@@ -12,7 +12,7 @@
 
   <artifactId>latchkey-sealed</artifactId>
   <name>Latchkey Sealed</name>
-  <description>Secrets in a sealed file, and keysets under one master key</description>
+  <description>Secrets in a sealed file, and keysets that one master key wraps</description>
 
   <properties>
     <maven.javadoc.skip>true</maven.javadoc.skip>

@@ -209,7 +209,7 @@ final class Stage implements AutoCloseable {
     properties.put("latchkey.secrets.%s.reference".formatted(name), reference);
   }
 
-  private static void showAll(Map<String, Object> properties) {
+  static void showAll(Map<String, Object> properties) {
     properties.put("logging.level.root", "TRACE");
     properties.put("spring.jmx.enabled", "true");
     properties.put("spring.web.error.include-message", "always");

@@ -60,7 +60,8 @@ public final class Outcome {
   }
 
   /**
-   * The order of its keys tells a process which master key to use, so that need not be the newest.
+   * The order of its keys determines which master key a process uses, so that need not be the
+   * newest.
    */
   private static String rewrapped(String keyset, KeysetStatus.@Nullable Wrapping wrapping) {
     return wrapping != null && wrapping.document().kms().equals("master-key")

@@ -74,7 +74,7 @@ final class Rewrapper {
         : wrapping;
   }
 
-  /** The same, beside the version that the next write uses without a request. */
+  /** The same, compared with the version that the next write uses without a request. */
   private @Nullable Wrapping lastLook() {
     KekVersion wrappedBy = keyset.wrappedBy();
     Wrapping last = looked;

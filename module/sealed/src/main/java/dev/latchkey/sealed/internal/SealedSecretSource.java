@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Answers {@code vault@} references from a sealed file. It opens all lines at once: otherwise a
- * line with a damaged name would count as an absent secret, and a fallback would apply.
+ * Answers {@code vault@} references from a sealed file. It opens every line: otherwise a line with
+ * a damaged name would count as an absent secret, and a fallback would apply.
  */
 public final class SealedSecretSource implements SecretSource {
 

@@ -13,6 +13,7 @@ enum Targets {
   REFERENCES,
   STORE,
   BACKUP,
+  SEALED,
   SQL;
 
   static Targets named(String name) {
@@ -30,6 +31,7 @@ enum Targets {
       case REFERENCES -> new ReferenceTarget();
       case STORE -> new StoreTarget(directory);
       case BACKUP -> new BackupTarget(directory);
+      case SEALED -> new SealedTarget();
       case SQL -> new SqlTarget();
     };
   }
