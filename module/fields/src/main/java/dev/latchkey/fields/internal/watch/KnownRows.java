@@ -241,7 +241,10 @@ public final class KnownRows
   @Override
   public List<Problem> problems() {
     return Stream.of(
-            columns.stream().flatMap(each -> RowProblems.of(each, plainTenants(each))),
+            columns.stream()
+                .flatMap(
+                    each ->
+                        RowProblems.of(each, plainTenants(each), admitsDuplicates(each.column()))),
             indexes.stream().flatMap(RowProblems::of),
             unregistered.values().stream()
                 .filter(each -> registered(each.index().direct()) == null)
@@ -261,6 +264,14 @@ public final class KnownRows
         .flatMap(each -> each.tenantsWith(SearchRule.Effect.REFUSED_FOR_PLAINTEXT).stream())
         .distinct()
         .toList();
+  }
+
+  /** Whether a column is unique by an index that its plaintext rows may lack. */
+  private boolean admitsDuplicates(RegisteredColumn values) {
+    WatchedColumn index = indexOf(values.direct());
+    Pass.Result known = index == null ? null : index.known();
+    return pairing.tables().isUnique(values)
+        && (known == null || known.tally().plaintext().exist());
   }
 
   private Stream<FailedReads.Failure> unexplainedReads() {

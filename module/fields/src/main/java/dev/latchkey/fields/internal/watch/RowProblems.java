@@ -51,15 +51,17 @@ final class RowProblems {
   private RowProblems() {}
 
   static Stream<Problem> of(WatchedColumn count) {
-    return of(count, List.of());
+    return of(count, List.of(), /* admitsDuplicates= */ false);
   }
 
   /**
    * The problems of a column.
    *
    * @param plainTenants the tenants in which a probe has found mostly plaintext
+   * @param admitsDuplicates whether a unique key may miss the plaintext rows
    */
-  static Stream<Problem> of(WatchedColumn count, List<String> plainTenants) {
+  static Stream<Problem> of(
+      WatchedColumn count, List<String> plainTenants, boolean admitsDuplicates) {
     Pass.Result known = count.known();
     Tally tally = known == null ? Tally.EMPTY : known.tally();
     String what = count.column().what();
@@ -71,7 +73,7 @@ final class RowProblems {
         && cipher != null
         && tally.plaintext().exist()
         && !cipher.writesPlaintext()) {
-      problems.add(plaintext(known, what, cipher));
+      problems.add(plaintext(known, what, cipher, admitsDuplicates));
     }
     if (known != null && cipher != null && tally.unusable().exist()) {
       problems.add(undecryptable(known, what));
@@ -95,14 +97,19 @@ final class RowProblems {
   }
 
   /** No run encrypts plaintext unasked: a user who can write the table could forge values. */
-  private static Problem plaintext(Pass.Result known, String what, ValueCipher<?> cipher) {
+  private static Problem plaintext(
+      Pass.Result known, String what, ValueCipher<?> cipher, boolean admitsDuplicates) {
     SomeRows rows = known.tally().plaintext();
     long sound = known.tally().sound();
     if (cipher.acceptsPlaintext()) {
       return PLAINTEXT_LEFT
           .of("plaintext is left in %s%s of the %s", atLeast(known), rows.count(), what)
           .send(Request.reencrypt())
-          .risking("The run must be repeated if an instance still writes plaintext.");
+          .risking(
+              (admitsDuplicates
+                      ? "Until the run is complete, the unique key accepts duplicates of rows without a blind index, so keep writes paused. "
+                      : "")
+                  + "The run must be repeated if an instance still writes plaintext.");
     }
     ProblemKind.Finding found =
         (SomeRows.areStrays(rows.count(), sound) ? PLAINTEXT_STRAY : PLAINTEXT_REFUSED)

@@ -67,7 +67,7 @@ public final class StartupChecks {
             .collect(joining(System.lineSeparator())),
         ("A ciphertext is text or bytes, and is longer than its plaintext. SQL cannot compute"
                 + " with it. Alter the table%s:%n%n%s%n%n%sFor a table with rows, `latchkey encrypt-column --migration FILE`"
-                + " saves the statements of each step.")
+                + " saves the statements of each step, or with --with-pause all of them.")
             .formatted(
                 verdicts.stream().allMatch(it -> it.largeObjects().isEmpty())
                     ? ""

@@ -1,5 +1,6 @@
 package dev.latchkey.fields.internal.watch;
 
+import dev.latchkey.fields.internal.schema.ColumnNeeds;
 import dev.latchkey.fields.internal.schema.Verdict;
 import dev.latchkey.internal.Inspectable;
 import dev.latchkey.internal.Printable;
@@ -50,6 +51,7 @@ public final class TableProblems implements ProblemSource, Inspectable, AutoClos
   private final List<RegisteredColumn> watched = new CopyOnWriteArrayList<>();
   private final Map<RegisteredColumn, UnmappedTable> unmapped = new ConcurrentHashMap<>();
   private final Set<Place> queued = ConcurrentHashMap.newKeySet();
+  private final Map<Place, List<ColumnNeeds>> unique = new ConcurrentHashMap<>();
   private final Consumer<List<Problem>> atStartup;
   private final Object judging = new Object();
   private final TableAdvice advice;
@@ -191,12 +193,23 @@ public final class TableProblems implements ProblemSource, Inspectable, AutoClos
         advice.problems(
             urgent, tenantOf(route), route.tenant() == null && table.isKnownToCommand());
     Place place = new Place(table, route.tenant());
+    unique.put(place, verdict.unique());
     if (problems.isEmpty()) {
       tables.remove(place);
     } else {
       tables.put(place, new Judged(route, urgent.texts(), problems));
       startTimer();
     }
+  }
+
+  /** Whether the blind index of these values was unique when their table was last judged. */
+  boolean isUnique(RegisteredColumn values) {
+    return unique.values().stream()
+        .flatMap(List::stream)
+        .anyMatch(
+            each ->
+                each.table().equals(values.direct().sql().table())
+                    && each.name().equals(values.direct().sql().column()));
   }
 
   /** Checks a next column in the background from now on. The tenants must be available. */
