@@ -6,6 +6,7 @@ import static dev.latchkey.fields.annotation.Plaintext.WRITE;
 import static dev.latchkey.key.rotation.KeyAction.DECRYPT;
 import static dev.latchkey.key.rotation.KeyAction.REENCRYPT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchException;
 
 import dev.latchkey.fields.annotation.Plaintext;
@@ -39,12 +40,47 @@ enum Course {
       }
 
       operator.deploy(ACCEPT);
-      operator.deploy(WRITE);
-      operator.request(DECRYPT);
-      operator.migrate("--decrypt");
-      rollout.startWithoutLatchkey();
-      rollout.compare("Deploying without Latchkey");
-      rollout.compareRows("At the end of the way back");
+      goBack(operator, rollout);
+    }
+  },
+
+  /** One migration and one deployment. The action is forgotten at first. */
+  WITH_A_PAUSE {
+    @Override
+    void follow(Operator operator, Rollout rollout) throws IOException {
+      operator.readReport();
+      rollout.stopAll();
+      operator.migrateInPause();
+      rollout.start(ACCEPT);
+      rollout.compareReads("Before the action");
+      operator.expectRunToBeDue();
+      operator.request(REENCRYPT);
+      rollout.compare("After the action");
+      operator.deploy(REFUSE);
+      operator.finish();
+
+      operator.deploy(ACCEPT);
+      goBack(operator, rollout);
+    }
+  },
+
+  /** Writes are not paused, so an address is registered again before the action. */
+  WITH_A_DUPLICATE_IN_THE_PAUSE {
+    @Override
+    void follow(Operator operator, Rollout rollout) throws IOException {
+      operator.readReport();
+      rollout.stopAll();
+      operator.migrateInPause();
+      rollout.start(ACCEPT);
+      rollout.newest().shop().registerAgain(7, 9_999);
+
+      assertThatThrownBy(() -> operator.request(REENCRYPT))
+          .hasMessageContaining("the failures of")
+          .hasMessageFindingMatch("\\b7\\b");
+      rollout.project().execute("delete from {table} where id = 9999");
+      rollout.compareReads("After the action has failed");
+      operator.request(REENCRYPT);
+      rollout.compare("After the second action");
     }
   },
 
@@ -235,6 +271,15 @@ enum Course {
 
   Set<Trait> requiredTraits() {
     return Set.of();
+  }
+
+  private static void goBack(Operator operator, Rollout rollout) throws IOException {
+    operator.deploy(WRITE);
+    operator.request(DECRYPT);
+    operator.migrate("--decrypt");
+    rollout.startWithoutLatchkey();
+    rollout.compare("Deploying without Latchkey");
+    rollout.compareRows("At the end of the way back");
   }
 
   private static void prepare(Operator operator) throws IOException {

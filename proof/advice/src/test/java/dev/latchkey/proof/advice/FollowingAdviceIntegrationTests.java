@@ -27,6 +27,8 @@ class FollowingAdviceIntegrationTests {
           "postgresql-1-flyway-with_a_late_next_column-200",
           "mysql-36-liquibase-guide_and_back-2000",
           "postgresql-33-liquibase-without_the_second_migration-200",
+          "postgresql-2-flyway-with_a_pause-200",
+          "mysql-1-liquibase-with_a_duplicate_in_the_pause-200",
           "mysql-2-flyway-with_late_case_folding-200");
 
   @TempDir private Path directory;

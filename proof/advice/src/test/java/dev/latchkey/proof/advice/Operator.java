@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.latchkey.fields.annotation.Plaintext;
+import dev.latchkey.internal.Inspectable;
+import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.internal.Rotator;
 import dev.latchkey.proof.advice.Project.Report;
@@ -186,6 +188,30 @@ final class Operator {
     if (file.isPresent()) {
       run(file.get());
     }
+  }
+
+  /** Runs the one file, after which the command asks for no other, and for no earlier mode. */
+  void migrateInPause() throws IOException {
+    project.configure(Plaintext.ACCEPT);
+    migrate("--with-pause");
+    assertThat(encryptColumn().text())
+        .contains("-- 4.")
+        .doesNotContain("-- 1.", "-- 2.", "-- 3.", "=write", "Before step");
+  }
+
+  /** The status asks for the run, and for paused writes only if the address is unique. */
+  void expectRunToBeDue() {
+    rollout.newest().context().getBeanProvider(Inspectable.class).forEach(Inspectable::inspect);
+    List<Problem> attention = rollout.newest().attention();
+    transcript.note("The status", attention.stream().map(Problem::asText).toList().toString());
+    assertThat(attention)
+        .map(Problem::asText)
+        .filteredOn(each -> each.contains("plaintext is left"))
+        .allMatch(each -> each.contains("reencrypt"))
+        .noneMatch(each -> each.contains(".note") && each.contains("paused"))
+        .filteredOn(each -> each.contains(blueprint.table() + "." + blueprint.email().column()))
+        .singleElement()
+        .matches(each -> each.contains("paused") == (blueprint.key() != KeyForm.NOT_UNIQUE));
   }
 
   /** The file with the statements that are due; empty if there are none. */

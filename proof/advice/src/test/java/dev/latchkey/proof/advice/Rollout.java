@@ -83,6 +83,16 @@ final class Rollout implements AutoCloseable {
     needsDefaults = false;
   }
 
+  /** Begins a pause. */
+  void stopAll() {
+    stopOlder();
+    running.remove(0).close();
+  }
+
+  void compareReads(String step) {
+    report(step, twin.compareReads(newest().shop()));
+  }
+
   void compare(String step) {
     report(step, differences());
   }

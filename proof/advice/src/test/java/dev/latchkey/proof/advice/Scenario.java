@@ -36,27 +36,42 @@ record Scenario(Engine engine, long seed, MigrationTool tool, Course course, int
         Integer.parseInt(parts[4]));
   }
 
-  /** The whole guide, and one of the other courses. Tools, courses and sizes take turns. */
+  /** Both ways of the guide, and one of the other courses. Tools, courses and sizes take turns. */
   static Stream<Scenario> of(Engine engine, int seed) {
     int turn = seed + seed / KeyForm.of(engine).size();
     MigrationTool[] tools = MigrationTool.values();
-    List<Course> detours = new ArrayList<>(EnumSet.complementOf(EnumSet.of(Course.GUIDE_AND_BACK)));
-    if (Blueprint.generate(engine, seed).key() == KeyForm.LOWER_CASE) {
+    List<Course> detours =
+        new ArrayList<>(
+            EnumSet.complementOf(
+                EnumSet.of(
+                    Course.GUIDE_AND_BACK,
+                    Course.WITH_A_PAUSE,
+                    Course.WITH_A_DUPLICATE_IN_THE_PAUSE)));
+    KeyForm key = Blueprint.generate(engine, seed).key();
+    if (key == KeyForm.LOWER_CASE) {
       detours.remove(Course.WITH_LATE_CASE_FOLDING); // an obstacle, which cannot be overlooked
     }
     Course detour = detours.get(turn % detours.size());
     int rows = turn % 3 == 0 ? LARGE : SMALL;
-    return Stream.of(
+    List<Scenario> all = new ArrayList<>();
+    all.add(
         new Scenario(
-            engine, seed, tools[turn % 2], Course.GUIDE_AND_BACK, seed == 0 ? LARGEST : rows),
-        new Scenario(engine, seed, tools[(turn + engine.either(1, 0)) % 2], detour, SMALL));
+            engine, seed, tools[turn % 2], Course.GUIDE_AND_BACK, seed == 0 ? LARGEST : rows));
+    all.add(new Scenario(engine, seed, tools[(turn + engine.either(1, 0)) % 2], detour, SMALL));
+    if (key != KeyForm.NULLS_NOT_DISTINCT) { // an obstacle to the pause
+      all.add(new Scenario(engine, seed, tools[turn % 2], Course.WITH_A_PAUSE, SMALL));
+    }
+    if (seed < tools.length) {
+      all.add(new Scenario(engine, seed, tools[seed], Course.WITH_A_DUPLICATE_IN_THE_PAUSE, SMALL));
+    }
+    return all.stream();
   }
 
   String name() {
     return "%s-%s-%s-%s-%s".formatted(engine, seed, tool, course, rows).toLowerCase(Locale.ROOT);
   }
 
-  /** One of the two scenarios of a seed has next columns, so each key is tried with and without. */
+  /** Only some scenarios of a seed have next columns, so each key is tried with and without. */
   Blueprint blueprint() {
     Set<Trait> traits = new HashSet<>(course.requiredTraits());
     boolean isInGuide = (seed / 2 + engine.either(0, 1)) % 2 == 0;

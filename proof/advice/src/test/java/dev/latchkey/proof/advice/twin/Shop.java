@@ -96,6 +96,11 @@ public record Shop(String version, Blueprint blueprint, Database database, Sessi
     return DONE;
   }
 
+  /** Saves a copy of a generated customer under another ID. */
+  public void registerAgain(long original, long id) {
+    factory.inTransaction(session -> register(session, Customer.numbered(original).with("id", id)));
+  }
+
   String change(Session session, Customer customer, String attribute, String value) {
     Object entity = session.find(type(), customer.id());
     if (entity == null) {

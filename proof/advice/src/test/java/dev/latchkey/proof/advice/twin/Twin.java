@@ -68,6 +68,18 @@ public final class Twin {
     return comparison.differences();
   }
 
+  /** Compares what is found while writes are paused. */
+  public List<Difference> compareReads(Shop running) {
+    Comparison comparison = new Comparison(plain, List.of(running), new ArrayList<>());
+    for (long id = 1; id <= 10; id++) {
+      Customer each = Customer.numbered(id);
+      new Requests(comparison).load("customer " + id, each);
+      comparison.attempt(
+          "finding customer " + id, (shop, session) -> shop.findByEmail(session, each.email()));
+    }
+    return comparison.differences();
+  }
+
   /**
    * Compares the catalogs.
    *
