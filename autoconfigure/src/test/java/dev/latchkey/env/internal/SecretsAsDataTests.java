@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +28,7 @@ import org.springframework.context.annotation.Import;
  * -Dlatchkey.texts.thousands=} sets the number of random secrets in thousands; the profile {@code
  * thorough} sets it to 120.
  */
+@Tag("slow")
 class SecretsAsDataTests {
 
   private static final int THOUSANDS = Integer.getInteger("latchkey.texts.thousands", 4);

@@ -3,12 +3,14 @@ package dev.latchkey.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Projects whose keysets are neither in Vault with Transit nor in the embedded store. */
+@Tag("slow")
 class OtherStoresTests {
 
   private static final String FACTORIES = "META-INF/spring.factories";

@@ -39,6 +39,7 @@ import java.util.List;
 import org.assertj.core.util.Throwables;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,6 +54,7 @@ import org.springframework.context.ApplicationContext;
 
 /** Applications that move in with keys that they had before. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class ImportTests {
 
   private static final byte[] PLAINTEXT = {1, 2, 3};

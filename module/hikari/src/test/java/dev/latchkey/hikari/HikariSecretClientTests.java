@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +54,7 @@ import org.springframework.jdbc.datasource.embedded.EmbeddedDatabase;
 
 /** Which data source uses which secret, and what a user sees when it cannot. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class HikariSecretClientTests {
 
   private static final String URL = "jdbc:postgresql://127.0.0.1:1/postgres";

@@ -25,6 +25,7 @@ import org.hibernate.annotations.CreationTimestamp;
 import org.hibernate.annotations.JdbcTypeCode;
 import org.hibernate.annotations.UpdateTimestamp;
 import org.hibernate.type.SqlTypes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.hibernate.autoconfigure.HibernatePropertiesCustomizer;
@@ -35,6 +36,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** An encrypted attribute keeps the scale and the precision that its column had. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class DeclaredLimitsTests {
 
   private static final Instant NOW = Instant.parse("2026-05-04T10:00:00.123456789Z");

@@ -33,6 +33,7 @@ import org.hibernate.annotations.SQLUpdate;
 import org.hibernate.annotations.SourceType;
 import org.hibernate.annotations.Subselect;
 import org.hibernate.annotations.UpdateTimestamp;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +43,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** SQL in a mapping may pass a ciphertext on, but cannot compute with it or generate one. */
+@Tag("slow")
 class SqlInMappingsTests {
 
   @MappedSuperclass

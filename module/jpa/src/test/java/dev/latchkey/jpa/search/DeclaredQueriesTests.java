@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.hibernate.SessionFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -39,6 +40,7 @@ import org.springframework.util.ReflectionUtils;
 
 /** Startup names exactly those methods with JPQL that fail when they are called. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class DeclaredQueriesTests {
 
   @Entity(name = "person")
