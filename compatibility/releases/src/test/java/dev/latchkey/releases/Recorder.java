@@ -7,10 +7,14 @@ import dev.latchkey.releases.certificates.CertificateRecording;
 import dev.latchkey.releases.fields.FieldRecording;
 import dev.latchkey.releases.keysets.KeysetRecording;
 import dev.latchkey.releases.keysets.ShiftedVault;
+import dev.latchkey.releases.members.DatabaseNameRecording;
+import dev.latchkey.releases.members.FillRecording;
 import dev.latchkey.releases.members.MemberRecording;
+import dev.latchkey.releases.stores.AwsStore;
 import dev.latchkey.releases.stores.Store;
 import dev.latchkey.releases.tenants.TenantRecording;
 import dev.latchkey.releases.tenants.UnfinishedTableRecording;
+import dev.latchkey.releases.tokens.CompromiseRecording;
 import dev.latchkey.releases.tokens.TokenKeysRecording;
 import dev.latchkey.test.internal.process.JavaProcess;
 import dev.latchkey.test.internal.software.Software;
@@ -38,7 +42,7 @@ class Recorder {
   private static final String KINDS =
       "embedded,vault,jdbc,jdbc-aws,jdbc-pkcs11,jdbc-tink,jdbc-restored,fields,tenants,"
           + "unfinished-tables,development-ca,members,next-columns,"
-          + "tokens-embedded,tokens-vault,tokens-aws";
+          + "tokens-embedded,tokens-vault,tokens-aws,fills,database-names,no-next-key";
 
   private final String release = Objects.requireNonNull(System.getProperty("release"), "-Drelease");
 
@@ -75,6 +79,14 @@ class Recorder {
         case "next-columns" -> run(AccountRecording.class, "all", recording, store, Map.of());
         case "tokens-embedded", "tokens-vault", "tokens-aws" ->
             run(TokenKeysRecording.class, "all", recording, store, Map.of());
+        case "fills" -> run(FillRecording.class, "all", recording, store, Map.of());
+        case "database-names" ->
+            run(DatabaseNameRecording.class, "all", recording, store, Map.of());
+        case "no-next-key" -> {
+          run(TokenKeysRecording.class, "all", recording, store, Map.of());
+          ((AwsStore) store).denyNewKeys();
+          run(CompromiseRecording.class, "all", recording, store, Map.of());
+        }
         default -> {
           run(KeysetRecording.class, "begin", recording, store, clockSetBack());
           run(KeysetRecording.class, "end", recording, store, Map.of());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.latchkey.actuate.RotationEndpoint;
+import dev.latchkey.releases.members.FillRecording;
 import dev.latchkey.releases.members.Member;
 import dev.latchkey.releases.members.MemberApplication;
 import dev.latchkey.releases.stores.Store;
@@ -62,6 +63,29 @@ class StoredMembersTests {
                             .queryForList("select phone from member order by id", String.class))
                     .containsExactly("555-0101", "555-0102");
               });
+    }
+  }
+
+  static List<Recording> fills() throws IOException {
+    return Recording.of("fills");
+  }
+
+  @ParameterizedTest
+  @MethodSource("fills")
+  void resumesTheFillOfAnIndexAndMissesNoRowMeanwhile(Recording recording, @TempDir Path work)
+      throws Exception {
+    try (Store store = recording.load(work);
+        ConfigurableApplicationContext application =
+            MemberApplication.start(Recording.RESUME_JOBS_SOON, store.arguments())) {
+      EntityManagerFactory factory = application.getBean(EntityManagerFactory.class);
+
+      List<Long> firstAnswer =
+          await()
+              .atMost(Duration.ofMinutes(1))
+              .ignoreExceptions()
+              .until(() -> ids(factory, "phone", "" + FillRecording.MEMBERS), answer -> true);
+
+      assertThat(firstAnswer).containsExactly(FillRecording.MEMBERS);
     }
   }
 

@@ -3,6 +3,7 @@ package dev.latchkey.releases;
 import static dev.latchkey.releases.tokens.TokenKeysApplication.sign;
 import static dev.latchkey.releases.tokens.TokenKeysApplication.verify;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.latchkey.actuate.RotationEndpoint;
 import dev.latchkey.releases.keysets.KeysetApplication;
@@ -10,6 +11,7 @@ import dev.latchkey.releases.stores.Store;
 import dev.latchkey.releases.tokens.TokenKeysApplication;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -26,6 +28,35 @@ class StoredTokenKeysIntegrationTests {
 
   static List<Recording> recordings() throws IOException {
     return Recording.of("tokens-embedded|tokens-vault|tokens-aws");
+  }
+
+  static List<Recording> compromises() throws IOException {
+    return Recording.of("no-next-key");
+  }
+
+  @ParameterizedTest
+  @MethodSource("compromises")
+  void replacesACompromisedKeyThatHadNoNextKey(Recording recording, @TempDir Path work)
+      throws Exception {
+    try (Store store = recording.load(work);
+        ConfigurableApplicationContext application =
+            TokenKeysApplication.start(Recording.RESUME_JOBS_SOON, store.arguments())) {
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .untilAsserted(
+              () ->
+                  assertThat(KeysetApplication.status(application, "remote").get("keys"))
+                      .extracting(key -> key.path("compromised").asBoolean(false))
+                      .contains(true, false));
+      String before = sign(application, "remote");
+      assertThat(verify(application, "remote", before)).isEqualTo("remote");
+
+      application.getBean(RotationEndpoint.class).perform("remote", "rotate", null, true);
+
+      String after = sign(application, "remote");
+      assertThat(after).doesNotStartWith(before.substring(0, before.indexOf('.')));
+      assertThat(verify(application, "remote", after)).isEqualTo("remote");
+    }
   }
 
   /** RS256 is deterministic, so the same header gives the same token. */

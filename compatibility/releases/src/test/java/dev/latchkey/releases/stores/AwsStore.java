@@ -21,7 +21,7 @@ import tools.jackson.databind.json.JsonMapper;
  * A database whose keysets are envelopes of AWS KMS. Moto cannot export its keys, so a small server
  * imitates KMS with one fixed key. Like KMS, it requires the encryption context to be the same.
  */
-final class AwsStore implements Store {
+public final class AwsStore implements Store {
 
   private static final String ID = "1234abcd-12ab-34cd-56ef-1234567890ab";
 
@@ -37,12 +37,18 @@ final class AwsStore implements Store {
 
   private final AwsSigningAccount signingKeys = new AwsSigningAccount(PLACE);
 
+  private volatile boolean deniesNewKeys;
+
   AwsStore(DatabaseStore database) throws IOException {
     this.database = database;
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext("/", this::handle);
     server.start();
     CREDENTIALS.forEach(System::setProperty);
+  }
+
+  public void denyNewKeys() {
+    deniesNewKeys = true;
   }
 
   private void handle(HttpExchange exchange) throws IOException {
@@ -54,6 +60,9 @@ final class AwsStore implements Store {
             answer(
                 exchange.getRequestHeaders().getFirst("X-Amz-Target"),
                 JsonMapper.shared().readTree(exchange.getRequestBody()));
+      } catch (SecurityException ex) {
+        status = 400;
+        response = Map.of("__type", "AccessDeniedException");
       } catch (GeneralSecurityException ex) {
         status = 400;
         response = Map.of("__type", "InvalidCiphertextException");
@@ -66,6 +75,9 @@ final class AwsStore implements Store {
 
   private Map<String, ?> answer(String operation, JsonNode request)
       throws GeneralSecurityException {
+    if (deniesNewKeys && operation.equals("TrentService.CreateKey")) {
+      throw new SecurityException();
+    }
     if (signingKeys.has(request.path("KeyId").asString(""))) {
       return signingKeys.answer(operation, request);
     }

@@ -18,15 +18,17 @@ public interface Store extends AutoCloseable {
       case "embedded", "key-states", "development-ca", "tokens-embedded" -> new EmbeddedStore(work);
       case "vault" -> new VaultStore(release);
       case "tokens-vault" -> new VaultStore("tokens-" + release);
+      case "database-names" -> new VaultStore("names-" + release);
       case "jdbc",
           "jdbc-restored",
           "fields",
           "tenants",
           "unfinished-tables",
           "members",
+          "fills",
           "next-columns" ->
           new DatabaseStore(work);
-      case "jdbc-aws", "tokens-aws" -> new AwsStore(new DatabaseStore(work));
+      case "jdbc-aws", "tokens-aws", "no-next-key" -> new AwsStore(new DatabaseStore(work));
       case "jdbc-pkcs11" -> new HsmStore(new DatabaseStore(work));
       case "jdbc-tink" -> new TinkStore(new DatabaseStore(work));
       default -> throw new IllegalArgumentException("There is no kind of store named " + kind);
