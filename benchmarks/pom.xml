@@ -64,6 +64,11 @@
       <version>${spring-cloud-vault.version}</version>
     </dependency>
     <dependency>
+      <groupId>org.jasypt</groupId>
+      <artifactId>jasypt</artifactId>
+      <version>1.9.3</version>
+    </dependency>
+    <dependency>
       <groupId>com.zaxxer</groupId>
       <artifactId>HikariCP</artifactId>
     </dependency>
@@ -118,6 +123,16 @@
           <groupId>org.conscrypt</groupId>
           <artifactId>conscrypt-openjdk-uber</artifactId>
           <version>${conscrypt.version}</version>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <id>jasypt</id>
+      <dependencies>
+        <dependency>
+          <groupId>com.github.ulisesbocchio</groupId>
+          <artifactId>jasypt-spring-boot-starter</artifactId>
+          <version>4.0.4</version>
         </dependency>
       </dependencies>
     </profile>

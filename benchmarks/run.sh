@@ -12,6 +12,7 @@
 #   benchmarks/run.sh re-encryption [rows [times]]
 #   benchmarks/run.sh re-encryption-of-text [rows [times]]
 #   benchmarks/run.sh rotations [JMH options]
+#   benchmarks/run.sh sealed [rounds]
 #   benchmarks/run.sh searches [rows [rounds]]
 #   benchmarks/run.sh signatures [rounds]
 #   benchmarks/run.sh start-up [rounds [paths [latency]]]
@@ -52,13 +53,16 @@ case $what in
     main=dev.latchkey.benchmarks.Calls
     set -- CallBenchmark -bm thrpt,sample -p size=16,256,4096 \
       -p through=tink,delegate,injected,rotating "$@" ;;
+  sealed)
+    profiles=$profiles,jasypt
+    main=dev.latchkey.benchmarks.SealedStartUp ;;
   searches)
     module=benchmarks/entities
     main=dev.latchkey.benchmarks.searches.Searching ;;
   signatures) main=dev.latchkey.benchmarks.Signatures ;;
   start-up) main=dev.latchkey.benchmarks.StartUp ;;
   tokens) main=dev.latchkey.benchmarks.Tokens ;;
-  *) sed -n '2,17s/^# \{0,1\}//p' "$0" >&2; exit 2 ;;
+  *) sed -n '2,/^set/s/^# \{0,1\}//p' "$0" >&2; exit 2 ;;
 esac
 
 mvn -q -f "$root/pom.xml" -pl "$module" -am -DskipTests "-P$profiles" \

@@ -41,8 +41,8 @@ public final class StartUp {
             "secret/data/path" + path, Map.of("data", Map.of("app.value" + path, "v" + path)));
       }
       server.post("sys/mounts/transit", Map.of("type", "transit"));
-      new StartUpRounds(rounds, distant, certificate.trustOptions())
-          .measure(applications(distant.uri(), server.rootToken(), paths));
+      new StartUpRounds(rounds, () -> distant.requests().size(), certificate.trustOptions())
+          .measure(applications(distant.uri(), server.rootToken(), paths), ReadingByHand.NAME);
     }
   }
 

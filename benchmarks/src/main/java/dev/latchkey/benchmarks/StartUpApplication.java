@@ -7,6 +7,7 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
 
 /**
  * Starts, prints the time since the start of the JVM and the memory and threads in use, and exits.
@@ -17,6 +18,15 @@ public class StartUpApplication {
 
   static final String READY = "ready after ms, heap, other memory, threads: ";
 
+  /** A library that decrypts on first use has to do so before the time is taken. */
+  private static void readValues(Environment environment) {
+    for (int i = environment.getProperty("app.values", Integer.class, 0) - 1; i >= 0; i--) {
+      if (!("v" + i).equals(environment.getProperty("app.value" + i))) {
+        throw new IllegalStateException("app.value" + i + " was not resolved");
+      }
+    }
+  }
+
   public static void main(String[] arguments) {
     if (arguments.length > 0 && arguments[0].equals(ReadingByHand.ARGUMENT)) {
       ReadingByHand.intoSystemProperties(
@@ -24,6 +34,7 @@ public class StartUpApplication {
     }
     try (ConfigurableApplicationContext context =
         SpringApplication.run(StartUpApplication.class, arguments)) {
+      readValues(context.getEnvironment());
       long time = System.currentTimeMillis() - ManagementFactory.getRuntimeMXBean().getStartTime();
       MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
       memory.gc();

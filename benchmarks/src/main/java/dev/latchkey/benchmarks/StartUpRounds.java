@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntSupplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -24,10 +25,10 @@ import org.springframework.util.FileSystemUtils;
  * application always follows the same one.
  *
  * @param rounds how often each application is measured
- * @param distant the server that the applications use
+ * @param requestsSoFar counts the requests to the server that the applications use
  * @param options the options of each JVM
  */
-record StartUpRounds(int rounds, DistantServer distant, List<String> options) {
+record StartUpRounds(int rounds, IntSupplier requestsSoFar, List<String> options) {
 
   /** What other benchmarks and the tests need. Classes are shared only if they are all in jars. */
   private static final List<String> UNUSED =
@@ -37,8 +38,10 @@ record StartUpRounds(int rounds, DistantServer distant, List<String> options) {
 
   /**
    * @param applications the first one is empty: the others are compared with it
+   * @param peer the name of another one that they are compared with
    */
-  void measure(List<Application> applications) throws IOException, InterruptedException {
+  void measure(List<Application> applications, String peer)
+      throws IOException, InterruptedException {
     Map<Application, List<Start>> starts = new LinkedHashMap<>();
     applications.forEach(application -> starts.put(application, new ArrayList<>()));
     Path directory = Files.createTempDirectory("latchkey-start");
@@ -59,7 +62,7 @@ record StartUpRounds(int rounds, DistantServer distant, List<String> options) {
     } finally {
       FileSystemUtils.deleteRecursively(directory);
     }
-    print(starts);
+    print(starts, peer);
   }
 
   private Start start(Application application, Path directory)
@@ -78,14 +81,14 @@ record StartUpRounds(int rounds, DistantServer distant, List<String> options) {
     command.add(StartUpApplication.class.getName());
     command.addAll(application.arguments());
     command.addAll(List.of("--server.port=0", "--spring.application.name=shop"));
-    int before = distant.requests().size();
+    int before = requestsSoFar.getAsInt();
     Process process =
         new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true).start();
     List<String> output = process.inputReader().lines().toList();
     if (process.waitFor() != 0) {
       throw new IllegalStateException(String.join("\n", output));
     }
-    int requests = distant.requests().size() - before;
+    int requests = requestsSoFar.getAsInt() - before;
     return output.stream()
         .filter(line -> line.startsWith(StartUpApplication.READY))
         .map(line -> Start.parse(line, requests))
@@ -93,17 +96,19 @@ record StartUpRounds(int rounds, DistantServer distant, List<String> options) {
         .orElseThrow(() -> new IllegalStateException(String.join("\n", output)));
   }
 
-  private static void print(Map<Application, List<Start>> starts) {
+  private static void print(Map<Application, List<Start>> starts, String peer) {
     List<Start> empty = starts.values().iterator().next();
-    List<Start> byHand =
+    List<Start> ofPeer =
         starts.entrySet().stream()
-            .filter(each -> each.getKey().name().equals(ReadingByHand.NAME))
+            .filter(each -> each.getKey().name().equals(peer))
             .findFirst()
             .orElseThrow()
             .getValue();
     System.out.println(
         "| Application | Startup, ms | Added, ms | Ratio | Mean ratio, 95% interval"
-            + " | Mean ratio to reading by hand | Requests"
+            + " | Mean ratio to \""
+            + peer
+            + "\" | Requests"
             + " | Added heap, KiB | Added other memory, KiB | Added threads |\n"
             + "|---|---|---|---|---|---|---|---|---|---|");
     starts.forEach(
@@ -115,7 +120,7 @@ record StartUpRounds(int rounds, DistantServer distant, List<String> options) {
                 medianAdded(each, empty),
                 (double) median(each, Start::time) / median(empty, Start::time),
                 meanRatio(times(each), times(empty)),
-                meanRatio(times(each), times(byHand)),
+                meanRatio(times(each), times(ofPeer)),
                 median(each, Start::requests),
                 median(each, Start::heap) - median(empty, Start::heap),
                 median(each, Start::otherMemory) - median(empty, Start::otherMemory),

@@ -68,6 +68,13 @@ class BenchmarksIntegrationTests {
         .containsPattern("Latchkey \\|.* rounds \\| 2 \\|"); // the mount and the path
   }
 
+  @Test
+  @Tag("thorough") // starts every measured application twice
+  void measuresStartupWithASealedFile() throws Exception {
+    assertThat(output(SealedStartUp::main, "1"))
+        .contains("| Mounted files |", "| Sealed file of 2000 |");
+  }
+
   private static String output(Benchmark benchmark, String arguments) throws Exception {
     PrintStream before = System.out;
     ByteArrayOutputStream output = new ByteArrayOutputStream();
