@@ -257,6 +257,11 @@
                   </targetClasses>
                   <targetTests>
                     <glob>dev.latchkey.key.rotation.internal.*ChoreTests</glob>
+                    <glob>dev.latchkey.key.rotation.internal.KeysetOwnerTests</glob>
+                    <glob>dev.latchkey.key.rotation.internal.ClockTrustTests</glob>
+                    <glob>dev.latchkey.key.rotation.internal.KeyDestroyerTests</glob>
+                    <glob>dev.latchkey.key.rotation.internal.SeveralDatabasesTests</glob>
+                    <glob>dev.latchkey.key.rotation.internal.SharedUsageTests</glob>
                     <glob>dev.latchkey.key.rotation.internal.FollowedKeysetTests</glob>
                     <glob>dev.latchkey.key.rotation.internal.KeyActionTests</glob>
                     <glob>dev.latchkey.key.rotation.internal.KeyRequestsTests</glob>

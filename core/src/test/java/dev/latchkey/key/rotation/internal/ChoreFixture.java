@@ -85,8 +85,20 @@ final class ChoreFixture {
   }
 
   private KeysetOwner start(KeysetDefinition definition) {
-    KeysetRegistry registry = new KeysetRegistry(Map.of("orders", definition.template().family()));
-    KeysetOwner owner = keysets.owner(definition, registry, clock, event -> {});
+    return opened(keysets.owner(definition, registry(definition), clock, event -> {}));
+  }
+
+  /** Opens the keyset as a process that performs one action. */
+  KeysetOwner action(String template) {
+    KeysetDefinition definition = definition(template);
+    return opened(keysets.action(definition, registry(definition), clock));
+  }
+
+  private static KeysetRegistry registry(KeysetDefinition definition) {
+    return new KeysetRegistry(Map.of("orders", definition.template().family()));
+  }
+
+  private static KeysetOwner opened(KeysetOwner owner) {
     owner.open();
     return owner;
   }

@@ -1,0 +1,208 @@
+package dev.latchkey.key.rotation.internal;
+
+import static dev.latchkey.key.rotation.internal.ChoreFixture.active;
+import static dev.latchkey.key.rotation.internal.ChoreFixture.perform;
+import static dev.latchkey.key.rotation.internal.ChoreFixture.retire;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.latchkey.internal.problem.Remedy;
+import dev.latchkey.internal.problem.Text;
+import dev.latchkey.key.rotation.KeyAction;
+import dev.latchkey.key.rotation.RotationRefusedException;
+import dev.latchkey.test.internal.TestKeysets;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What an owner does at startup and along with a request, without waiting for a refresh. */
+class KeysetOwnerTests {
+
+  private final ChoreFixture backend = new ChoreFixture();
+
+  @Test
+  void createsNoKeysetForAnAction() {
+    assertThatThrownBy(() -> backend.action("AES256_GCM"))
+        .hasMessageContaining("an action does not create keysets");
+  }
+
+  @Test
+  void inspectsWithoutWritingWhenItServesAnAction() {
+    KeysetOwner instance = backend.local("ED25519");
+    backend.requests.clear();
+    KeysetOwner action = backend.action("ED25519");
+    assertThat(backend.requests).contains("load public half");
+    long destroyed = backend.destroy(instance);
+    perform(instance, KeyAction.COMPROMISE, null);
+    backend.kekVersion = 2;
+    backend.requests.clear();
+
+    assertThat(action.inspect()).isEmpty();
+
+    assertThat(action.status().metadata().find(destroyed)).isPresent();
+    assertThat(action.status().closingCommands()).isNotEmpty();
+    assertThat(action.status().wrapping().isCurrent()).isFalse();
+    assertThat(backend.requests).doesNotContain("save keyset");
+  }
+
+  @Test
+  void followsButTakesNoStepWhenItServesAnAction() {
+    KeysetOwner instance = backend.local("AES256_GCM");
+    KeysetOwner action = backend.action("AES256_GCM");
+    retire(instance);
+    backend.makeRotationDue();
+
+    action.refresh();
+
+    assertThat(active(action)).isEqualTo(active(instance));
+  }
+
+  @Test
+  void returnsTheDataThatAnInspectionCannotCount() {
+    KeysetOwner owner = backend.local("AES256_GCM");
+    owner
+        .data()
+        .add(
+            TestKeysets.counted(
+                (keyset, key) -> {
+                  throw new IllegalStateException();
+                }));
+
+    assertThat(owner.inspect())
+        .extracting(problem -> problem.kind().name())
+        .containsOnly("count-failed");
+  }
+
+  @Test
+  void countsOnRequest() {
+    KeysetOwner owner = backend.local("AES256_GCM");
+    owner.data().add(TestKeysets.counted((keyset, key) -> 7));
+
+    perform(owner, KeyAction.COUNT, null);
+
+    assertThat(owner.status().references().get(active(owner)).count()).isEqualTo(7);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"FORGET", "REENCRYPT", "DECRYPT"})
+  void refusesARequestAboutDataWhenThereIsNone(KeyAction action) {
+    KeysetOwner owner = backend.local("AES256_GCM");
+
+    assertThatThrownBy(() -> perform(owner, action, null))
+        .isInstanceOf(RotationRefusedException.class);
+  }
+
+  @Test
+  void failsStartupWhenTheKmsDeniesItsList() {
+    backend.inKms();
+    backend.deny("list");
+
+    assertThatThrownBy(backend::inKms).hasMessageContaining("list is denied");
+  }
+
+  @Test
+  void suppliesAMissingSpareAtStartupOrSaysWhyNot() {
+    KeysetOwner owner = backend.inKms();
+    backend.deny("create");
+    perform(owner, KeyAction.COMPROMISE, null);
+
+    assertThat(backend.inKms().status().problem()).contains("create is denied");
+    assertThatThrownBy(() -> retire(owner)).hasMessageContaining("create is denied");
+
+    backend.before.clear();
+    assertThat(backend.inKms().status().metadata().spare()).isPresent();
+  }
+
+  @Test
+  void readsReceiptsAndTheLastBackupAtStartup() {
+    KeysetOwner first = backend.local("AES256_GCM");
+    long destroyed = backend.destroy(first);
+    retire(first);
+
+    KeysetOwner owner = backend.local("AES256_GCM");
+    owner.watchBackups(backend.store("backup"), 1, Remedy.act(Text.of("Back up.")));
+
+    assertThat(owner.status().metadata().find(destroyed)).isPresent();
+    assertThat(backend.requests).contains("load backup");
+  }
+
+  @Test
+  void checksTheKmsWhileTheStoreFails() {
+    KeysetOwner owner = backend.inKms();
+    backend.deny("load keyset", "list");
+
+    owner.refresh();
+
+    assertThat(owner.status().problem()).contains("load keyset is denied", "list is denied");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void checksTheKmsAndThePublicHalfBeforeAndAfterARotation(boolean force) {
+    KeysetOwner owner = backend.inKms();
+    backend.deny("save public half");
+    backend.requests.clear();
+
+    owner.perform(KeyAction.ROTATE, null, force, "alice");
+
+    assertThat(backend.requests)
+        .containsSubsequence(
+            "load public half",
+            "list",
+            "list",
+            "create",
+            "save keyset",
+            "list",
+            "save public half");
+    assertThat(owner.status().problem()).contains("save public half is denied");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"ROTATE", "REWRAP"})
+  void saysDoNotRestartFromARefusedRequestUntilOneSucceeds(KeyAction action) {
+    KeysetOwner owner = backend.local("AES256_GCM");
+    backend.deny("version", "wrap", "unwrap");
+
+    assertThatThrownBy(() -> perform(owner, action, null))
+        .hasMessageContaining(action == KeyAction.REWRAP ? "version is denied" : "wrap is denied");
+    assertThat(owner.status().problem()).contains("DO NOT RESTART");
+
+    backend.before.clear();
+    perform(owner, action, null);
+    assertThat(owner.status().problem()).isNull();
+  }
+
+  @Test
+  void triesToRestoreWhenAnOperatorCreatesTheOfferedFile() throws IOException {
+    KeysetOwner owner = backend.local("AES256_GCM");
+    backend.keysetIsGone = true;
+    owner.refresh();
+    Path withdrawn = restoreFile(owner);
+    backend.keysetIsGone = false;
+    owner.refresh();
+    backend.keysetIsGone = true;
+    owner.refresh();
+    Path file = Files.createFile(restoreFile(owner));
+
+    owner.refresh(); // the write conflicts with the document that the store hides
+
+    assertThat(file).isNotEqualTo(withdrawn).doesNotExist();
+    assertThat(owner.status().problem()).contains("The last 'restore' failed");
+  }
+
+  private static Path restoreFile(KeysetOwner owner) {
+    String name =
+        Pattern.compile("latchkey-restore-[-0-9a-f]{36}")
+            .matcher(owner.status().problem())
+            .results()
+            .findFirst()
+            .orElseThrow()
+            .group();
+    return Path.of(System.getProperty("java.io.tmpdir"), name);
+  }
+}
