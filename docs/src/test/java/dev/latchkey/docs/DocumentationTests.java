@@ -69,7 +69,7 @@ class DocumentationTests {
   static Stream<Snippet> manifests() {
     return pages()
         .flatMap(page -> page.snippets("yaml"))
-        .filter(each -> isManifest(each) && !each.text().contains("kind: Job"));
+        .filter(each -> isManifest(each) && !each.text().matches("(?s).*kind: (Cron)?Job.*"));
   }
 
   private static boolean isManifest(Snippet yaml) {

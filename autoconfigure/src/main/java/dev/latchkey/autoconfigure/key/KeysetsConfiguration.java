@@ -158,7 +158,8 @@ final class KeysetsConfiguration {
               .formatted(name, status.generation(), name, minimum),
           "An older document was restored: find out who changed the store, and restore the newest"
               + " one. Lower the property only if the store was restored from a backup on"
-              + " purpose. " + LostKeys.ADVICE);
+              + " purpose. "
+              + LostKeys.ADVICE);
     }
   }
 
@@ -208,7 +209,10 @@ final class KeysetsConfiguration {
             .ifPresent(
                 key -> {
                   Remedy backUp =
-                      Remedy.act(Text.of("Start your backup job, or run this command and keep its file outside of any container.")).run(List.of(JarCommands.in(environment).backup()));
+                      Remedy.act(
+                              Text.of(
+                                  "Start your backup job, or run this command and keep its file outside of any container."))
+                          .run(List.of(JarCommands.in(environment).backup()));
                   latchkeyRotationService
                       .owners()
                       .forEach(

@@ -192,7 +192,7 @@ public final class Recovery {
   public List<String> advice() {
     List<String> advice = new ArrayList<>();
     if (!backup.leftOut().isEmpty()) {
-      advice.add("Check each line 'Left out' above: the recovery does not bring those back.");
+      advice.add("Check each line 'Left out' above: the recovery does not restore those.");
     }
     if (!backup.versions().isEmpty()) {
       advice.add(

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** Compares a keyset with the record of its last backup. It only reports: no step waits for it. */
 final class BackupWatch {
 
-  /** How late an instance shows a backup that has changed nothing but the time of the last one. */
+  /** How late an instance shows a backup that has changed only the time of the last one. */
   private static final Duration INTERVAL = Duration.ofMinutes(15);
 
   private final FollowedKeyset keyset;

@@ -75,7 +75,8 @@ public final class FileKeyEncryptionKeys implements KeyEncryptionKeys {
                         .formatted(keyset.name(), file.path()),
                     "Restore the key file. It belongs to the user who created the keyset, and"
                         + " without it nothing that the keyset protects can be read. If another KMS"
-                        + " wrapped the keyset, set latchkey.kms.type to it. " + LostKeys.ADVICE));
+                        + " wrapped the keyset, set latchkey.kms.type to it. "
+                        + LostKeys.ADVICE));
   }
 
   /** AES-GCM binds associated data, so there is nothing to prove. */

@@ -6,6 +6,7 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.internal.value.FailedReads;
 import dev.latchkey.fields.internal.value.PlaintextPolicy;
 import dev.latchkey.fields.internal.value.ValueCipher;
+import dev.latchkey.internal.LostKeys;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemKind;
 import dev.latchkey.internal.problem.Remedy;
@@ -158,12 +159,13 @@ final class RowProblems {
     if (ended.isEmpty()) {
       return found
           .act(
-              "Their key is destroyed or unknown. If an instance still has it, %s to that instance. Otherwise, open a backup of the store with a copy of the application.%s",
+              "Their key is destroyed or unknown. %s An instance that still has the key also writes it back if you %s. Open a snapshot of the store only with a copy of the application.%s",
+              LostKeys.ADVICE,
               Request.restore(),
               known.tally().sound() > 0
                   ? ""
                   : " No row decrypts: first check that this store belongs to this database.")
-          .risking("Restoring that backup in place can lose all newer keys.");
+          .risking("Restoring that snapshot in place can lose all newer keys.");
     }
     long key = Collections.min(ended.keySet());
     UsableKeys.Ended state = requireNonNull(known.keys().ended().get(key));
