@@ -97,7 +97,7 @@ final class KeyFileGuard implements KeyFileListener, Connection, ProblemSource {
         || ((platform != null || inContainer) && !mounts.isOnVolume(file));
   }
 
-  /** Tells later processes in the same container, such as the action {@code status}. */
+  /** Notifies later processes in the same container, such as the action {@code status}. */
   private static void mark(Path file) {
     try {
       Files.writeString(

@@ -3,7 +3,6 @@ package dev.latchkey.samples.database;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.latchkey.test.internal.process.JavaProcess;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.File;
 import java.io.IOException;
@@ -71,7 +70,9 @@ class KeyFileIntegrationTests {
   private String deploy(String variable, int exitCode, String... arguments) throws Exception {
     Path log = home.resolve("log");
     ProcessBuilder java =
-        JavaProcess.of(
+        new ProcessBuilder(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-XX:TieredStopAtLevel=1",
             "-Duser.home=" + home,
             "-cp",
             Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
