@@ -21,8 +21,6 @@ final class Defaults {
 
   private static final Pattern MOVED = Pattern.compile("\\$\\{vault@[^#{}]++#([A-Z][A-Z0-9_]*+)}");
 
-  private static final Pattern ELVIS = Pattern.compile("(?<=#\\{)[^{}]*\\?:[^{}]*+(?=})");
-
   private final VariableUses uses;
   private final Deployments deployments;
   private final SecretRules rules;
@@ -54,15 +52,6 @@ final class Defaults {
     }
   }
 
-  /** A text of the same length, without the defaults of its placeholders and expressions. */
-  static String hidden(String value) {
-    String text = value;
-    for (Use each : Use.in(VariableUses.setting("", value)).toList()) {
-      text = text.replace(each.text(), "${" + "x".repeat(each.outermost().text().length()) + "}");
-    }
-    return ELVIS.matcher(text).replaceAll(each -> "x".repeat(each.group().length()));
-  }
-
   /**
    * Whether defaults stay in their files, as they also do once a profile's variables have moved.
    */
@@ -83,7 +72,7 @@ final class Defaults {
    */
   boolean keep(Setting setting, Activation activation, boolean isGeneral, String location) {
     boolean isWhole = isOverridden(setting, activation) || (isGeneral && isSubstitute(setting));
-    Setting bare = setting.withValue(hidden(setting.value()));
+    Setting bare = setting.withValue(VariableUses.withoutDefaults(setting.value()));
     if (isWhole || !rules.findOrExample(setting).equals(rules.findOrExample(bare))) {
       kept.add(setting);
       rules.find(setting).ifPresent(each -> findings.add(location));

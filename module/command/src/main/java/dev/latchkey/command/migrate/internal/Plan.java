@@ -321,7 +321,8 @@ public final class Plan {
     }
     boolean isEncrypted = markers.occurIn(setting.value());
     boolean isGeneral = target(configuration, activation).equals(path) && !isEncrypted;
-    boolean hasEncryptedDefault = isEncrypted && !markers.occurIn(Defaults.hidden(setting.value()));
+    boolean hasEncryptedDefault =
+        isEncrypted && !markers.occurIn(VariableUses.withoutDefaults(setting.value()));
     if (!keepsDefaults(setting)
         || !(defaults.keep(setting, activation, isGeneral, location) || hasEncryptedDefault)) {
       return Optional.empty();
@@ -391,7 +392,9 @@ public final class Plan {
     }
     for (int i = 0; i <= setting.value().length(); i++) { // each secret has a character
       Optional<PlaintextSecret> found =
-          rules.find(setting.withValue(keepsDefaults(setting) ? Defaults.hidden(value) : value));
+          rules.find(
+              setting.withValue(
+                  keepsDefaults(setting) ? VariableUses.withoutDefaults(value) : value));
       if (found.isEmpty()) {
         return value;
       }

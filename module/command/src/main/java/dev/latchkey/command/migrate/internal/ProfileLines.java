@@ -38,7 +38,8 @@ final class ProfileLines {
       for (Setting each : other.settings()) {
         if (VariableNames.areSame(each.name(), name) && !each.value().equals(reference)) {
           String location = other.file() + ":" + each.line();
-          if (isOwn(other) && FollowProperty.hasLookup(Defaults.hidden(each.value()))) {
+          if (isOwn(other)
+              && FollowProperty.hasLookup(VariableUses.withoutDefaults(each.value()))) {
             return Optional.of(
                 location + " has another reference; store the variable's value there first");
           }

@@ -39,6 +39,8 @@ record VariableUses(List<Setting> settings, List<Use> placeholders, Map<String, 
       Pattern.compile(
           "(?:getenv\\((?:\\)(?:\\.get\\w*\\(|\\[))?|systemEnvironment[\\[.])\\s*[\"']?(\\w++)");
 
+  private static final Pattern ELVIS = Pattern.compile("(?<=#\\{)[^{}]*\\?:[^{}]*+(?=})");
+
   private static final Pattern IN_LOGGING = Pattern.compile("\\$\\{(?:env:)?(\\w++)");
 
   /**
@@ -78,7 +80,7 @@ record VariableUses(List<Setting> settings, List<Use> placeholders, Map<String, 
       return isSecret(name, value, rules)
           || rules
               .findOrExample(
-                  setting.withValue(Defaults.hidden(setting.value().replace(text(), value))))
+                  setting.withValue(withoutDefaults(setting.value().replace(text(), value))))
               .filter(found -> found.start() < start + value.length() && found.end() > start)
               .isPresent();
     }
@@ -137,6 +139,15 @@ record VariableUses(List<Setting> settings, List<Use> placeholders, Map<String, 
   /** A deployment's value is not an example, whatever it looks like. */
   static boolean isSecret(String name, String value, SecretRules rules) {
     return !name.matches("(?:OLD)?PWD") && rules.findOrExample(setting(name, value)).isPresent();
+  }
+
+  /** A text of the same length, without the defaults of its placeholders and expressions. */
+  static String withoutDefaults(String value) {
+    String text = value;
+    for (Use each : Use.in(setting("", value)).toList()) {
+      text = text.replace(each.text(), "${" + "x".repeat(each.outermost().text().length()) + "}");
+    }
+    return ELVIS.matcher(text).replaceAll(each -> "x".repeat(each.group().length()));
   }
 
   static Setting setting(String name, String value) {
