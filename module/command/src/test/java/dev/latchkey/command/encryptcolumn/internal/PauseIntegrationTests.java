@@ -9,6 +9,7 @@ import dev.latchkey.test.internal.database.MariaDbServer;
 import dev.latchkey.test.internal.database.MySqlServer;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import org.flywaydb.core.api.FlywayException;
 import org.junit.jupiter.api.Tag;
@@ -106,9 +107,49 @@ class PauseIntegrationTests extends ClubProject {
 
     assertThat(save("V2__more.sql").out())
         .contains("-- 4.", "--latchkey.keyset=customers", "Keep writes", "No statement can run now")
-        .doesNotContain("=write", "Plaintext.WRITE");
+        .contains("Scale to zero")
+        .doesNotContain("=write", "Plaintext.WRITE", "cannot pause");
     assertThat(Run.in(project, "encrypt-column", "--apply").code()).isOne();
     assertThat(emails()).noneMatch(each -> each.startsWith("lk:"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void namesBothWaysIfTheTableDoesNotShowWhichWasTaken(boolean hadPause) throws IOException {
+    createGuests();
+    assertThat((hadPause ? saveWithPause() : save("V1__prepare.sql")).out())
+        .doesNotContain("skip this step", "cannot pause");
+    migrate();
+
+    assertThat(Run.in(project, "encrypt-column").out())
+        .containsSubsequence("-- 2.", "--with-pause, skip this step", "login=write")
+        .doesNotContain("Scale to zero");
+    String withPause = saveWithPause().out();
+    assertThat(withPause).contains("Scale to zero").doesNotContain("=write", "cannot pause");
+
+    Files.write(
+        project.resolve("application.properties"),
+        withPause
+            .lines()
+            .filter(it -> it.endsWith("=accept"))
+            .map(it -> it.replaceFirst(".* Set ", ""))
+            .toList(),
+        StandardOpenOption.APPEND);
+    assertThat(Run.in(project, "encrypt-column").out())
+        .containsSubsequence("-- 4.", "Scale to zero", "If you cannot pause", "login=accept")
+        .doesNotContain("=write");
+  }
+
+  @Test
+  void saysWhichColumnsTheMigrationLeavesOut() throws IOException {
+    createMembers();
+    Files.writeString(
+        project.resolve("application.properties"),
+        "spring.jpa.hibernate.naming.physical-strategy=com.example.club.Names",
+        StandardOpenOption.APPEND);
+
+    assertThat(saveWithPause().out()).containsSubsequence("club_member.email", "leaves out");
+    assertThat(save("V1__prepare.sql").out()).doesNotContain("leaves out");
   }
 
   @Test
@@ -125,9 +166,7 @@ class PauseIntegrationTests extends ClubProject {
 
   @Test
   void pausesNoWritesWithoutAUniqueKey() throws IOException {
-    usePostgres();
-    compile(Club.Guest.class);
-    jdbc.execute("create table club_guest as select 1 id, 'a' login, 'b' address, 'c' phone");
+    createGuests();
 
     assertThat(saveWithPause().out()).contains("Saved to").doesNotContain("Keep writes", "=write");
   }
@@ -152,6 +191,12 @@ class PauseIntegrationTests extends ClubProject {
   void refusesTheOptionsOfOtherWays(String option) {
     assertThat(Run.in(project, "encrypt-column", "--with-pause", option).err())
         .contains("--with-pause cannot be combined");
+  }
+
+  private void createGuests() throws IOException {
+    usePostgres();
+    compile(Club.Guest.class);
+    jdbc.execute("create table club_guest as select 1 id, 'a' login, 'b' address, 'c' phone");
   }
 
   private void createMembers() throws IOException {

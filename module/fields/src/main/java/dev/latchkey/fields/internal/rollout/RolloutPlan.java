@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Joins the plans of all tables into the steps of the manual, from the step that is due. */
@@ -85,9 +86,12 @@ final class RolloutPlan {
 
   private Stream<String> toEncrypt() {
     return Stream.of(
-            before(Stage.ENCRYPT)
-                .filter(each -> hasPause && !each.isEncrypting())
-                .map(each -> "Scale to zero first, and turn off automatic rollbacks."),
+            ifAny(
+                TablePlan::skipsWriteMode,
+                "Scale to zero first, and turn off automatic rollbacks."),
+            ifAny(
+                TablePlan::mayBeRolling,
+                "If you cannot pause, first complete step 2 of Latchkey's docs/fields/existing-rows.md instead."),
             before(Stage.ENCRYPT).map(each -> "Set %s=accept".formatted(each.property())),
             before(Stage.ENCRYPT)
                 .map(each -> afterwards("encrypt the rows", each.attribute().keyset())),
@@ -152,6 +156,9 @@ final class RolloutPlan {
 
   private Stream<String> toWriteIndexes() {
     return Stream.of(
+            ifAny(
+                TablePlan::mayHaveHadPause,
+                "If you have chosen --with-pause, skip this step, and run the command with that option."),
             before(Stage.WRITE).map(each -> "Set %s=write".formatted(each.property())),
             before(Stage.WRITE)
                 .map(Position::attribute)
@@ -168,6 +175,10 @@ final class RolloutPlan {
                                 afterwards(
                                     "fill that column", requireNonNull(each.index()).keyset()))))
         .flatMap(each -> each);
+  }
+
+  private Stream<String> ifAny(Predicate<TablePlan> condition, String line) {
+    return all().anyMatch(condition) ? Stream.of(line) : Stream.empty();
   }
 
   private String afterwards(String task, String keyset) {

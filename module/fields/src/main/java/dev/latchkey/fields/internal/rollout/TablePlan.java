@@ -186,12 +186,35 @@ final class TablePlan {
     return needs(Step.CONSTRAIN) ? Stage.CONSTRAIN : Stage.ENCRYPT;
   }
 
+  /** Whether step 2 is due in a table that would look the same after a pause. */
+  boolean mayHaveHadPause() {
+    return !needs(Step.PREPARE)
+        && !needs(Step.CONSTRAIN)
+        && before(Stage.WRITE).findAny().isPresent();
+  }
+
+  /** Whether a column goes to ACCEPT without WRITE, so that no older version may run. */
+  boolean skipsWriteMode() {
+    return columns().stream()
+        .filter(each -> !each.isEncrypting())
+        .anyMatch(each -> hasPause || (due(each) == Stage.ENCRYPT && needsWriteMode(each)));
+  }
+
+  /** Whether only the mode suggests a pause: the table would look the same after step 1. */
+  boolean mayBeRolling() {
+    return !hasPause && skipsWriteMode() && !hasMovedKey();
+  }
+
+  private boolean hasMovedKey() {
+    return columns().stream().anyMatch(each -> !each.isEncrypting() && isUnique(each));
+  }
+
   /** No statement is left, and the mode or a key that has moved shows that WRITE is skipped. */
   private boolean wasAlteredInPause(Position column) {
     return !needs(Step.CONSTRAIN)
         && switch (column.mode()) {
           case ACCEPT -> true;
-          case REFUSE -> columns().stream().anyMatch(it -> !it.isEncrypting() && isUnique(it));
+          case REFUSE -> hasMovedKey();
           case WRITE -> false;
         };
   }

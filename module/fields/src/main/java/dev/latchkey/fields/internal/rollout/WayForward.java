@@ -59,6 +59,10 @@ final class WayForward {
         isDone = false;
         out.line("%s: only the application knows %s.", each, String.valueOf(each.doubt()));
         print(reports.of(each));
+        if (position == null && plan.hasPause()) {
+          out.line(
+              "  The migration of --with-pause leaves out this column. First take steps 1 to 3 of Latchkey's docs/fields/existing-rows.md for it.");
+        }
         out.line("  Let it encrypt the rows: %s", plan.request(each.keyset(), false));
       } else {
         KeylessCounter stored = new KeylessCounter(each, database);
