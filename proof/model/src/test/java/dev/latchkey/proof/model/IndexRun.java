@@ -117,8 +117,10 @@ final class IndexRun {
 
   /** The rows alone go back to a time before the last rotation, whose run is complete. */
   private void assertMovesRestoredRows() {
+    take(IndexMove.Kind.WAIT_ELEVEN_HOURS.onA()); // the second pass waits for all instances
     take(IndexMove.Kind.HURRY.onA());
     take(IndexMove.Kind.HURRY.onB());
+    assertThat(fleet.newest().status(Column.INDEXES).reencryption().complete()).isTrue();
     Map<Long, List<Long>> current = database.keysOfMembers();
     history.add("a restore of the rows alone");
     database.restoreRows();
