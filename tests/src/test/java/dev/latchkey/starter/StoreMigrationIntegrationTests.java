@@ -245,6 +245,30 @@ final class StoreMigrationIntegrationTests {
     }
   }
 
+  @Test
+  void readsSecretsButStoresNoKeysetInAPreview(@TempDir Path directory) {
+    server.post(mount + "/data/mail", Map.of("data", Map.of("password", "of previews")));
+    String policy = "path \"%s/data/mail\" { capabilities = [\"read\"] }".formatted(mount);
+    try (ConfigurableApplicationContext context =
+        new SpringApplicationBuilder(Keysets.class)
+            .web(WebApplicationType.NONE)
+            .profiles("preview")
+            .properties(
+                "spring.application.name=shop",
+                "spring.main.cloud-platform=kubernetes",
+                "latchkey.store.type=file",
+                "latchkey.store.file.directory=" + directory.resolve("preview/store"),
+                "latchkey.store.file.key=" + directory.resolve("preview/key"),
+                "latchkey.vault.uri=" + server.uri(),
+                "latchkey.vault.token=" + server.token(server.policy(policy)),
+                "latchkey.keysets.orders.template=AES256_GCM",
+                "mail=${vault@%s/mail#password}".formatted(mount))
+            .run()) {
+      assertThat(context.getEnvironment().getProperty("mail")).isEqualTo("of previews");
+      assertThat(directory.resolve("preview/store")).isNotEmptyDirectory();
+    }
+  }
+
   @ImportAutoConfiguration(KeysetAutoConfiguration.class)
   static class Keysets {}
 
