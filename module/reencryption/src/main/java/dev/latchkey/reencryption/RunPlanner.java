@@ -90,7 +90,7 @@ final class RunPlanner {
   /**
    * Returns the requester of a run for rows that a count has found although the last run is
    * complete. They were restored or written since, or that run had another database. Rows that have
-   * failed, or that this instance has already tried in vain, start no run.
+   * failed, or that this instance was unable to change, start no run.
    */
   Optional<String> dueAfterCount(JobState last, Duration age) {
     Duration pause = pauseAfter(last);

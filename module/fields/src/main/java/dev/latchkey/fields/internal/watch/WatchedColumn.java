@@ -119,6 +119,8 @@ final class WatchedColumn implements OnePassCount {
     Tally tally = last == null ? Tally.EMPTY : last.tally();
     return tally.unusable().exist()
         || tally.stale().exist()
+        || (coverage != null
+            && !coverage.tenantsWith(SearchRule.Effect.REFUSED_FOR_PLAINTEXT).isEmpty())
         || (cipher != null && !cipher.acceptsPlaintext() && tally.plaintext().exist());
   }
 
