@@ -65,12 +65,16 @@ public final class IdleWork {
     this.keys = keys;
   }
 
-  /** Runs with the sizes of the table as arguments (default: 100,000 and 300,000). */
+  /**
+   * Runs with the sizes of the table as arguments (default: 100,000 and 300,000). The system
+   * property {@code shapes} selects kinds of tables by a regular expression.
+   */
   public static void main(String[] args) throws IOException, InterruptedException {
     LoggingSystem.get(IdleWork.class.getClassLoader()).setLogLevel(null, LogLevel.ERROR);
     Path keys = Files.createTempDirectory("keys-");
     try {
-      for (Shape shape : SHAPES) {
+      String names = System.getProperty("shapes", ".*");
+      for (Shape shape : SHAPES.stream().filter(it -> it.name.matches(names)).toList()) {
         for (String rows : args.length > 0 ? List.of(args) : List.of("100000", "300000")) {
           new IdleWork(keys).measure(shape, Integer.parseInt(rows));
         }
