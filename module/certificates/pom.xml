@@ -142,6 +142,13 @@
           <groupId>org.springframework.boot</groupId>
           <artifactId>spring-boot-starter-webflux</artifactId>
           <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <!-- No test uses HTTP/3. Netty's BOM gives it the scope runtime, which -Dquick would download. -->
+              <groupId>io.netty</groupId>
+              <artifactId>netty-codec-native-quic</artifactId>
+            </exclusion>
+          </exclusions>
         </dependency>
         <dependency>
           <groupId>org.springframework.boot</groupId>
