@@ -24,17 +24,7 @@
       <groupId>dev.latchkey</groupId>
       <artifactId>latchkey-command</artifactId>
     </dependency>
-    <!-- the same modules and drivers as in the command's runnable jar -->
-    <dependency>
-      <groupId>dev.latchkey</groupId>
-      <artifactId>latchkey-aws-parameter-store</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.latchkey</groupId>
-      <artifactId>latchkey-aws-secrets-manager</artifactId>
-      <scope>runtime</scope>
-    </dependency>
+    <!-- As in the command's jar, but no source of AWS: its JSON would enter the file of a Vault policy. -->
     <dependency>
       <groupId>dev.latchkey</groupId>
       <artifactId>latchkey-kms-aws</artifactId>

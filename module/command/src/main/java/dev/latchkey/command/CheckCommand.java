@@ -18,6 +18,7 @@ import dev.latchkey.env.internal.ConfiguredReferences;
 import dev.latchkey.env.internal.raw.HiddenReferences;
 import dev.latchkey.internal.Shell;
 import dev.latchkey.property.internal.EffectiveProperty;
+import dev.latchkey.property.internal.Modules;
 import dev.latchkey.sealed.internal.SealedSettings;
 import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretSource;
@@ -350,7 +351,13 @@ final class CheckCommand implements Callable<Integer> {
   /** Reads what startup would read. Leased credentials are revoked. */
   private String read(SecretReference reference, boolean isOptional, SecretSource source) {
     if (new MissingProviders(project.directory()).lacks(source)) {
-      skip(reference.toString(), "The command has no source for this prefix", "");
+      skip(
+          reference.toString(),
+          "The command has no source for this prefix",
+          Modules.of(reference.prefix() + "@")
+              .map(
+                  "Add %s to the dependencies of the Maven plugin, or use the launcher."::formatted)
+              .orElse(""));
       return "";
     }
     Optional<SecretValue> found = ask(reference, source);

@@ -3,13 +3,16 @@ package dev.latchkey.command;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.check.internal.ConfiguredPolicies;
 import dev.latchkey.command.internal.Console;
+import dev.latchkey.command.internal.Environments;
 import dev.latchkey.command.internal.PolicyKind;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.SecretStore;
+import dev.latchkey.secret.SecretReference;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -55,14 +58,15 @@ final class PolicyCommand implements Callable<Integer> {
       console.note("The sealed file and the master key need no policy.");
       return 0;
     }
-    if (ConfiguredPolicies.in(environment).isEmpty()) {
+    ConfigurableEnvironment deployed = withVault(environment);
+    if (ConfiguredPolicies.in(deployed).isEmpty()) {
       throw new LatchkeyException(
           "There is no policy '%s': the configuration has no keyset and no secret that needs one"
               .formatted(role),
           "If they are in a profile, name it with --profiles. If the files have another name than"
               + " application, name it with --config-name.");
     }
-    String policy = selected(ConfiguredPolicies.of(role, environment));
+    String policy = selected(ConfiguredPolicies.of(role, deployed));
     if (output == null) {
       console.print(policy);
     } else {
@@ -73,6 +77,19 @@ final class PolicyCommand implements Callable<Integer> {
       Files.writeString(output, policy);
     }
     return 0;
+  }
+
+  /** A deployment may set Vault's address in a variable. The policy does not depend on it. */
+  private static ConfigurableEnvironment withVault(ConfigurableEnvironment environment) {
+    boolean readsVault =
+        SecretStore.of(environment) == SecretStore.file
+            && !ConfiguredPolicies.accessIn(environment, false)
+                .secrets(SecretReference.VAULT)
+                .isEmpty();
+    return readsVault
+        ? Environments.overridden(
+            environment, Map.of("latchkey.vault.uri", "https://vault.example.org:8200"))
+        : environment;
   }
 
   private static boolean needsNone(ConfigurableEnvironment environment) {

@@ -81,6 +81,17 @@ class OtherStoresTests {
         .anyMatch(line -> line.startsWith("# GRANT"));
   }
 
+  @ParameterizedTest
+  @CsvSource({"file, ''", "transit, ''", "transit, latchkey.vault.uri=${ADDRESS_OF_VAULT}"})
+  void printsTheRulesForSecretsIfOnlyTheDeploymentKnowsTheAddress(String kms, String address) {
+    Run policy = project("jdbc", kms, address + "\na=${vault@secret/mail#password}").run("policy");
+
+    assertThat(policy.out().lines())
+        .as(policy.err())
+        .allMatch(line -> line.matches("|path .*|#.*"))
+        .anyMatch(line -> line.contains("secret/data/mail"));
+  }
+
   private TestProject project(String store, String kms, String more) {
     return new TestProject(directory)
         .resource(

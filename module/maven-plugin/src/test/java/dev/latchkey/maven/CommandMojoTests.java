@@ -38,6 +38,29 @@ class CommandMojoTests {
   }
 
   @Test
+  void writesAPolicyThatVaultAcceptsNextToSecretsInAws() throws Exception {
+    Files.writeString(
+        project.resolve("application.yml"), "a: ${aws@shop/db#password}\nb: ${ssm@shop/db#user}");
+    Path file = project.resolve("policy.hcl");
+
+    run(new PolicyMojo(), "--output " + file);
+
+    assertThat(Files.readAllLines(file)).isNotEmpty().allMatch(line -> line.startsWith("path "));
+  }
+
+  @Test
+  void findsASealedFileAmongTheSources(CapturedOutput output, @TempDir Path home) throws Exception {
+    Files.writeString(
+        project.resolve("application.properties"), "latchkey.sealed-file=classpath:prod.sealed");
+
+    run(new SecretMojo(), "keygen --key-file " + home.resolve("prod.key"));
+    run(new CheckMojo(), null);
+
+    assertThat(project.resolve("src/main/resources/prod.sealed")).isNotEmptyFile();
+    assertThat(output.getOut()).contains("prod.sealed: well-formed", "No problems");
+  }
+
+  @Test
   void passesArgumentsToSubcommands(CapturedOutput output) {
     assertThatExceptionOfType(MojoFailureException.class)
         .isThrownBy(() -> run(new SecretMojo(), "get  secret/mail"));
