@@ -132,7 +132,7 @@ final class Issuer {
   }
 
   /** The process ends in the middle of an operation. */
-  static final class Crash extends RuntimeException {}
+  static final class Crash extends Error {}
 
   private final class Intercepted implements KeysetStore {
 

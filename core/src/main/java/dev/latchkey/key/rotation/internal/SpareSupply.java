@@ -13,6 +13,7 @@ final class SpareSupply {
   private final KeysetSteps steps;
 
   private @Nullable LatchkeyException failure;
+  private boolean hasFailed;
 
   SpareSupply(KeysetSteps steps) {
     this.steps = steps;
@@ -24,11 +25,12 @@ final class SpareSupply {
    * @throws WriteConflictException if another instance wrote at the same time
    */
   void tryToSupply() {
+    failure = null;
+    hasFailed = true; // an application's own KMS client may throw anything
     try {
       steps.supplySpare();
-      failure = null;
+      hasFailed = false;
     } catch (WriteConflictException ex) {
-      failure = null;
       throw ex;
     } catch (LatchkeyException ex) {
       failure = ex;
@@ -37,7 +39,7 @@ final class SpareSupply {
 
   /** The same after a step that may have promoted the spare, unless the KMS has just failed. */
   void followStep() {
-    if (failure == null) {
+    if (!hasFailed) {
       tryToSupply();
     }
   }

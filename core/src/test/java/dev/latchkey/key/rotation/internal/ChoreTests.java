@@ -99,6 +99,18 @@ class ChoreTests {
   }
 
   @Test
+  void asksOnceForASpareWhenTheKmsClientFailsUnexpectedly() {
+    KeysetOwner owner = withoutSpare();
+    RuntimeException failure = new IllegalStateException();
+    backend.fail("create", failure);
+    backend.requests.clear();
+
+    assertThatThrownBy(owner::refresh).isSameAs(failure);
+
+    assertThat(backend.requests).containsOnlyOnce("create");
+  }
+
+  @Test
   void asksForUniqueIndexesBeforeARotationIsDue() {
     KeysetOwner owner = backend.local("HMAC_SHA256_PRF");
     owner.data().add(TestKeysets.counted((keyset, key) -> 0).withUniqueness(() -> true));
