@@ -153,6 +153,29 @@ class MigrateVariablesIntegrationTests {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"a:;  secret:;  b: c", "a.secret: # from a variable", "a.secret: ~"})
+  void fillsAnEmptyValueOfTheProfile(String lines) throws IOException {
+    add("application-prod.yml", lines);
+
+    assertThat(migrate("prod", Map.of("A_SECRET", REAL)).err()).doesNotContain("cannot be edited");
+
+    assertThat(read("a.secret", "prod", Map.of())).isEqualTo(REAL);
+  }
+
+  @Test
+  void saysToActivateTheProfileIfNoVariableDoes() throws IOException {
+    add("application.properties", "a.secret=${KEY:DEFAULT}");
+
+    assertThat(migrate("prod", Map.of("KEY", REAL)).out()).contains("SPRING_PROFILES_ACTIVE=prod");
+    Map.of("SPRING_PROFILES_ACTIVE", "prod", "JAVA_OPTS", "-Dspring.profiles.active=prod")
+        .forEach(
+            (name, value) ->
+                assertThat(migrate("prod", Map.of("KEY", REAL, name, value)).out())
+                    .contains("remove these variables")
+                    .doesNotContain("SPRING_PROFILES_ACTIVE"));
+  }
+
   @Test
   void advisesEachDeployedProfileIfNoneIsSelected() throws IOException {
     add("application.properties", "a.secret=${JWT_SECRET};a.host=${HOST};jwt.token-ttl=${TTL}");

@@ -84,7 +84,9 @@ record Edit(Setting setting, String name, String value) {
       if (setting.form() != Setting.Form.PROPERTIES) { // where spaces are part of the value
         previous = previous.stripTrailing();
       }
-      text.replace(start, start + previous.length(), encoded(previous));
+      // an empty value of YAML begins directly after its colon
+      String gap = previous.isEmpty() && setting.form() != Setting.Form.PROPERTIES ? " " : "";
+      text.replace(start, start + previous.length(), gap + encoded(previous));
     }
     if (!name.equals(setting.name())) {
       int line = lineStart(text);

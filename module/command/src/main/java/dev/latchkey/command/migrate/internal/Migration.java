@@ -89,8 +89,8 @@ public final class Migration {
             "%s has another value in the %s than in %s"
                 .formatted(each, store.description(), each.location()),
             each.isVariable()
-                ? "Check that the file is from this environment. Then correct the file, or the store with"
-                    + " secret put and --replace."
+                ? "Check that the file is from this environment, and that no other one has the same profile."
+                    + " Then correct the file, or the store with secret put and --replace."
                 : "If the value in the store is the correct one, write %s in the file. Otherwise, choose"
                         .formatted(each.reference())
                     + " another path with --path.");

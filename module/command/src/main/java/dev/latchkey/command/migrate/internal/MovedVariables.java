@@ -232,6 +232,15 @@ final class MovedVariables {
       text.append(
           "\nWhen you deploy these changes, remove these variables, and keep all others:\n");
       moved.forEach(each -> text.append(each).append('\n'));
+      if (!supply("spring.profiles.active")) {
+        text.append(
+            """
+
+            No variable activates the profile %1$s. Unless the deployment does so in another way, set
+            SPRING_PROFILES_ACTIVE=%1$s there. Without the profile, it would use the defaults in your files.
+            """
+                .formatted(profile));
+      }
     }
     if (!staying.isEmpty()) {
       text.append("\nThese secrets stay in their variables:\n");
