@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Describes a backup file without its keys and values.
@@ -31,7 +32,8 @@ public record BackupSummary(
     long recipient,
     List<String> leftOut) {
 
-  static BackupSummary of(Backup backup, String sha256, long recipient) {
+  /** Summarizes a file, with further omissions that it does not list. */
+  static BackupSummary of(Backup backup, String sha256, long recipient, Set<String> unlisted) {
     Map<String, Map<Long, KeyState>> keysets = new TreeMap<>();
     for (Backup.Keyset each : backup.keysets()) {
       Map<Long, KeyState> keys = new LinkedHashMap<>();
@@ -45,7 +47,12 @@ public record BackupSummary(
         .forEach(
             (path, pinned) -> pinned.keySet().forEach(it -> secrets.add(path + "?version=" + it)));
     return new BackupSummary(
-        backup.createdAt(), sha256, keysets, secrets, recipient, backup.leftOut());
+        backup.createdAt(),
+        sha256,
+        keysets,
+        secrets,
+        recipient,
+        Stream.concat(backup.leftOut().stream(), unlisted.stream()).sorted().toList());
   }
 
   String text() {

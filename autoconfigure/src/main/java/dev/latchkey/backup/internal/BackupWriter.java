@@ -52,6 +52,13 @@ public final class BackupWriter {
   private final Map<String, Map<String, @Nullable Object>> secrets = new HashMap<>();
   private final Map<String, Map<Long, Map<String, @Nullable Object>>> versions = new HashMap<>();
   private final Set<String> leftOut = new TreeSet<>();
+
+  /**
+   * The omissions that a lost store takes with it. Only these are in the file, since Milestone 7
+   * opens no file that lists any.
+   */
+  private final Set<String> atRisk = new TreeSet<>();
+
   private final List<String> attention = new ArrayList<>();
 
   private BackupWriter(ConfigurableApplicationContext context) {
@@ -104,7 +111,7 @@ public final class BackupWriter {
             keysets,
             secrets,
             versions,
-            List.copyOf(leftOut));
+            List.copyOf(atRisk));
     byte[] sealed = recipient.seal(backup);
     String digest = BackupKey.digest(sealed);
     Path file = Files.isDirectory(output) ? output.resolve(name(backup, digest)) : output;
@@ -117,7 +124,7 @@ public final class BackupWriter {
           () -> record.save(backend().keysets(), each.id()));
     }
     return new Written(
-        file.toString(), BackupSummary.of(backup, digest, recipient.id()), attention);
+        file.toString(), BackupSummary.of(backup, digest, recipient.id(), leftOut), attention);
   }
 
   /** Names sort by time, and differ for two jobs in the same second. */
@@ -185,22 +192,27 @@ public final class BackupWriter {
     LateReferences late = LateReferences.in(context);
     Set<SecretReference> paths = new LinkedHashSet<>(ofStartup);
     late.references().forEach(each -> paths.add(UsedSecrets.pathOf(each)));
-    late.computed().forEach(each -> leftOut.add(each + "... (the rest is not known at startup)"));
+    late.computed().forEach(each -> atRisk.add(each + "... (the rest is not known at startup)"));
     for (SecretReference path : paths) {
+      // only a read distinguishes a lease from a secret in KV version 1
+      boolean mayBeStored =
+          path.prefix().equals(SecretReference.VAULT) && !ofStartup.contains(path);
       try {
         used.whyLeftOut(path)
             .ifPresentOrElse(
-                reason -> leaveOut(path, reason),
+                reason -> (mayBeStored ? atRisk : leftOut).add(omission(path, reason)),
                 () -> {
                   Optional<SecretValue> value = used.read(path);
                   value.ifPresent(it -> save(path, it));
                   late.notGeneratedIn(path, value)
                       .forEach(
                           it ->
-                              leaveOut(it, "not generated yet: back up again after its first use"));
+                              atRisk.add(
+                                  omission(
+                                      it, "not generated yet: back up again after its first use")));
                 });
       } catch (LatchkeyException ex) {
-        leaveOut(path, String.valueOf(ex.getMessage()));
+        atRisk.add(omission(path, String.valueOf(ex.getMessage())));
         if (ofStartup.contains(path) && path.version() == null) { // other paths may never be used
           failed("The file lacks " + path, ex);
         }
@@ -218,8 +230,8 @@ public final class BackupWriter {
     }
   }
 
-  private void leaveOut(SecretReference secret, String reason) {
-    leftOut.add("%s (%s)".formatted(secret, reason));
+  private static String omission(SecretReference secret, String reason) {
+    return "%s (%s)".formatted(secret, reason);
   }
 
   /** The keys are worth saving, even if another part fails. */

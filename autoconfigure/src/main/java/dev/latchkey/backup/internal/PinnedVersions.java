@@ -56,7 +56,7 @@ record PinnedVersions(Map<Long, Map<String, @Nullable Object>> saved, Set<Long> 
   /**
    * A pinned version that does not get its old values back.
    *
-   * @param changesMeaning whether the application would start with other values
+   * @param changesMeaning whether the application is known to start with other values
    */
   record Caution(String text, boolean changesMeaning) {}
 
@@ -82,9 +82,9 @@ record PinnedVersions(Map<Long, Map<String, @Nullable Object>> saved, Set<Long> 
             new Caution(
                 "The file lacks version %s, which the application pins.".formatted(version)
                     + (isWritten
-                        ? " With --force, that version may get other values than it had. To prevent that, first write it by hand, or remove its reference."
+                        ? " The recovery writes that number, which is right only if it was the newest version. Otherwise, the application starts with a wrong value: remove the reference, or write the old version into an empty path before you recover."
                         : ""),
-                isWritten));
+                false));
       }
     }
     return cautions;

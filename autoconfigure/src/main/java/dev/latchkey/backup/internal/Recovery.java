@@ -74,7 +74,7 @@ public final class Recovery {
 
   /** The time, the digest, the keys and the paths of secrets. */
   public String contents() {
-    return BackupSummary.of(backup, digest, recipient).text();
+    return BackupSummary.of(backup, digest, recipient, Set.of()).text();
   }
 
   /**
@@ -109,14 +109,16 @@ public final class Recovery {
     return !backup.keysets().isEmpty();
   }
 
-  /** The references of a project that name a version. An older file lacks those versions. */
-  public static List<SecretReference> pinnedIn(ConfigurableEnvironment project) {
+  /**
+   * The references in a project's configuration, so that a plan can name those that the file lacks.
+   */
+  public static List<SecretReference> referencesIn(ConfigurableEnvironment project) {
     RawProperties properties = new RawProperties(project);
     return Stream.concat(
             ReferenceUses.in(properties).all().stream()
                 .flatMap(it -> Stream.ofNullable(it.parsed())),
             properties.imports().stream().map(it -> it.getSource().imported().path()))
-        .filter(it -> it.prefix().equals(SecretReference.VAULT) && it.version() != null)
+        .map(UsedSecrets::pathOf)
         .toList();
   }
 
@@ -153,11 +155,11 @@ public final class Recovery {
   /**
    * Compares everything with the store of a project, and writes nothing.
    *
-   * @param pinned see {@link #pinnedIn}
+   * @param used see {@link #referencesIn}
    * @param replaced those of {@link #fields()} that get the backup's value
    */
   public Plan plan(
-      Backend backend, SecretSource secrets, List<SecretReference> pinned, Set<String> replaced) {
+      Backend backend, SecretSource secrets, List<SecretReference> used, Set<String> replaced) {
     List<RecoveryStep> steps = new ArrayList<>();
     for (Backup.Keyset each : backup.keysets()) {
       BackupRecord record = BackupRecord.of(each.keys().metadata(), backup.createdAt(), recipient);
@@ -169,21 +171,25 @@ public final class Recovery {
       PinnedVersions versions =
           new PinnedVersions(
               backup.versions().getOrDefault(path, Map.of()),
-              pinned.stream()
-                  .filter(it -> it.path().equals(path))
+              used.stream()
+                  .filter(it -> isIn(Set.of(path), it) && it.version() != null)
                   .map(it -> Long.valueOf(requireNonNull(it.version())))
                   .collect(Collectors.toSet()));
       steps.add(
           new SecretRecovery(secrets, replaced)
               .plan(path, backup.secrets().getOrDefault(path, Map.of()), versions));
     }
-    pinned.stream()
-        .filter(it -> !paths.contains(it.path()))
+    used.stream()
+        .filter(it -> !isIn(paths, it))
         .distinct()
         .forEach(
             it -> steps.add(new RecoveryStep("The file lacks %s.".formatted(it), Verdict.SAFE)));
     steps.sort(Comparator.comparing(step -> step.disputed().isEmpty()));
     return new Plan(steps);
+  }
+
+  private static boolean isIn(Set<String> paths, SecretReference reference) {
+    return reference.prefix().equals(SecretReference.VAULT) && paths.contains(reference.path());
   }
 
   /**

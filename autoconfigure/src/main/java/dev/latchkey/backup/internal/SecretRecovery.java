@@ -56,7 +56,10 @@ record SecretRecovery(SecretSource store, Set<String> replaced) {
     Merge merge = new Merge(isOlder ? Map.of() : held);
     saved.forEach((field, value) -> merge.add(field, value, replaced.contains(name(path, field))));
 
-    List<Map<String, @Nullable Object>> writes = new ArrayList<>(pinned.after(newest));
+    // in a store without versions, such as a sealed file, an old version would replace the values
+    boolean isUnversioned = stored.isPresent() && newest == 0;
+    List<Map<String, @Nullable Object>> writes =
+        new ArrayList<>(isUnversioned ? List.of() : pinned.after(newest));
     String text =
         "Secret %s: %s%s"
             .formatted(

@@ -184,7 +184,7 @@ final class BackupActionTests {
   }
 
   @Test
-  void savesAnUnversionedSecretAndTakesNoFurtherLease() {
+  void savesAnUnversionedSecretAndTakesNoFurtherLease() throws IOException {
     shop.deploy();
     String role = "database/creds/shop";
     SecretValue leased =
@@ -200,6 +200,9 @@ final class BackupActionTests {
     assertThat(backUp().out()).contains("Secrets: kv1/shop\n", "Left out: vault@" + role);
     verify(shop.source).read(role, null);
     verify(shop.source, never()).readNewest(role);
+    assertThat(key().open(Files.readAllBytes(directory.resolve("1")), "file").leftOut())
+        .as("Milestone 7 opens only a file without this list")
+        .isEmpty();
   }
 
   @Test

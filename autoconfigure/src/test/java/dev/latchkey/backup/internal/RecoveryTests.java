@@ -36,6 +36,7 @@ import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
 import dev.latchkey.memory.internal.MemoryKeysetStore;
 import dev.latchkey.memory.internal.MemorySecretSource;
 import dev.latchkey.secret.SecretSource;
+import dev.latchkey.secret.SecretValue;
 import dev.latchkey.store.Backend;
 import dev.latchkey.test.MutableClock;
 import java.io.IOException;
@@ -259,6 +260,19 @@ class RecoveryTests {
 
     assertThatThrownBy(() -> plan.apply(false)).hasMessageContaining("conflicts");
     assertThat(plan.cautions()).singleElement().asString().contains("version 1 has other values");
+  }
+
+  @Test
+  void writesNoOldVersionOverTheValuesOfAStoreWithoutVersions() throws IOException {
+    savedVersions.put("secret/shop", Map.of(2L, Map.of("pepper", "second")));
+    secrets = mock(SecretSource.class, delegatesTo(secrets));
+    doReturn(Optional.of(SecretValue.keyValue("secret/shop", savedSecrets.get("secret/shop"), 0)))
+        .when(secrets)
+        .readNewest("secret/shop");
+
+    plan(first).apply(false);
+
+    verify(secrets, never()).write(any(), any(), anyLong());
   }
 
   @Test

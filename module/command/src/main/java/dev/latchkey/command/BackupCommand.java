@@ -123,7 +123,7 @@ final class BackupCommand {
                 recovery.plan(
                     destination.connect(backend, login),
                     target.secrets(),
-                    Recovery.pinnedIn(environment),
+                    Recovery.referencesIn(environment),
                     replaced);
         Recovery.Plan shown = target.call(plan);
         shown.lines().forEach(each -> console.line("%s", each));

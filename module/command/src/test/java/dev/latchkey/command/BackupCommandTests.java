@@ -211,14 +211,26 @@ class BackupCommandTests {
   }
 
   @Test
-  void needsForceToWriteAPinnedVersionThatTheFileLacks() {
+  void warnsOfAPinnedVersionThatAnOlderFileLacks() {
     configure("latchkey.store.type=file\nold=${vault@secret/shop?version=1#password}");
 
-    Run refused = recover("--apply");
+    Run run = recover("--apply");
 
-    assertThat(refused.code()).isOne();
-    assertThat(refused.out()).contains("The file lacks version 1");
-    assertThat(recover("--apply", "--force").out()).containsPattern("Next:\\R- .*lacks version 1");
+    assertThat(run.code()).isZero();
+    assertThat(run.out()).containsPattern("old values. Next:\\R- .*lacks version 1.*wrong value");
+  }
+
+  @Test
+  void namesTheConfiguredPathsThatTheFileLacks() {
+    configure(
+        "latchkey.store.type=file\na=${vault@secret/shop#port}\nb=${vault@database/creds/shop#password}");
+
+    Run run = recover("--apply");
+
+    assertThat(run.code()).isZero();
+    assertThat(run.out())
+        .containsOnlyOnce("The file lacks")
+        .contains("lacks vault@database/creds/shop.");
   }
 
   @Test

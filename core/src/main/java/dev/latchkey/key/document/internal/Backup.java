@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param owner the name of the application; null if it has none
  * @param secrets the fields of each path
  * @param versions the fields of the versions that the application pins, by path and number
- * @param leftOut what the application uses and the file lacks, each with the reason
+ * @param leftOut the secrets that the store may hold and the file lacks, each with the reason
  */
 public record Backup(
     Instant createdAt,
