@@ -23,6 +23,9 @@ public final class MasterKeys {
    */
   private static final Pattern WORD = Pattern.compile("[^\\h\\v,\"'\\uFEFF]+");
 
+  /** Where two files were joined, and the first had no line break at its end. */
+  private static final Pattern JOINT = Pattern.compile("(?i)(?<=[0-9a-f]{64})(?=lkm1_)");
+
   private static final Pattern CLAIMED_ID = Pattern.compile("lkm1_([0-9a-f]{8})_");
 
   private final List<MasterKey> keys;
@@ -46,7 +49,8 @@ public final class MasterKeys {
    */
   public static MasterKeys parse(String text, String origin) {
     List<MasterKey> keys = new ArrayList<>();
-    Matcher words = WORD.matcher(COMMENT.matcher(text).replaceAll(""));
+    String separated = JOINT.matcher(text).replaceAll(" ");
+    Matcher words = WORD.matcher(COMMENT.matcher(separated).replaceAll(""));
     while (words.find()) {
       String word = words.group();
       keys.add(MasterKey.parse(word).orElseThrow(() -> mistyped(word, keys.size() + 1, origin)));

@@ -26,6 +26,7 @@ class MasterKeysTests {
   @ValueSource(
       strings = {
         "%s,%s",
+        "%s%s",
         "%s, %s,\n",
         "%s\r\n%s\r\n",
         "\"%s,%s\" \r\n",
