@@ -30,7 +30,7 @@ class ReleaseNamesTests {
     try (Stream<Path> recorded = Files.list(Page.ROOT.resolve("compatibility/releases/recorded"))) {
       assertThat(recorded.filter(Files::isDirectory).map(path -> path.getFileName().toString()))
           .isNotEmpty()
-          .filteredOn(name -> !name.equals("backups")) // recorded by format, not by release
+          .filteredOn(name -> !name.matches("backups|sealed")) // recorded by format, not by release
           .isSubsetOf(releases.stream().map(row -> row.group(2)).toList());
     }
   }
