@@ -129,18 +129,34 @@ public final class KeysetRepository implements KeysetLoader {
   /**
    * What the store holds, whether it opens or not.
    *
+   * @param heldKey what wrapped {@code held}
    * @return empty only if the store says with authority that the keyset never existed
    * @throws LatchkeyException if it cannot be read
    */
-  public Optional<StoredState> storedState(KeysetId keyset, KeysetSnapshot held) {
-    return store.load(keyset).map(stored -> state(keyset, stored, held));
+  public Optional<StoredState> storedState(
+      KeysetId keyset, KeysetSnapshot held, @Nullable KekVersion heldKey) {
+    return store
+        .load(keyset)
+        .map(stored -> state(keyset, stored, held, successor(keyset, stored, heldKey)));
   }
 
-  private StoredState state(KeysetId keyset, StoredDocument stored, KeysetSnapshot held) {
+  private @Nullable KekVersion successor(
+      KeysetId keyset, StoredDocument stored, @Nullable KekVersion heldKey) {
+    try {
+      return heldKey != null && keyEncryptionKeys instanceof PinnedKeyEncryptionKeys pinned
+          ? pinned.successorOf(keyset, heldKey, document(keyset).wrapped(stored)).orElse(null)
+          : null;
+    } catch (LatchkeyException | IllegalArgumentException ex) {
+      return null; // opening the document reports its damage
+    }
+  }
+
+  private StoredState state(
+      KeysetId keyset, StoredDocument stored, KeysetSnapshot held, @Nullable KekVersion successor) {
     try {
       KeysetSnapshot opened = document(keyset).open(stored);
       return new StoredState(
-          stored.generation(), stored.readAt(), stored.proved(), opened, null, null);
+          stored.generation(), stored.readAt(), stored.proved(), opened, null, null, successor);
     } catch (LatchkeyException ex) {
       KeysetMetadata older = older(keyset, stored, held).orElse(null);
       if (ex instanceof NewerFormatException
@@ -148,7 +164,13 @@ public final class KeysetRepository implements KeysetLoader {
         throw ex;
       }
       return new StoredState(
-          stored.generation(), stored.readAt(), stored.proved(), null, ex, older);
+          stored.generation(),
+          stored.readAt(),
+          stored.proved(),
+          null,
+          ex,
+          successor == null ? older : null,
+          null);
     }
   }
 
@@ -156,7 +178,10 @@ public final class KeysetRepository implements KeysetLoader {
    * What a store holds.
    *
    * @param unopened why it does not open, or null
-   * @param older what it claims to hold if it does not open and is older than the keys in use
+   * @param older what it claims to hold if it does not open and is older than the keys in use,
+   *     unless it was rewrapped since
+   * @param rewrappedTo its pinned key, if it opens and was rewrapped after the keys in use were
+   *     read
    */
   public record StoredState(
       long generation,
@@ -164,7 +189,8 @@ public final class KeysetRepository implements KeysetLoader {
       boolean proved,
       @Nullable KeysetSnapshot opened,
       @Nullable LatchkeyException unopened,
-      @Nullable KeysetMetadata older) {}
+      @Nullable KeysetMetadata older,
+      @Nullable KekVersion rewrappedTo) {}
 
   @Override
   public String location(KeysetId keyset) {

@@ -17,6 +17,12 @@ public interface PinnedKeyEncryptionKeys extends KeyEncryptionKeys {
   /** Like {@link #forKeyset}, but wraps with a key that {@link #versionOf} has named. */
   Aead keeping(KeysetId keyset, KekVersion key);
 
+  /**
+   * The key of a document, if the keyset was rewrapped from {@code held} to it, and not also the
+   * other way. Performs no I/O, and is authentic only if the document opens.
+   */
+  Optional<KekVersion> successorOf(KeysetId keyset, KekVersion held, byte[] wrapped);
+
   /** The key that a rewrap moves a keyset to. Performs no I/O once a keyset is open. */
   Optional<KekVersion> preferred();
 }

@@ -133,13 +133,10 @@ final class KeysetWriter {
    * Writes over a generation that need not precede the written one.
    *
    * @param storedGeneration the generation in the store; 0 if the store holds nothing
+   * @param kept the pinned key that wraps the document; null for the key that the KMS prefers
    * @throws WriteConflictException if the store holds another generation
    */
-  void writeOver(long storedGeneration, KeysetEditor next) {
-    writeOver(storedGeneration, next, keyset.wrappedBy());
-  }
-
-  private void writeOver(long storedGeneration, KeysetEditor next, @Nullable KekVersion kept) {
+  void writeOver(long storedGeneration, KeysetEditor next, @Nullable KekVersion kept) {
     remoteKeys.complete(next);
     KeysetDraft draft = next.draft(rejectCompromised);
     Instant askedAt = clock.instant();

@@ -8,6 +8,7 @@ import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetMetadata;
+import dev.latchkey.key.document.KekVersion;
 import dev.latchkey.key.document.internal.KeysetRepository;
 import dev.latchkey.key.document.internal.KeysetRepository.StoredState;
 import dev.latchkey.key.internal.KeyLife;
@@ -113,7 +114,10 @@ final class Restorer {
   }
 
   private Optional<String> writeUnion(boolean force) {
-    StoredState state = repository.storedState(keyset.id(), keyset.held().snapshot()).orElse(null);
+    StoredState state =
+        repository
+            .storedState(keyset.id(), keyset.held().snapshot(), keyset.wrappedBy())
+            .orElse(null);
     if (state != null && !state.proved()) {
       throw keyset.notProved();
     }
@@ -145,14 +149,15 @@ final class Restorer {
           .scheduledTooEarly(held.metadata(), stored.metadata(), storeNow)
           .forEach(union::restartWait);
     }
-    write(generation, union);
+    KekVersion rewrappedTo = state == null ? null : state.rewrappedTo();
+    write(generation, union, rewrappedTo != null ? rewrappedTo : keyset.wrappedBy());
     return note(refusal, known.metadata());
   }
 
-  private void write(long storedGeneration, KeysetEditor union) {
+  private void write(long storedGeneration, KeysetEditor union, @Nullable KekVersion wrappedBy) {
     failure = null;
     try {
-      writer.writeOver(storedGeneration, union);
+      writer.writeOver(storedGeneration, union, wrappedBy);
     } catch (WriteConflictException ex) {
       throw ex;
     } catch (LatchkeyException ex) {

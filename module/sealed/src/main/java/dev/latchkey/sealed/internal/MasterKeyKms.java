@@ -18,6 +18,7 @@ import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -44,6 +45,11 @@ public final class MasterKeyKms implements PinnedKeyEncryptionKeys {
 
   /** The ID of the key that a new process needs for each keyset. Never chooses a key to wrap. */
   private final Map<KeysetId, String> inStore = new ConcurrentHashMap<>();
+
+  /** What the documents that this process opened or wrote say about earlier keys. */
+  private final Set<Rewrap> rewraps = ConcurrentHashMap.newKeySet();
+
+  private record Rewrap(KeysetId keyset, String from, String to) {}
 
   MasterKeyKms(Supplier<MasterKeys> configured, Supplier<Optional<SealedFile>> sealedFile) {
     this.configured = configured;
@@ -117,7 +123,17 @@ public final class MasterKeyKms implements PinnedKeyEncryptionKeys {
 
   @Override
   public Optional<KekVersion> versionOf(KeysetId keyset, byte[] wrapped) {
-    return Optional.of(version(envelope(keyset).header(wrapped).key()));
+    WrappedKey header = envelope(keyset).header(wrapped);
+    header.earlier().forEach(from -> rewraps.add(new Rewrap(keyset, from, header.key())));
+    return Optional.of(version(header.key()));
+  }
+
+  @Override
+  public Optional<KekVersion> successorOf(KeysetId keyset, KekVersion held, byte[] wrapped) {
+    return Optional.of(envelope(keyset).header(wrapped))
+        .filter(header -> header.earlier().contains(held.key()))
+        .filter(header -> !rewraps.contains(new Rewrap(keyset, header.key(), held.key())))
+        .map(header -> version(header.key()));
   }
 
   @Override

@@ -217,6 +217,57 @@ class MasterKeyDeploymentsTests {
     succeedsIf(false, () -> behind.perform(KeyAction.RESTORE));
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3})
+  void restoreKeepsARewrapOfTheDump(int lostRotations) throws GeneralSecurityException {
+    start(old, old);
+    Instance frozen = start(next, next, old);
+    rollBackAndRewrap(frozen, lostRotations);
+    byte[] row = frozen.aead().encrypt(new byte[] {7}, new byte[0]);
+
+    frozen.owner().perform(KeyAction.RESTORE, null, false, "test");
+
+    assertThat(openers()).containsExactly(next);
+    assertThat(start(next, next).aead().decrypt(row, new byte[0])).containsExactly(7);
+  }
+
+  @Test
+  void restoreWithoutTheNewKeyUndoesARewrapOnlyByForce() {
+    Instance frozen = start(old, old);
+    rollBackAndRewrap(frozen, 3);
+
+    assertThatThrownBy(() -> frozen.owner().perform(KeyAction.RESTORE, null, false, "test"))
+        .hasMessageContaining("needs master key " + next.id());
+    assertThat(openers()).containsExactly(next);
+
+    frozen.perform(KeyAction.RESTORE);
+    assertThat(openers()).containsExactly(old);
+  }
+
+  @Test
+  void restoreNeedsNeitherForceNorTheOldKeyForADumpFromBeforeARewrap() {
+    start(old, old);
+    StoredDocument dump = table.row;
+    start(next, next, old).perform(KeyAction.REWRAP);
+    KeysetOwner owner = start(next, next).owner();
+    table.row = dump;
+    owner.refresh();
+
+    owner.perform(KeyAction.RESTORE, null, false, "test");
+
+    assertThat(openers()).containsExactly(next);
+  }
+
+  private void rollBackAndRewrap(Instance running, int lostRotations) {
+    StoredDocument dump = table.row;
+    for (int i = 0; i < lostRotations; i++) {
+      running.perform(KeyAction.ROTATE);
+    }
+    table.row = dump;
+    running.owner().refresh();
+    start(next, next, old).perform(KeyAction.REWRAP);
+  }
+
   @Test
   void warnsOfARestartWhileTheKeyFileLacksTheKey() {
     AtomicReference<MasterKeys> file = new AtomicReference<>(MasterKeys.of(old));
