@@ -112,6 +112,18 @@ class IndexedKeyIntegrationTests {
   }
 
   @Test
+  void keepsTheOrderOfIdsWhenTheDatabaseMaySortDifferently() throws GeneralSecurityException {
+    database = Database.H2;
+    fill("varchar(9) not null", "concat('t', cast(? as int))");
+    Watched other = new Watched(database.dataSource());
+    assertThat(alongIndex(names(other.dataSource())).sql().hasOtherKey()).isTrue();
+
+    other.product = "Other";
+
+    assertThat(alongIndex(names(other.dataSource())).sql().hasOtherKey()).isFalse();
+  }
+
+  @Test
   void namesAFailedRowByItsIdAndNoticesItsRepair() throws GeneralSecurityException {
     fill("int not null", "? % 3");
     database.execute("update person set name = name || 'x'::bytea where id = 5");

@@ -25,7 +25,6 @@ public record PairProbe(RowGroups<?> rows, String next, KeysetMetadata keys, int
    * key.
    */
   public boolean canBeSpared(int part) {
-
     if (probe().hasDatabaseIndex()
         || !rows.column().sql().hasKey()
         || !Ranges.ofAtMost(part, rows.column()).isLarge()) {

@@ -3,6 +3,7 @@ package dev.latchkey.reencryption.internal.jdbc;
 import dev.latchkey.sql.internal.catalog.CatalogEntry;
 import dev.latchkey.sql.internal.catalog.SqlName;
 import dev.latchkey.sql.internal.catalog.TableIndex;
+import dev.latchkey.sql.internal.dialect.Dialects;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -34,8 +35,8 @@ record IndexedKey(Column<?> column, Connection connection) {
   /** The types whose values a driver binds as it has read them, unlike an enum or a float. */
   private static final Pattern EXACT =
       Pattern.compile(
-          "(?i)((tiny|small|medium|big)?(int(eger|\\d)?|serial)|numeric|decimal|number|uuid|uniqueidentifier"
-              + "|(bp|n?(var)?)char(acter|2)?|text|(var)?binary|bytea|raw)( unsigned| varying)?");
+          "(?i)((tiny|small|medium|big)?(int(eger|\\d)?|serial)|numeric|decimal|uuid"
+              + "|(bp|var)?char(acter)?|text|(var)?binary|bytea)( unsigned| varying)?");
 
   /** PostgreSQL's types of times. Read as a {@code Timestamp}, a time may shift by an hour. */
   private static final Map<String, Class<?>> TIMES =
@@ -64,6 +65,9 @@ record IndexedKey(Column<?> column, Connection connection) {
 
   /** The primary key comes first. The columns of an index that is not unique often change. */
   private List<List<String>> candidates() throws SQLException {
+    if (!Dialects.of(connection).comparesAsItSorts()) {
+      return List.of();
+    }
     CatalogEntry entry = column.entry(connection);
     List<TableIndex> indexes = entry.indexes().stream().filter(IndexedKey::sortsAllRows).toList();
     List<String> id = column.sql().id().names();

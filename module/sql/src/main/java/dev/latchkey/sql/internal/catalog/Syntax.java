@@ -33,6 +33,14 @@ public interface Syntax {
     return "update %s set %s where %s".formatted(table, assignments, condition);
   }
 
+  /**
+   * Whether a column is compared with a parameter in the order in which it is sorted. Oracle may
+   * sort text by language and compare it by bytes, and SQL Server may compare it as Unicode.
+   */
+  default boolean comparesAsItSorts() {
+    return false;
+  }
+
   /** Whether {@link #utf8} is available, and large objects can be compared. */
   default boolean comparesBytes() {
     return false;

@@ -43,6 +43,11 @@ final class H2Dialect extends Dialect {
   }
 
   @Override
+  public boolean comparesAsItSorts() {
+    return true;
+  }
+
+  @Override
   public boolean comparesBytes() {
     return true;
   }

@@ -81,6 +81,11 @@ final class MySqlDialect extends Dialect {
   }
 
   @Override
+  public boolean comparesAsItSorts() {
+    return true;
+  }
+
+  @Override
   public boolean comparesBytes() {
     return true;
   }

@@ -140,6 +140,11 @@ final class PostgresDialect extends Dialect {
   }
 
   @Override
+  public boolean comparesAsItSorts() {
+    return true;
+  }
+
+  @Override
   public boolean comparesBytes() {
     return true;
   }
