@@ -109,7 +109,7 @@ public final class Holders implements BeanPostProcessor {
     notRestarted.add(bean);
   }
 
-  /** Whether a holder stands for what a bean may have kept, because it was not restarted. */
+  /** Whether a holder represents what a bean may have kept, because it was not restarted. */
   public boolean wasNotRestarted(Holder holder) {
     return !holder.certain() && notRestarted.contains(holder.name());
   }

@@ -13,8 +13,6 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class Scripted<R extends Enum<R>> {
 
-  private static final Runnable NOTHING = () -> {};
-
   private final Map<R, Integer> counts = new ConcurrentHashMap<>();
   private final Map<R, Runnable> beforeEach = new ConcurrentHashMap<>();
   private final Map<R, Runnable> beforeNext = new ConcurrentHashMap<>();
@@ -62,7 +60,7 @@ public abstract class Scripted<R extends Enum<R>> {
     if (failure != null) {
       throw failure;
     }
-    beforeEach.getOrDefault(request, NOTHING).run();
+    beforeEach.getOrDefault(request, () -> {}).run();
     Runnable once = beforeNext.remove(request);
     if (once != null) {
       once.run();
