@@ -1,6 +1,5 @@
 package dev.latchkey.command.encryptcolumn.internal;
 
-
 import dev.latchkey.command.FirstStartup;
 import dev.latchkey.command.Run;
 import dev.latchkey.fields.BlindIndex;
