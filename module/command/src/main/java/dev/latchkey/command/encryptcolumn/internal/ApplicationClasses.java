@@ -6,6 +6,7 @@ import dev.latchkey.command.internal.Launcher;
 import dev.latchkey.command.internal.file.BuildModules;
 import dev.latchkey.fields.internal.mapping.AttributeDescription;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -38,9 +39,10 @@ record ApplicationClasses(Path project, List<String> named, Console console) {
                 .toList();
     List<Path> all = Stream.concat(chosen.stream(), ofBuild().stream()).distinct().toList();
     List<AttributeDescription> own = EncryptedAttributes.in(chosen, environment);
+    boolean usesAll = named.isEmpty() && (own.isEmpty() || needsAll);
     List<AttributeDescription> every =
-        all.equals(chosen) ? own : EncryptedAttributes.in(all, environment);
-    if (named.isEmpty() && !every.isEmpty() && (own.isEmpty() || needsAll)) {
+        all.equals(chosen) ? own : withModules(all, environment, usesAll);
+    if (usesAll && !every.isEmpty()) {
       return every;
     }
     if (own.isEmpty()) {
@@ -58,6 +60,22 @@ record ApplicationClasses(Path project, List<String> named, Console console) {
     return own.stream()
         .map(each -> same(each, every).findFirst().map(it -> completed(each, it)).orElse(each))
         .toList();
+  }
+
+  /** Empty if a module cannot be read, and would only add to the report. */
+  private List<AttributeDescription> withModules(
+      List<Path> all, Environment environment, boolean isRequired) throws IOException {
+    try {
+      return EncryptedAttributes.in(all, environment);
+    } catch (LatchkeyException | IOException | UncheckedIOException ex) {
+      if (isRequired) {
+        throw ex;
+      }
+      console.line(
+          "Not examined: the other modules cannot be read (%s). Compile them again.",
+          String.valueOf(ex.getMessage()));
+      return List.of();
+    }
   }
 
   private List<Path> ofBuild() throws IOException {

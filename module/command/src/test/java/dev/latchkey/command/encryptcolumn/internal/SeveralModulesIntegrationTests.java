@@ -97,6 +97,21 @@ class SeveralModulesIntegrationTests extends ClubProject {
   }
 
   @Test
+  void failsForACorruptClassOnlyIfItNeedsThatModule() throws IOException {
+    buildWithMaven();
+    compile(Club.Card.class);
+    write("domain/target/classes/Corrupt.class", "");
+
+    Run run = Run.in(project, "encrypt-column");
+    Run withPause = Run.in(project, "encrypt-column", "--with-pause");
+
+    assertThat(run.out()).contains("Not examined", "Corrupt.class", "club_card.photo: 0 plain");
+    assertThat(run.code()).as(run.out()).isZero();
+    assertThat(withPause.err()).contains("Corrupt.class is not a valid class file");
+    assertThat(withPause.code()).isOne();
+  }
+
+  @Test
   void namesADirectoryThatDoesNotExist() throws IOException {
     compile(Club.Card.class);
 
