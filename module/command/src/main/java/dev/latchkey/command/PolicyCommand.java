@@ -58,7 +58,7 @@ final class PolicyCommand implements Callable<Integer> {
       console.note("The sealed file and the master key need no policy.");
       return 0;
     }
-    ConfigurableEnvironment deployed = withVault(environment);
+    ConfigurableEnvironment deployed = withVault(withKms(environment));
     if (ConfiguredPolicies.in(deployed).isEmpty()) {
       throw new LatchkeyException(
           "There is no policy '%s': the configuration has no keyset and no secret that needs one"
@@ -77,6 +77,16 @@ final class PolicyCommand implements Callable<Integer> {
       Files.writeString(output, policy);
     }
     return 0;
+  }
+
+  /** A database has no default KMS, but a deployment may choose the KMS in a variable. */
+  private ConfigurableEnvironment withKms(ConfigurableEnvironment environment) {
+    if (!Environments.text("latchkey.store.type", environment).equalsIgnoreCase("jdbc")
+        || !Environments.text("latchkey.kms.type", environment).isEmpty()) {
+      return environment;
+    }
+    console.note("latchkey.kms.type is not set, so this policy assumes transit.");
+    return Environments.overridden(environment, Map.of("latchkey.kms.type", "transit"));
   }
 
   /** A deployment may set Vault's address in a variable. The policy does not depend on it. */

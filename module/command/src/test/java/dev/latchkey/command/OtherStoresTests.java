@@ -82,7 +82,12 @@ class OtherStoresTests {
   }
 
   @ParameterizedTest
-  @CsvSource({"file, ''", "transit, ''", "transit, latchkey.vault.uri=${ADDRESS_OF_VAULT}"})
+  @CsvSource({
+    "file, ''",
+    "'', ''",
+    "transit, ''",
+    "transit, latchkey.vault.uri=${ADDRESS_OF_VAULT}"
+  })
   void printsTheRulesForSecretsIfOnlyTheDeploymentKnowsTheAddress(String kms, String address) {
     Run policy = project("jdbc", kms, address + "\na=${vault@secret/mail#password}").run("policy");
 
