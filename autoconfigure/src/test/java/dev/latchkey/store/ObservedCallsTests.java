@@ -111,6 +111,7 @@ class ObservedCallsTests {
             "description",
             "forKeyset",
             "hasOwnClock",
+            "howToGenerate",
             "howToWrite",
             "isBeyond",
             "location",
