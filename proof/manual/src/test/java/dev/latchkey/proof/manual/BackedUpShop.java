@@ -204,6 +204,10 @@ final class BackedUpShop implements AutoCloseable {
     tokens.put(email, instance.getBean(Accounts.class).register(email));
   }
 
+  void refresh(String keyset) {
+    instance.getBean(RotationService.class).owned(keyset).orElseThrow().refresh();
+  }
+
   void advance(Duration time) {
     instance.getBean(ApplicationTime.class).advance(time);
   }

@@ -216,6 +216,7 @@ class RecoveryIntegrationTests {
   @Tag("thorough")
   void replacesADeletedTransitKeyWhileAnInstanceRuns() throws Exception {
     useKeysThatNoFileHas();
+    shop.refresh("customers"); // the first refresh schedules the next request to the KMS
     deleteTransitKey(shop);
     shop.advance(Duration.ofMinutes(55));
     await().atMost(TIMEOUT).untilAsserted(() -> assertThat(warningsAgainstRestart()).hasSize(1));
