@@ -49,6 +49,8 @@ final class ChoreFixture {
   /** The references of the signing keys that the KMS does not have. */
   final Set<String> missingKeys = new HashSet<>();
 
+  private final Map<String, KeysetStore> contents = new HashMap<>();
+
   int kekVersion = 1;
   boolean keysetIsGone;
   boolean pollsShowWrites = true;
@@ -159,24 +161,32 @@ final class ChoreFixture {
     before.getOrDefault(name, () -> {}).run();
   }
 
+  /** Deletes all documents, and leaves the KMS as it is. */
+  void loseStore() {
+    contents.clear();
+  }
+
+  private KeysetStore memory(String name) {
+    return contents.computeIfAbsent(name, it -> new MemoryKeysetStore(clock));
+  }
+
   KeysetStore store(String name) {
-    KeysetStore memory = new MemoryKeysetStore(clock);
     return new KeysetStore() {
       @Override
       public Optional<StoredDocument> load(KeysetId keyset) {
         request("load " + name);
-        return keysetIsGone ? Optional.empty() : memory.load(keyset);
+        return keysetIsGone ? Optional.empty() : memory(name).load(keyset);
       }
 
       @Override
       public StoredDocument save(KeysetId keyset, String content, long expectedGeneration) {
         request("save " + name);
-        return memory.save(keyset, content, expectedGeneration);
+        return memory(name).save(keyset, content, expectedGeneration);
       }
 
       @Override
       public Erased erase(KeysetId keyset, long generation) {
-        return memory.erase(keyset, generation);
+        return memory(name).erase(keyset, generation);
       }
 
       @Override

@@ -182,6 +182,39 @@ class FailingChoreTests {
     assertThat(owner.confirmKeys()).isFalse();
   }
 
+  @Test
+  void stopsAfterAFailureWhileTheApplicationShutsDown() {
+    Chores chores = new Chores(() -> false);
+    Thread.currentThread().interrupt();
+    try {
+      assertThat(chores.run(() -> {})).isTrue();
+      chores.run(
+          () -> {
+            throw outage();
+          });
+      assertThat(chores.run(() -> {})).isFalse();
+    } finally {
+      boolean unused = Thread.interrupted();
+    }
+  }
+
+  @Test
+  void takesOnlyAConflictForTheWriteOfAnotherInstance() {
+    Chores chores = new Chores(() -> false);
+
+    chores.run(
+        () -> {
+          throw outage();
+        });
+    assertThat(chores.wereOvertaken()).isFalse();
+
+    chores.run(
+        () -> {
+          throw new WriteConflictException("orders", 1);
+        });
+    assertThat(chores.wereOvertaken()).isTrue();
+  }
+
   private void refreshForAnHour() {
     backend.requests.clear();
     for (int minute = 0; minute < 60; minute++) {

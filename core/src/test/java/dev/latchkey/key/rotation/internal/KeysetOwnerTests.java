@@ -8,13 +8,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.latchkey.internal.problem.Remedy;
 import dev.latchkey.internal.problem.Text;
+import dev.latchkey.key.document.KeysetStore;
+import dev.latchkey.key.document.internal.BackupRecord;
 import dev.latchkey.key.rotation.KeyAction;
+import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.RotationRefusedException;
+import dev.latchkey.key.rotation.internal.data.DataReencryption;
 import dev.latchkey.test.internal.TestKeysets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -193,6 +199,148 @@ class KeysetOwnerTests {
 
     assertThat(file).isNotEqualTo(withdrawn).doesNotExist();
     assertThat(owner.status().problem()).contains("The last 'restore' failed");
+  }
+
+  @Test
+  void reportsAKmsThatFailsRightAfterTheKeysetWasCreated() {
+    backend.before.put("save keyset", () -> backend.deny("list"));
+
+    assertThat(backend.inKms().status().problem()).contains("list is denied");
+  }
+
+  @Test
+  void takesTheSpareThatAnotherInstanceSuppliesDuringItsStartup() {
+    KeysetOwner other = withoutSpare();
+    backend.before.put(
+        "save keyset",
+        () -> {
+          backend.before.clear();
+          other.publish();
+        });
+
+    assertThat(backend.inKms().status().metadata().spare())
+        .isPresent()
+        .isEqualTo(other.status().metadata().spare());
+  }
+
+  @Test
+  void suppliesAMissingSpareForARequestedRotation() {
+    KeysetOwner owner = withoutSpare();
+    long compromised = active(owner);
+
+    owner.perform(KeyAction.ROTATE, null, true, "alice");
+
+    assertThat(active(owner)).isNotEqualTo(compromised);
+  }
+
+  @Test
+  void publishesAForcedCompromiseBeforeItAsksTheKmsForTheReplacement() {
+    KeysetOwner owner = backend.inKms();
+    long compromised = active(owner);
+    backend.requests.clear();
+
+    owner.perform(KeyAction.COMPROMISE, compromised, true, "alice");
+
+    assertThat(active(owner)).isNotEqualTo(compromised);
+    assertThat(backend.requests)
+        .containsSubsequence("save keyset", "save public half", "list", "create");
+  }
+
+  @Test
+  void listsTheCommandsForOldDocumentsAlongWithACompromise() {
+    KeysetOwner owner = backend.local("AES256_GCM");
+
+    perform(owner, KeyAction.COMPROMISE, null);
+
+    assertThat(owner.status().closingCommands()).containsExactly("raise the minimum");
+  }
+
+  @Test
+  void listsTheKeysInTheKmsOnceInARefresh() {
+    KeysetOwner owner = backend.inKms();
+    backend.requests.clear();
+
+    owner.refresh();
+
+    assertThat(backend.requests).containsOnlyOnce("list");
+  }
+
+  @Test
+  void checksThatTheKeysetOpensWhenTheStoreHasReturned() {
+    KeysetOwner owner = backend.local("AES256_GCM");
+    backend.deny("load keyset");
+    owner.refresh();
+    backend.before.clear();
+    backend.requests.clear();
+
+    owner.refresh();
+
+    assertThat(backend.requests).containsSubsequence("version", "unwrap");
+  }
+
+  @Test
+  void findsTheDataOfADisabledKeyInAnInspection() {
+    KeysetOwner instance = backend.local("AES256_GCM");
+    perform(instance, KeyAction.DISABLE, retire(instance));
+    KeysetOwner action = backend.action("AES256_GCM");
+    action.data().add(TestKeysets.counted((keyset, key) -> 1));
+
+    assertThat(action.inspect()).isEmpty();
+
+    assertThat(action.problems()).extracting(it -> it.kind().name()).contains("key-unusable");
+  }
+
+  @Test
+  void countsAfterARotationAndARestoreButNotAfterARewrap() {
+    KeysetOwner owner = backend.local("AES256_GCM");
+    AtomicInteger counts = new AtomicInteger();
+    owner.data().countWith(counts::incrementAndGet);
+    owner
+        .data()
+        .reencryptWith(
+            new DataReencryption() {
+              @Override
+              public void start(String by) {}
+
+              @Override
+              public KeysetStatus.@Nullable Reencryption status() {
+                return null;
+              }
+            });
+
+    perform(owner, KeyAction.REWRAP, null);
+    assertThat(counts).hasValue(0);
+    retire(owner);
+    assertThat(counts).hasValue(1);
+    backend.loseStore();
+    owner.refresh();
+    perform(owner, KeyAction.RESTORE, null);
+    assertThat(counts).hasValue(2);
+  }
+
+  @Test
+  void looksAtTheBackupAndTheKmsAlongWithARestore() {
+    KeysetOwner owner = withoutSpare();
+    KeysetStore records = backend.store("backup");
+    owner.watchBackups(records, 1, Remedy.act(Text.of("Back up.")));
+    backend.loseStore();
+    owner.refresh();
+    BackupRecord.of(owner.status().metadata(), backend.clock.instant(), 1)
+        .save(records, TestInstance.ORDERS);
+    backend.requests.clear();
+
+    perform(owner, KeyAction.RESTORE, null);
+
+    assertThat(owner.lastBackup()).contains(backend.clock.instant());
+    assertThat(backend.requests).containsSubsequence("save keyset", "list");
+  }
+
+  private KeysetOwner withoutSpare() {
+    KeysetOwner owner = backend.inKms();
+    backend.deny("create");
+    perform(owner, KeyAction.COMPROMISE, null);
+    backend.before.clear();
+    return owner;
   }
 
   private static Path restoreFile(KeysetOwner owner) {
