@@ -8,6 +8,7 @@ import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.temporal.Temporal;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -39,6 +40,7 @@ record Position(
     BIG_INTEGER(BigInteger.class, BigInteger::new),
     UUID(java.util.UUID.class, java.util.UUID::fromString),
     TEXT(String.class, text -> text),
+    BYTES(byte[].class, HexFormat.of()::parseHex),
     DATE(LocalDate.class, LocalDate::parse),
     LOCAL_TIME(LocalDateTime.class, LocalDateTime::parse),
     OFFSET_TIME(OffsetDateTime.class, OffsetDateTime::parse);
@@ -60,9 +62,9 @@ record Position(
     }
   }
 
-  /** Leaves out an ID that is a time, since earlier releases fail on its type. */
+  /** Leaves out an ID that is a time or bytes, since earlier releases fail on its type. */
   static Position of(String data, @Nullable Object id) {
-    return typed(data, id instanceof Temporal ? null : id);
+    return typed(data, id instanceof Temporal || id instanceof byte[] ? null : id);
   }
 
   static Position ofKey(String data, List<String> columns, List<?> values) {
@@ -74,10 +76,11 @@ record Position(
   }
 
   private static Position typed(String data, @Nullable Object id) {
+    String text = id instanceof byte[] bytes ? HexFormat.of().formatHex(bytes) : String.valueOf(id);
     return Arrays.stream(Type.values())
         .filter(each -> each.type.isInstance(id))
         .findFirst()
-        .map(each -> new Position(data, each, String.valueOf(id), List.of()))
+        .map(each -> new Position(data, each, text, List.of()))
         .orElseGet(() -> new Position(data, null, null, List.of()));
   }
 

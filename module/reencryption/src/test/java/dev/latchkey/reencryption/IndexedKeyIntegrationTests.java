@@ -42,6 +42,7 @@ class IndexedKeyIntegrationTests {
     POSTGRESQL | text not null        | concat('t', ? % 3)                     | true
     POSTGRESQL | char(5) not null     | concat('t', ? % 3)                     | true
     POSTGRESQL | uuid not null        | md5((? % 30)::text)::uuid              | true
+    POSTGRESQL | bytea not null       | int4send(? % 3 - 1)                    | true
     POSTGRESQL | date not null        | date '2026-03-29' - ? % 3              | true
     POSTGRESQL | timestamp not null   | now() - ? * interval '1 microsecond'   | true
     POSTGRESQL | timestamptz not null | now() - ? * interval '1 day'           | true
@@ -49,6 +50,7 @@ class IndexedKeyIntegrationTests {
     POSTGRESQL | real not null        | ? % 3 / 10.0                           | false
     POSTGRESQL | region not null      | (enum_range(null::region))[1 + ? % 2]  | false
     MARIADB    | varchar(9) not null  | elt(1 + ? % 3, 'a', 'A', 'b')          | true
+    MARIADB    | binary(16) not null  | unhex(concat('F', ? % 3))              | true
     MARIADB    | tinyint(1) not null  | ? % 3                                  | false
     H2         | varchar(9) not null  | concat('t', mod(cast(? as int), 3))    | true
     """)
@@ -148,6 +150,17 @@ class IndexedKeyIntegrationTests {
 
     assertThat(entries(declared, this::readPart)).isLessThan(3 * part);
     assertThat(entries(declared, this::run)).isLessThan(2 * run);
+  }
+
+  @Test
+  void followsTheKeyWhenOnlyOnePartitionHasAnIndexOnTheId() throws GeneralSecurityException {
+    fillLarge("tenant, id", true);
+
+    database.execute("create index on person_0 (id)");
+    assertThat(alongIndex(names(database.dataSource())).sql().hasOtherKey()).isTrue();
+
+    database.execute("create index on person (id)");
+    assertThat(alongIndex(names(database.dataSource())).sql().hasOtherKey()).isFalse();
   }
 
   private void fillLarge(String key, boolean isPartitioned) throws GeneralSecurityException {

@@ -69,21 +69,22 @@ record IndexedKey(Column<?> column, Connection connection) {
       return List.of();
     }
     CatalogEntry entry = column.entry(connection);
-    List<TableIndex> indexes = entry.indexes().stream().filter(IndexedKey::sortsAllRows).toList();
+    List<TableIndex> indexes = entry.indexes().stream().filter(this::sortsAllRows).toList();
     List<String> id = column.sql().id().names();
     if (indexes.stream().map(this::columnsUpToId).anyMatch(id::equals)) {
       return List.of();
     }
     return indexes.stream()
-        .filter(it -> it.isReferable() && it.table().equals(column.sql().name()))
+        .filter(TableIndex::isReferable)
         .sorted(Comparator.comparing(it -> it.state() != TableIndex.State.FIXED))
         .map(this::columnsUpToId)
         .filter(names -> names.containsAll(id))
         .toList();
   }
 
-  private static boolean sortsAllRows(TableIndex index) {
-    return index.filter() == null
+  private boolean sortsAllRows(TableIndex index) {
+    return index.table().equals(column.sql().name()) // and not only one partition
+        && index.filter() == null
         && index.state() != TableIndex.State.INVALID
         && index.options().method().isEmpty();
   }
