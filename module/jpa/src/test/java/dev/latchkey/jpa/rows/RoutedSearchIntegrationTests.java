@@ -3,6 +3,7 @@ package dev.latchkey.jpa.rows;
 import static dev.latchkey.jpa.Application.refusal;
 import static dev.latchkey.jpa.Application.run;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
@@ -18,6 +19,7 @@ import dev.latchkey.reencryption.Tenants;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -136,6 +138,37 @@ class RoutedSearchIntegrationTests {
         });
   }
 
+  @Test
+  void refusesAnUnfilledIndexBeforeTheLastTenantHasAnswered() {
+    run(routed(), running -> Login.saveFirst(30, running));
+    old.execute("update login set email_index = null");
+    Thread startup = Thread.currentThread();
+    CompletableFuture<Boolean> released = new CompletableFuture<>();
+    Tenants withASlowOne =
+        Tenants.of(
+            () -> List.of("added", "old", "slow"),
+            (tenant, task) -> {
+              if (tenant.equals("slow") && !Thread.currentThread().equals(startup)) {
+                released.join();
+              }
+              runAs(tenant.equals("old") ? "old" : "added", task);
+            });
+
+    run(
+        routed(withASlowOne, "latchkey.fields.count-interval=0"),
+        restarted -> {
+          try {
+            await()
+                .untilAsserted(
+                    () ->
+                        assertThatThrownBy(() -> Login.search("1@x", restarted))
+                            .hasStackTraceContaining("cannot be searched"));
+          } finally {
+            released.complete(true);
+          }
+        });
+  }
+
   private void insert(Schema into, int rows, boolean isPlaintext) {
     into.jdbc()
         .sql("insert into login select 1000 + n, ? from generate_series(1, ?) n")
@@ -157,6 +190,11 @@ class RoutedSearchIntegrationTests {
   }
 
   private ApplicationContextRunner routed(String... properties) {
+    return routed(
+        Tenants.of(() -> List.of("added", "old"), RoutedSearchIntegrationTests::runAs), properties);
+  }
+
+  private ApplicationContextRunner routed(Tenants tenants, String... properties) {
     AbstractRoutingDataSource router =
         new AbstractRoutingDataSource() {
           @Override
@@ -168,9 +206,7 @@ class RoutedSearchIntegrationTests {
     return Application.version(old, keys, Login.class)
         .withPropertyValues(properties)
         .withBean(DataSource.class, () -> router)
-        .withBean(
-            Tenants.class,
-            () -> Tenants.of(() -> List.of("added", "old"), RoutedSearchIntegrationTests::runAs));
+        .withBean(Tenants.class, () -> tenants);
   }
 
   private static HikariDataSource pool(Schema schema) {

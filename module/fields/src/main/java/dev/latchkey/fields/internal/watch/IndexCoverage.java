@@ -138,6 +138,10 @@ final class IndexCoverage {
     } catch (RuntimeException ex) {
       logger.debug("The {} were not probed: {}", index.direct.what(), ex.getClass().getName());
     }
+    return hasUnfilledTenant();
+  }
+
+  private boolean hasUnfilledTenant() {
     return gaps().stream()
         .anyMatch(gap -> gap.effect == Effect.REFUSED && gap.rows.count() > SomeRows.NAMED);
   }
@@ -154,7 +158,7 @@ final class IndexCoverage {
     }
     Effect all = together;
     return all == null
-        ? one.filter(it -> !servesATenant())
+        ? one.filter(it -> hasUnfilledTenant() || !servesATenant())
         : Optional.of(all).filter(Effect::refuses);
   }
 
