@@ -127,7 +127,8 @@ final class AmongOtherBeansTests {
             .asString()
             .contains(
                 "may have kept the old value: inferred, inferredClose, neverStarted, validated.",
-                "add @RefreshScope, or name both initMethod and destroyMethod")
+                "add @RefreshScope, or name both initMethod and destroyMethod",
+                "must not be close()")
             .doesNotContain("key-");
       }
 

@@ -49,7 +49,7 @@ public record OutdatedHolders(
   private String howToFollow() {
     return notRestarted.isEmpty()
         ? ""
-        : " Latchkey did not restart %s. To let such a bean follow, add @RefreshScope, or name both initMethod and destroyMethod in its @Bean."
+        : " Latchkey did not restart %s. To let such a bean follow, add @RefreshScope, or name both initMethod and destroyMethod in its @Bean. The destroyMethod must not be close(), which a refresh does not call."
             .formatted(String.join(", ", new TreeSet<>(notRestarted)));
   }
 
