@@ -658,13 +658,13 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
     boolean hasEnded = isNewEnd(next);
     if (hasEnded) {
       failures.expire();
-      triggers.completed();
+      triggers.completed(/* here= */ work != null);
       keys.reencrypted();
       if (looked) {
         keys.rowsRead();
         afterRun.accept(visited(next.state()));
-        if (triggers.precedesRotation(next.state())) {
-          keys.countSoon(); // a restored run does not show which keys have data
+        if (triggers.needsCountAfter(next.state())) {
+          keys.countSoon();
         }
       } else if (keys.olderRows() > 0 && clock.instant().minus(next.age()).isAfter(createdAt)) {
         afterRun.accept(visited(next.state())); // the count at startup may have preceded the end

@@ -33,6 +33,7 @@ final class RunPlanner {
   private final boolean indexed;
   private volatile boolean referencesRemain;
   private volatile long olderRowsBeforeRun;
+  private volatile boolean completedHere;
 
   /**
    * @param automatic whether a re-encryption starts without a request
@@ -65,8 +66,17 @@ final class RunPlanner {
   }
 
   /** Notes that a run has completed, which outdates all earlier counts. */
-  void completed() {
+  void completed(boolean here) {
     referencesRemain = false;
+    completedHere = here;
+  }
+
+  /**
+   * Whether a completed run leaves open which keys have data here. It was restored, or another
+   * instance did it, perhaps in a snapshot of the database.
+   */
+  boolean needsCountAfter(JobState run) {
+    return precedesRotation(run) || (automatic && !completedHere && keyset.hasUnwatchedColumn());
   }
 
   /**
@@ -90,11 +100,13 @@ final class RunPlanner {
   /**
    * Returns the requester of a run for rows that a count has found although the last run is
    * complete. They were restored or written since, or that run had another database. Rows that have
-   * failed, or that this instance was unable to change, start no run.
+   * failed, or that this instance was unable to change, start no run. Failures elsewhere may be
+   * those of a snapshot, so they allow one more.
    */
   Optional<String> dueAfterCount(JobState last, Duration age) {
     Duration pause = pauseAfter(last);
-    long explained = Math.max(last.progress().failed(), pause.isZero() ? 0 : olderRowsBeforeRun);
+    long failed = completedHere || last.by().equals(LATE_ROWS) ? last.progress().failed() : 0;
+    long explained = Math.max(failed, pause.isZero() ? 0 : olderRowsBeforeRun);
     return isAutomatic() && keyset.olderRows() > explained && age.abs().compareTo(pause) >= 0
         ? Optional.of(LATE_ROWS)
         : Optional.empty();

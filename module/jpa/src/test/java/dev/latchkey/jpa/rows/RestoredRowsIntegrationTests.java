@@ -28,6 +28,8 @@ import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 /** What a count finds in the rows outranks what the stored run says about them. */
@@ -118,8 +120,9 @@ class RestoredRowsIntegrationTests {
         });
   }
 
-  @Test
-  void movesItsOwnRowsWhenASnapshotHasTakenTheRun() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void movesItsOwnRowsWhenASnapshotHasTakenTheRun(boolean isMasked) {
     run(on(schema), production -> Login.saveFirst(3, production));
     Schema snapshot =
         Database.POSTGRESQL
@@ -134,7 +137,11 @@ class RestoredRowsIntegrationTests {
         on(snapshot),
         staging -> {
           long old = staging.rotate("customers");
-          assertThat(staging.reencrypt("customers").reencrypted()).isEqualTo(3);
+          if (isMasked) {
+            snapshot.execute("update login set email = 'masked'");
+          }
+          KeysetStatus.Reencryption taken = staging.reencrypt("customers");
+          assertThat(isMasked ? taken.failed() : taken.reencrypted()).isEqualTo(3);
           run(on(schema), onRequest -> assertStartsNoRun(onRequest.keyset("customers")));
 
           run(

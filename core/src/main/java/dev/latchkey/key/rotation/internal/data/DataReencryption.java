@@ -151,5 +151,10 @@ public interface DataReencryption {
 
     /** Counts the data in the background, so that the status shows what each key has. */
     default void countSoon() {}
+
+    /** Whether a column has no count in the background, as with a {@code Reencryption} bean. */
+    default boolean hasUnwatchedColumn() {
+      return false;
+    }
   }
 }

@@ -249,6 +249,12 @@ public final class KeysetData implements DataReencryption.Keyset {
     }
   }
 
+  @Override
+  public boolean hasUnwatchedColumn() {
+    return references.listed().values().stream()
+        .anyMatch(it -> it.isColumn() && it.onePass() == null);
+  }
+
   /** Counts the data of each key that may have some, for the status. */
   public void count() {
     count(ReferenceSource::isColumn);
