@@ -10,13 +10,17 @@ record Footprint(Comparison comparison) {
   /** A search looks up the value, and the index with each key and normalization. */
   private static final int LOOKUPS = 30;
 
-  /** Does what the server would soon do by itself, so that plans do not depend on timing. */
+  /**
+   * Does what the server would soon do by itself, so that plans do not depend on timing. PostgreSQL
+   * would also count the index entries of the updates that were rolled back.
+   */
   void updateStatistics() {
     Blueprint blueprint = comparison.blueprint();
     for (Shop each : List.of(comparison.twin(), comparison.newest())) {
       each.database()
           .execute(
-              blueprint.sql(blueprint.engine().either("analyze {table}", "analyze table {table}")));
+              blueprint.sql(
+                  blueprint.engine().either("vacuum analyze {table}", "analyze table {table}")));
     }
   }
 
