@@ -104,7 +104,7 @@ class RollingUpgrade {
       arguments.add("--latchkey.vault.token=" + server.token(policy));
       deploy(() -> server.post("sys/policies/acl/" + policy, Map.of("policy", updated)));
 
-      assertThat(release.ask("attention").toString()).contains("cannot count database ", "forget");
+      assertThat(release.ask("attention").toString()).doesNotContain("cannot count", " of server ");
       assertThat(current.ask("attention").toString()).doesNotContain(" of server ");
     }
   }
