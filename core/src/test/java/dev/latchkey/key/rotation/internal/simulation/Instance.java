@@ -32,6 +32,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
@@ -62,6 +63,7 @@ final class Instance {
   private final KeysetRegistry registry;
   private final Supplier<KeysetOwner> rotators;
   private final Duration interval;
+  private final long millisBetweenReads;
   private final Instant firstPoll;
 
   private KeysetOwner rotator;
@@ -108,6 +110,8 @@ final class Instance {
     this.rotators = () -> keysets.owner(configuration, registry, clock, event -> {});
     this.rotator = rotators.get();
     this.interval = simulation.random().between(Duration.ofSeconds(48), Duration.ofSeconds(60));
+    this.millisBetweenReads =
+        PolledKeysetStore.readInterval(configuration.maxStaleness()).toMillis();
     this.firstPoll = simulation.now().plus(simulation.random().upTo(interval));
   }
 
@@ -282,12 +286,13 @@ final class Instance {
       simulation.replaceEnded(this);
     } else if (held != null) {
       connection.received().forEach(this::count);
+      KeysetStatus status = rotator.status();
       Instant polled = connection.polled();
-      if (polled != null && rotator.status().problem() == null) {
+      if (polled != null && status.problem() == null) {
         polledAt = latest(polledAt, polled);
       }
-      simulation.invariants().acted(this, connection.lastReceived());
-      planNextPoll();
+      simulation.invariants().acted(this, status, connection.lastReceived());
+      planNextPoll(status);
     }
   }
 
@@ -336,10 +341,9 @@ final class Instance {
         provedAt = latest(provedAt, last);
       } else if (!provedAt.equals(Instant.MIN)
           && !simulation.broken(DisabledRule.READS_AT_INTERVALS)) {
-        Duration readInterval = PolledKeysetStore.readInterval(configuration.maxStaleness());
-        long reads = Math.max(0, Duration.between(provedAt, last).dividedBy(readInterval));
-        provedAt = provedAt.plus(readInterval.multipliedBy(reads));
-        skipped = skipped.plus(readInterval.multipliedBy(reads));
+        long reads = Math.max(0, provedAt.until(last, ChronoUnit.MILLIS) / millisBetweenReads);
+        provedAt = provedAt.plusMillis(reads * millisBetweenReads);
+        skipped = skipped.plusMillis(reads * millisBetweenReads);
       }
     }
   }
@@ -360,8 +364,7 @@ final class Instance {
     }
   }
 
-  private void planNextPoll() {
-    KeysetStatus status = rotator.status();
+  private void planNextPoll(KeysetStatus status) {
     Instant due = status.next().at();
     if (due == null) {
       return;

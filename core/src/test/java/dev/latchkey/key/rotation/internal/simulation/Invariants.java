@@ -5,8 +5,10 @@ import com.google.crypto.tink.KeysetHandle;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetMetadata;
+import dev.latchkey.key.document.DocumentVersions;
 import dev.latchkey.key.document.internal.KeysetRepository;
 import dev.latchkey.key.internal.KeysetSnapshot;
+import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.internal.simulation.Cluster.Version;
 import dev.latchkey.key.rotation.internal.simulation.Connection.Received;
 import dev.latchkey.key.rotation.internal.simulation.Scenario.Changes;
@@ -16,7 +18,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -42,6 +43,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>No instance reverts to an earlier generation, except by a restore from memory, or to an
  *       earlier state of a key. An instance reports a rollback of the store and stops writing, and
  *       it never reports one without reason.
+ *   <li>A restore from memory may keep a destroyed key for its data. That is no rollback, but the
+ *       key stays destroyed on each instance that knew it as destroyed.
  * </ul>
  */
 final class Invariants {
@@ -50,7 +53,7 @@ final class Invariants {
 
   private final Simulation simulation;
   private final KeysetRepository observed;
-  private final Map<Version, KeysetMetadata> versions = new IdentityHashMap<>();
+  private final Map<DocumentVersions.Version, KeysetMetadata> versions = new HashMap<>();
   private final Map<Long, Key> material = new HashMap<>();
   private final Map<Long, String> names = new HashMap<>();
   private final Map<Long, byte[]> outputs = new HashMap<>();
@@ -91,7 +94,7 @@ final class Invariants {
   void written(Instance writer, boolean forced, Version version) {
     KeysetSnapshot written = observed.load(Scenario.ORDERS, null).orElseThrow().snapshot();
     KeysetMetadata metadata = written.metadata();
-    versions.put(version, metadata);
+    versions.put(version.asVersion(), metadata);
     long active = metadata.keys().stream().filter(key -> key.state() == KeyState.ACTIVE).count();
     require(active == 1, writer, "wrote %d active keys", active);
     KeysetHandle handle = written.handle();
@@ -107,6 +110,9 @@ final class Invariants {
           writer,
           "used the id of %s again",
           name(id));
+    }
+    if (metadata.keys().stream().anyMatch(Invariants::isKept)) {
+      simulation.count("writes with a kept key");
     }
     KeysetSnapshot before = writer.held();
     if (before != null) {
@@ -135,7 +141,7 @@ final class Invariants {
 
   /** Called after a restore from backup, which may lack a key that was promoted early. */
   void restored(Version version) {
-    KeysetMetadata restored = versions.get(version);
+    KeysetMetadata restored = versions.get(version.asVersion());
     promotedEarly.keySet().stream()
         .filter(key -> restored.find(key).isEmpty())
         .forEach(usesEnded::add);
@@ -231,7 +237,7 @@ final class Invariants {
   /** Called after an instance started using a generation. */
   void inUse(Instance instance, @Nullable KeysetSnapshot before, KeysetSnapshot now) {
     if (before != null) {
-      String violation = violation(now.metadata(), before.metadata());
+      String violation = violation(now.metadata(), before.metadata(), false);
       require(
           violation == null
               && isNotBefore(
@@ -259,7 +265,7 @@ final class Invariants {
   }
 
   /** Called after an action of an instance, successful or not. */
-  void acted(Instance instance, @Nullable Received received) {
+  void acted(Instance instance, KeysetStatus status, @Nullable Received received) {
     requireOperational(instance);
     if (received == null
         || !received.response().proved()
@@ -267,9 +273,11 @@ final class Invariants {
       return;
     }
     KeysetSnapshot held = instance.held();
-    KeysetMetadata shown = versions.get(received.response().version());
+    KeysetMetadata shown = versions.get(received.response().version().asVersion());
+    KeysetMetadata heldAsStored =
+        versions.get(new DocumentVersions.Version(held.generation(), held.createdAt()));
     boolean follows =
-        violation(shown, held.metadata()) == null
+        violation(shown, heldAsStored, shown.restores() > heldAsStored.restores()) == null
             && isNotBefore(
                 shown,
                 received.response().version().generation(),
@@ -280,15 +288,14 @@ final class Invariants {
         return; // a lost mark also hides a restore, until the keyset is read to follow it
       }
       require(
-          instance.status().frozen()
-              && String.valueOf(instance.status().problem()).contains("DO NOT RESTART"),
+          status.frozen() && String.valueOf(status.problem()).contains("DO NOT RESTART"),
           instance,
           "does not report the rollback of the store from generation %d to %d",
           held.generation(),
           received.response().version().generation());
       simulation.count("detected rollbacks and forks");
     } else if (instance.holds(received.response().version())) {
-      require(!instance.status().frozen(), instance, "reports a rollback without reason");
+      require(!status.frozen(), instance, "reports a rollback without reason");
     }
   }
 
@@ -386,7 +393,7 @@ final class Invariants {
   }
 
   /** Why one version cannot follow another, or null: the successor rule, written independently. */
-  private @Nullable String violation(KeysetMetadata next, KeysetMetadata before) {
+  private @Nullable String violation(KeysetMetadata next, KeysetMetadata before, boolean mayKeep) {
     // Each of two forks may have retired the other's active key: a restore selects one of them.
     boolean mayReactivate = next.restores() > before.restores();
     for (KeyMetadata key : before.keys()) {
@@ -401,7 +408,7 @@ final class Invariants {
             case RETIRED, DISABLED, COMPROMISED, DESTROY_SCHEDULED ->
                 after.state() == KeyState.PENDING
                     || (after.state() == KeyState.ACTIVE && !mayReactivate);
-            case DESTROYED -> after.state() != KeyState.DESTROYED;
+            case DESTROYED -> after.state() != KeyState.DESTROYED && !(mayKeep && isKept(after));
           };
       if (back) {
         return "%s is %s after %s".formatted(name(key.id()), after.state(), key.state());
@@ -412,6 +419,15 @@ final class Invariants {
       }
     }
     return null;
+  }
+
+  /** Whether a key was destroyed once, and is stored again only to decrypt or verify. */
+  private static boolean isKept(KeyMetadata key) {
+    return switch (key.state()) {
+      case RETIRED, DISABLED, COMPROMISED, DESTROY_SCHEDULED ->
+          key.times().containsKey(KeyState.DESTROYED);
+      case PENDING, ACTIVE, DESTROYED -> false;
+    };
   }
 
   private void require(boolean condition, Instance who, String otherwise, Object... arguments) {

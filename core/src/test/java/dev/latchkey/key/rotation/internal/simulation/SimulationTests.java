@@ -48,8 +48,7 @@ class SimulationTests {
     int seeds = Integer.getInteger("latchkey.simulation.seeds", DEFAULT_SEEDS);
     Integer only = Integer.getInteger("latchkey.simulation.seed");
     IntStream chosen = only != null ? IntStream.of(only) : IntStream.range(0, seeds);
-    List<Outcome> outcomes =
-        chosen.parallel().mapToObj(seed -> run(seed, DisabledRule.NONE)).toList();
+    List<Outcome> outcomes = chosen.parallel().mapToObj(SimulationTests::runAndReport).toList();
 
     Stream<SimulationFailure> failures = outcomes.stream().flatMap(it -> it.failure().stream());
     assertThat(failures).isEmpty();
@@ -87,6 +86,13 @@ class SimulationTests {
     }
   }
 
+  @Test
+  void followsARestoreThatKeepsADestroyedKey() {
+    Scenario scenario = Scenario.draw(513, 50, Duration.ofDays(120), DisabledRule.NONE);
+
+    assertThat(new Simulation(scenario).run()).containsKey("writes with a kept key");
+  }
+
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
   @Tag("thorough") // a simulation for each rule
@@ -117,6 +123,14 @@ class SimulationTests {
   private static SimulationFailure failure() {
     return catchThrowableOfType(
         SimulationFailure.class, () -> new Simulation(scenario(BROKEN.seed(), BROKEN)).run());
+  }
+
+  /** Prints each result at once, since a long run takes hours. */
+  private static Outcome runAndReport(long seed) {
+    Outcome outcome = run(seed, DisabledRule.NONE);
+    System.out.println(
+        outcome.failure().map(Throwable::getMessage).orElse("Seed " + seed + " passed"));
+    return outcome;
   }
 
   private static Outcome run(long seed, DisabledRule broken) {
