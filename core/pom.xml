@@ -141,6 +141,7 @@
       <id>long-simulation</id>
       <properties>
         <argLine/>
+        <surefire.timeout>0</surefire.timeout>
         <latchkey.simulation.seeds>1000</latchkey.simulation.seeds>
         <latchkey.simulation.instances>50</latchkey.simulation.instances>
       </properties>
@@ -150,6 +151,7 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-surefire-plugin</artifactId>
             <configuration>
+              <redirectTestOutputToFile>false</redirectTestOutputToFile>
               <systemPropertyVariables>
                 <latchkey.simulation.seeds>${latchkey.simulation.seeds}</latchkey.simulation.seeds>
                 <latchkey.simulation.instances>${latchkey.simulation.instances}</latchkey.simulation.instances>
