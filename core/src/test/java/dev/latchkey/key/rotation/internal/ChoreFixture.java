@@ -21,7 +21,9 @@ import dev.latchkey.key.document.internal.DestructionReceipts;
 import dev.latchkey.key.document.internal.PublicHalves;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.KeyAction;
+import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.RotationPolicy;
+import dev.latchkey.key.rotation.internal.data.DataReencryption;
 import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
 import dev.latchkey.memory.internal.MemoryKeysetStore;
 import dev.latchkey.test.MutableClock;
@@ -68,6 +70,28 @@ final class ChoreFixture {
   /** The same with signing keys in the KMS. */
   KeysetOwner inKms() {
     return start(definition("ED25519").creatingKeysInKms());
+  }
+
+  /** Starts an instance with a compromised keyset, for which the KMS denies new keys. */
+  KeysetOwner withoutSpare() {
+    KeysetOwner owner = inKms();
+    deny("create");
+    perform(owner, KeyAction.COMPROMISE, null);
+    assertThat(owner.status().metadata().spare()).isEmpty();
+    return owner;
+  }
+
+  /** A job that accepts each request, and has no run. */
+  static DataReencryption idleReencryption() {
+    return new DataReencryption() {
+      @Override
+      public void start(String by) {}
+
+      @Override
+      public KeysetStatus.@Nullable Reencryption status() {
+        return null;
+      }
+    };
   }
 
   private static KeysetDefinition definition(String template) {

@@ -89,7 +89,7 @@ class ChoreTests {
 
   @Test
   void suppliesASpareWhenTheKmsCreatesKeysAgain() {
-    KeysetOwner owner = withoutSpare();
+    KeysetOwner owner = backend.withoutSpare();
     owner.refresh();
     backend.before.clear();
 
@@ -100,7 +100,7 @@ class ChoreTests {
 
   @Test
   void asksOnceForASpareWhenTheKmsClientFailsUnexpectedly() {
-    KeysetOwner owner = withoutSpare();
+    KeysetOwner owner = backend.withoutSpare();
     RuntimeException failure = new IllegalStateException();
     backend.fail("create", failure);
     backend.requests.clear();
@@ -238,7 +238,7 @@ class ChoreTests {
 
   @Test
   void reportsASpareThatTheKmsDoesNotCreate() {
-    KeysetOwner owner = withoutSpare();
+    KeysetOwner owner = backend.withoutSpare();
 
     owner.refresh();
 
@@ -254,14 +254,6 @@ class ChoreTests {
     owner.refresh();
 
     assertThat(owner.status().problem()).contains("save public half is denied");
-  }
-
-  private KeysetOwner withoutSpare() {
-    KeysetOwner owner = backend.inKms();
-    backend.deny("create");
-    perform(owner, KeyAction.COMPROMISE, null);
-    assertThat(owner.status().metadata().spare()).isEmpty();
-    return owner;
   }
 
   private KeysetOwner withStrandedDataAndADueRotation() {

@@ -11,16 +11,13 @@ import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.internal.BackupRecord;
 import dev.latchkey.key.rotation.KeyAction;
-import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.RotationRefusedException;
-import dev.latchkey.key.rotation.internal.data.DataReencryption;
 import dev.latchkey.test.internal.TestKeysets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -210,7 +207,8 @@ class KeysetOwnerTests {
 
   @Test
   void takesTheSpareThatAnotherInstanceSuppliesDuringItsStartup() {
-    KeysetOwner other = withoutSpare();
+    KeysetOwner other = backend.withoutSpare();
+    backend.before.clear();
     backend.before.put(
         "save keyset",
         () -> {
@@ -225,7 +223,8 @@ class KeysetOwnerTests {
 
   @Test
   void suppliesAMissingSpareForARequestedRotation() {
-    KeysetOwner owner = withoutSpare();
+    KeysetOwner owner = backend.withoutSpare();
+    backend.before.clear();
     long compromised = active(owner);
 
     owner.perform(KeyAction.ROTATE, null, true, "alice");
@@ -295,18 +294,7 @@ class KeysetOwnerTests {
     KeysetOwner owner = backend.local("AES256_GCM");
     AtomicInteger counts = new AtomicInteger();
     owner.data().countWith(counts::incrementAndGet);
-    owner
-        .data()
-        .reencryptWith(
-            new DataReencryption() {
-              @Override
-              public void start(String by) {}
-
-              @Override
-              public KeysetStatus.@Nullable Reencryption status() {
-                return null;
-              }
-            });
+    owner.data().reencryptWith(ChoreFixture.idleReencryption());
 
     perform(owner, KeyAction.REWRAP, null);
     assertThat(counts).hasValue(0);
@@ -320,7 +308,8 @@ class KeysetOwnerTests {
 
   @Test
   void looksAtTheBackupAndTheKmsAlongWithARestore() {
-    KeysetOwner owner = withoutSpare();
+    KeysetOwner owner = backend.withoutSpare();
+    backend.before.clear();
     KeysetStore records = backend.store("backup");
     owner.watchBackups(records, 1, Remedy.act(Text.of("Back up.")));
     backend.loseStore();
@@ -333,14 +322,6 @@ class KeysetOwnerTests {
 
     assertThat(owner.lastBackup()).contains(backend.clock.instant());
     assertThat(backend.requests).containsSubsequence("save keyset", "list");
-  }
-
-  private KeysetOwner withoutSpare() {
-    KeysetOwner owner = backend.inKms();
-    backend.deny("create");
-    perform(owner, KeyAction.COMPROMISE, null);
-    backend.before.clear();
-    return owner;
   }
 
   private static Path restoreFile(KeysetOwner owner) {

@@ -26,7 +26,6 @@ import dev.latchkey.key.rotation.KeysetStatus.NextStep;
 import dev.latchkey.key.rotation.RotationEvent;
 import dev.latchkey.key.rotation.RotationPolicy;
 import dev.latchkey.key.rotation.RotationRefusedException;
-import dev.latchkey.key.rotation.internal.data.DataReencryption;
 import dev.latchkey.memory.internal.MemoryKeyEncryptionKeys;
 import dev.latchkey.test.MutableClock;
 import dev.latchkey.test.internal.ScriptedStore;
@@ -208,19 +207,7 @@ class RotatorTests {
     instance.rotator.refresh();
     assertThat(instance.snapshot().generation()).isEqualTo(1);
 
-    instance
-        .rotator
-        .data()
-        .reencryptWith(
-            new DataReencryption() {
-              @Override
-              public void start(String by) {}
-
-              @Override
-              public KeysetStatus.@Nullable Reencryption status() {
-                return null;
-              }
-            });
+    instance.rotator.data().reencryptWith(ChoreFixture.idleReencryption());
     instance.rotator.refresh();
     assertThat(instance.snapshot().generation()).isEqualTo(2);
     assertThat(instance.rotator.perform(KeyAction.ROTATE, null, false, "unknown")).isEmpty();
