@@ -44,7 +44,8 @@ import org.jspecify.annotations.Nullable;
  *       earlier state of a key. An instance reports a rollback of the store and stops writing, and
  *       it never reports one without reason.
  *   <li>A restore from memory may keep a destroyed key for its data. That is no rollback, but the
- *       key stays destroyed on each instance that knew it as destroyed.
+ *       key stays destroyed on each instance that knew it as destroyed. Which keys are kept, and
+ *       for how long, is left to {@code RestoreTests}.
  * </ul>
  */
 final class Invariants {
@@ -110,9 +111,6 @@ final class Invariants {
           writer,
           "used the id of %s again",
           name(id));
-    }
-    if (metadata.keys().stream().anyMatch(Invariants::isKept)) {
-      simulation.count("writes with a kept key");
     }
     KeysetSnapshot before = writer.held();
     if (before != null) {
@@ -247,6 +245,12 @@ final class Invariants {
           before.generation(),
           now.generation(),
           violation);
+      stored(now).keys().stream()
+          .filter(
+              key ->
+                  isKept(key)
+                      && before.metadata().state(key.id()).orElse(null) == KeyState.DESTROYED)
+          .forEach(key -> simulation.count("kept keys that stayed destroyed"));
     }
     long active = now.metadata().active().id();
     if (everActive.contains(active)) {
@@ -274,8 +278,7 @@ final class Invariants {
     }
     KeysetSnapshot held = instance.held();
     KeysetMetadata shown = versions.get(received.response().version().asVersion());
-    KeysetMetadata heldAsStored =
-        versions.get(new DocumentVersions.Version(held.generation(), held.createdAt()));
+    KeysetMetadata heldAsStored = stored(held);
     boolean follows =
         violation(shown, heldAsStored, shown.restores() > heldAsStored.restores()) == null
             && isNotBefore(
@@ -297,6 +300,11 @@ final class Invariants {
     } else if (instance.holds(received.response().version())) {
       require(!status.frozen(), instance, "reports a rollback without reason");
     }
+  }
+
+  /** What the store accepted as a generation, including the keys that a restore has kept. */
+  private KeysetMetadata stored(KeysetSnapshot inUse) {
+    return versions.get(new DocumentVersions.Version(inUse.generation(), inUse.createdAt()));
   }
 
   /** Called after an instance resumed from a pause. */

@@ -90,7 +90,7 @@ class SimulationTests {
   void followsARestoreThatKeepsADestroyedKey() {
     Scenario scenario = Scenario.draw(513, 50, Duration.ofDays(120), DisabledRule.NONE);
 
-    assertThat(new Simulation(scenario).run()).containsKey("writes with a kept key");
+    assertThat(new Simulation(scenario).run()).containsKey("kept keys that stayed destroyed");
   }
 
   @ParameterizedTest
