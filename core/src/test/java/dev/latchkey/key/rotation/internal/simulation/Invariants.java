@@ -137,9 +137,13 @@ final class Invariants {
     promotedEarly.putIfAbsent(key, new Early(simulation.now(), publishedFor, forced));
   }
 
-  /** Called after a restore from backup, which may lack a key that was promoted early. */
+  /**
+   * Called after a restore from backup, which may lack a key that was promoted early. A key that it
+   * lacks counts as published only from when it is written again.
+   */
   void restored(Version version) {
     KeysetMetadata restored = versions.get(version.asVersion());
+    published.keySet().removeIf(key -> restored.find(key).isEmpty());
     promotedEarly.keySet().stream()
         .filter(key -> restored.find(key).isEmpty())
         .forEach(usesEnded::add);
