@@ -34,6 +34,7 @@ import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
@@ -72,6 +73,7 @@ final class Instance {
   private @Nullable Instant plannedPoll;
   private Instant provedAt = Instant.MIN;
   private Instant polledAt = Instant.MIN;
+  private final Map<Version, Instant> provedBeforeUse = new IdentityHashMap<>();
   private Duration skipped = Duration.ZERO;
   private Duration skew = Duration.ZERO;
   private boolean busy;
@@ -300,6 +302,8 @@ final class Instance {
     if (received.response().proved() && holds(received.response().version())) {
       provedAt = latest(provedAt, received.at());
       polledAt = latest(polledAt, received.at());
+    } else if (received.response().proved()) {
+      provedBeforeUse.merge(received.response().version(), received.at(), Instance::latest);
     }
   }
 
@@ -436,12 +440,20 @@ final class Instance {
 
   private void requireKnownAge() {
     Duration tolerance = Simulation.MAX_CLOCK_DEVIATION.multipliedBy(2).plusMinutes(1);
+    Duration limit = simulation.scenario().rule().maxStaleness().plus(tolerance);
     if (!provedAt.equals(Instant.MIN)
-        && age().compareTo(simulation.scenario().rule().maxStaleness().plus(tolerance)) > 0
+        && age().compareTo(limit) > 0
+        && !wasProvedBeforeUse(simulation.now().minus(limit))
         && rotator.status().freshness().state() != Freshness.State.STALE) {
       throw simulation.failure(
           this, "has proved nothing for %s, but reports %s".formatted(age(), status().freshness()));
     }
+  }
+
+  /** A chore may read a generation that only the next poll brings into use, from memory. */
+  private boolean wasProvedBeforeUse(Instant since) {
+    return provedBeforeUse.entrySet().stream()
+        .anyMatch(read -> holds(read.getKey()) && read.getValue().isAfter(since));
   }
 
   // ---- cryptography
