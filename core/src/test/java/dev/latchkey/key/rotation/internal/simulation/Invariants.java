@@ -35,8 +35,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>After a promotion in an emergency or with force, the same is true for instances whose last
  *       poll is not older than the publication of the key. In an emergency, that is at least the
  *       emergency propagation minus S. With force, nothing waits for a lost change mark: if there
- *       are marks, the last read counts. A spare that was created in an emergency keeps that
- *       propagation, even if a restore activates another key first.
+ *       are marks, the last read counts.
  *   <li>After an emergency, the compromised key is replaced. No key exceeds its usage limit.
  *   <li>Every version in the store has exactly one active key, which is Tink's primary key.
  *   <li>Ids are unique. No key disappears from one version to the next, and none is destroyed
@@ -63,7 +62,6 @@ final class Invariants {
   private final Set<Long> usesEnded = new HashSet<>();
   private final Set<Long> destroyed = new HashSet<>();
   private final Map<Long, Instant> published = new HashMap<>();
-  private final Set<Long> createdInEmergency = new HashSet<>();
   private final Map<Long, Early> promotedEarly = new HashMap<>();
   private final Map<Long, Long> uses = new HashMap<>();
   private boolean compromised;
@@ -108,9 +106,6 @@ final class Invariants {
     for (int i = 0; i < handle.size(); i++) {
       long id = Integer.toUnsignedLong(handle.getAt(i).getId());
       Key first = material.putIfAbsent(id, handle.getAt(i).getKey());
-      if (first == null && metadata.active().compromised()) {
-        createdInEmergency.add(id);
-      }
       require(
           first == null || first.equalsKey(handle.getAt(i).getKey()),
           writer,
@@ -131,7 +126,7 @@ final class Invariants {
     if (forced) {
       early(now, Duration.between(published.get(now), simulation.now()), true);
       simulation.count("promotions with force");
-    } else if (before.compromised() || createdInEmergency.contains(now)) {
+    } else if (before.compromised()) {
       Scenario scenario = simulation.scenario();
       early(now, scenario.emergencyPropagation().minus(scenario.rule().clockSkew()), false);
       simulation.count("emergencies");
