@@ -171,6 +171,12 @@ public record KeysetSnapshot(
                                 .isPresent());
   }
 
+  /** Whether a generation {@linkplain #succeeds succeeds} this, as far as its metadata shows. */
+  public boolean mayPrecede(KeysetMetadata next, long nextGeneration, Instant writtenAt) {
+    KeysetMetadata completed = next.with(key -> KeyLife.complete(key, writtenAt));
+    return new KeysetSnapshot(completed, handle, nextGeneration, writtenAt).succeeds(this);
+  }
+
   /** Whether none of these keys came back. A restore may have to erase them again. */
   private boolean remembers(KeysetMetadata held) {
     DestroyedKeys before = held.destroyed();

@@ -3,6 +3,7 @@ package dev.latchkey.key.document.internal;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.KeyDestruction;
 import dev.latchkey.key.KeysetId;
+import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.document.Closing;
 import dev.latchkey.key.document.Erased;
 import dev.latchkey.key.document.ErasureStep;
@@ -13,10 +14,22 @@ import dev.latchkey.key.document.StoredDocument;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
-/** Makes the older generations of a keyset unusable, in the store and in its KMS. */
-public record KeysetErasure(KeysetStore store, KeyEncryptionKeys keyEncryptionKeys) {
+/**
+ * Makes the older generations of a keyset unusable, in the store and in its KMS.
+ *
+ * @param check sees the newest document and its metadata before each step, and throws to prevent it
+ */
+public record KeysetErasure(
+    KeysetStore store,
+    KeyEncryptionKeys keyEncryptionKeys,
+    BiConsumer<StoredDocument, KeysetMetadata> check) {
+
+  public KeysetErasure(KeysetStore store, KeyEncryptionKeys keyEncryptionKeys) {
+    this(store, keyEncryptionKeys, (stored, claimed) -> {});
+  }
 
   /**
    * Ensures that the next generation is wrapped by a newer version of the key-encryption key than
@@ -92,7 +105,11 @@ public record KeysetErasure(KeysetStore store, KeyEncryptionKeys keyEncryptionKe
   }
 
   private StoredDocument stored(KeysetId keyset) {
-    return store.load(keyset).orElseThrow(() -> gone(keyset));
+    StoredDocument stored = store.load(keyset).orElseThrow(() -> gone(keyset));
+    KeysetRepository.document(store, keyEncryptionKeys, keyset)
+        .claimed(stored)
+        .ifPresent(claimed -> check.accept(stored, claimed));
+    return stored;
   }
 
   private LatchkeyException gone(KeysetId keyset) {

@@ -38,7 +38,8 @@ import org.jspecify.annotations.Nullable;
  *       notice the spare by them ({@link KeysetStore#noticeableSince}). Otherwise it waits until
  *       every instance has read the document.
  *   <li>A write based on an old document fails, since it is a check-and-set. The next load then
- *       reads the store.
+ *       reads the store. Only a store that was restored, and written to the same generation without
+ *       a change mark, accepts it. Instances with the replaced keys then report a rollback.
  *   <li>Only proven reads are remembered. If the store cannot show versions, each load reads it.
  * </ul>
  */

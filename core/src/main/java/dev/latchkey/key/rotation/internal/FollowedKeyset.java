@@ -12,6 +12,7 @@ import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.document.KekVersion;
+import dev.latchkey.key.document.StoredDocument;
 import dev.latchkey.key.document.internal.KeysetLoader;
 import dev.latchkey.key.document.internal.KeysetReading;
 import dev.latchkey.key.document.internal.RolledBackException;
@@ -253,6 +254,29 @@ final class FollowedKeyset {
       throw diverged(
           ex.getMessage()
               + ": it was changed, moved or rolled back, or is wrapped by another key-encryption key");
+    }
+  }
+
+  /** Checks a response that is not brought into use. One that is not proven may only be late. */
+  void freezeIfForked(KeysetReading answer) {
+    KeysetSnapshot stored = answer.snapshot();
+    if (answer.proved() && !stored.succeeds(held().snapshot())) {
+      RotationRefusedException ignored = doesNotFollow(stored.generation());
+    }
+  }
+
+  /** The same for a document that is not opened, which would take a request to the KMS. */
+  void requireNoFork(StoredDocument stored, KeysetMetadata claimed) {
+    if (stored.proved()
+        && !held().snapshot().mayPrecede(claimed, stored.generation(), stored.createdAt())) {
+      throw doesNotFollow(stored.generation());
+    }
+  }
+
+  void requireNotFrozen() {
+    Frozen now = frozen;
+    if (now != null) {
+      throw now.failure();
     }
   }
 

@@ -100,9 +100,10 @@ public final class KeysetOwner implements Rotator {
     this.trust = trust;
     this.registry = registry;
     KeysetRepository repository = new KeysetRepository(documents.keysets(), keyEncryptionKeys);
-    KeysetErasure erasure = new KeysetErasure(documents.keysets(), keyEncryptionKeys);
     events = new RotationEvents(definition.id(), listener);
     keyset = new FollowedKeyset(definition, repository, registry, clock, events, trust::observe);
+    KeysetErasure erasure =
+        new KeysetErasure(documents.keysets(), keyEncryptionKeys, keyset::requireNoFork);
     receipts = new Receipts(definition, documents.receipts(), events);
     PromotionRule rule =
         new PromotionRule(

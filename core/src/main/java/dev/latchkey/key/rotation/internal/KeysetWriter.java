@@ -123,6 +123,7 @@ final class KeysetWriter {
   }
 
   private void writeInFull(Consumer<KeysetEditor> change, @Nullable KekVersion kept) {
+    keyset.requireNotFrozen();
     KeysetSnapshot before = keyset.held().snapshot();
     KeysetEditor editor = KeysetEditor.of(before);
     change.accept(editor);
@@ -152,6 +153,7 @@ final class KeysetWriter {
     } catch (WriteConflictException | StoreUnavailableException ex) {
       KeysetReading now = keyset.load();
       if (!now.snapshot().metadata().operation().equals(draft.metadata().operation())) {
+        keyset.freezeIfForked(now);
         throw ex;
       }
       keyset.accept(now, askedAt); // the write succeeded, only its response was lost

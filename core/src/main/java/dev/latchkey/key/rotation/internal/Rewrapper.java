@@ -158,11 +158,17 @@ final class Rewrapper {
 
   private boolean isUnopened() {
     try {
-      Optional<KeysetReading> ignored = loader.load(keyset.id(), null);
+      Optional<KeysetReading> ignored = openLikeANewProcess();
       return false;
     } catch (UnopenedDocumentException ex) {
       return true;
     }
+  }
+
+  private Optional<KeysetReading> openLikeANewProcess() {
+    Optional<KeysetReading> found = loader.load(keyset.id(), null);
+    found.ifPresent(keyset::freezeIfForked);
+    return found;
   }
 
   private boolean isUsableAfterRestart() {
@@ -249,7 +255,7 @@ final class Rewrapper {
   /** Whether a new process could open the keyset; true during an outage, which says nothing. */
   private boolean opensOrIsUnavailable() {
     try {
-      return loader.load(keyset.id(), null).isPresent();
+      return openLikeANewProcess().isPresent();
     } catch (LatchkeyException ex) {
       return ex instanceof StoreUnavailableException;
     }

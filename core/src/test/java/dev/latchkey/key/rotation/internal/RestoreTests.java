@@ -92,6 +92,33 @@ class RestoreTests {
     assertThat(made).allMatch(instance::opens);
   }
 
+  @ParameterizedTest
+  @CsvSource({"true, false", "true, true", "false, false", "false, true"})
+  void reportsAForkThatItFindsAfterAFailedWrite(boolean isForked, boolean timesOut) {
+    RotationPolicy weekly = RotationPolicy.of("rotation.", WEEK, DAY, Duration.ZERO, false);
+    TestInstance instance = new TestInstance(repository, weekly, clock);
+    long backup = server.generation();
+    rotate(instance);
+    clock.advance(WEEK.plus(DAY));
+    server.beforeNextWrite =
+        () -> {
+          if (isForked) {
+            server.goBackTo(backup);
+          }
+          rotate(rotate(instance()));
+          if (timesOut) {
+            throw new StoreUnavailableException("The request timed out", "Wait.");
+          }
+        };
+
+    instance.rotator.refresh();
+
+    assertThat(server.generation()).isGreaterThan(backup + 1);
+    assertThat(instance.status().frozen()).isEqualTo(isForked);
+    assertThat(String.valueOf(instance.status().problem()).contains("DO NOT RESTART"))
+        .isEqualTo(isForked);
+  }
+
   @Test
   void restoresOnlyWhenTheFileOfItsProblemIsCreated() throws IOException {
     TestInstance instance = instance();
