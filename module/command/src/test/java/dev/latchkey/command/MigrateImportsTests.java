@@ -121,18 +121,34 @@ class MigrateImportsTests {
   @CsvSource({
     "file:./server.properties, true",
     "configserver:https://shop:Zk48qLp2@config.example.org, true",
+    "configserver:https://shop:a;Zk48qLp2@config.example.org, true",
+    "'configserver:https://shop:a,Zk48qLp2,Zk48qLp2@config.example.org', true",
+    "file:./variant.properties, true",
+    "classpath:variant.properties, false",
     "classpath:shared.properties, false",
     "classpath:absent.properties, false",
     "sm@, false"
   })
   void warnsOfEveryImportThatOnlyAServerHas(String location, boolean warns) {
     shop.configure("jwt.secret=${JWT_SECRET}\nspring.config.import=optional:" + location);
-    shop.files.resource("shared.properties", "pool=5");
+    shop.files
+        .resource("shared.properties", "pool=5")
+        .resource("variant-dev.properties", "pool=5")
+        .file("variant-dev.properties", "pool=5");
 
     String advice = shop.ok("migrate --profiles prod");
 
     assertThat(advice.contains("a server may get these secrets")).as(advice).isEqualTo(warns);
     assertThat(advice).doesNotContain("Zk48qLp2");
+  }
+
+  @Test
+  void doesNotTakeAPortAndTheNextImportForALogin() {
+    shop.configure(
+        "spring.config.import=configserver:http://config:8888,classpath:shared.properties,sm@");
+    shop.files.resource("shared.properties", "a.password=Zk48qLp2-a");
+
+    assertThat(shop.ok("migrate")).contains("+ a.password");
   }
 
   @Test

@@ -13,7 +13,7 @@ import org.springframework.util.StringUtils;
 /**
  * A location in {@code spring.config.import}.
  *
- * @param text as it is written
+ * @param text as it is written, without the login in a URL
  * @param importer the name of the file that has it
  */
 record ImportLocation(String text, String importer) {
@@ -33,9 +33,13 @@ record ImportLocation(String text, String importer) {
 
   private static final Pattern ENCODING_HINT = Pattern.compile("\\[ *encoding *= *([^ \\]]+) *]");
 
+  /** A password may contain a separator. One that a prefix follows begins the next location. */
+  private static final Pattern LOGIN =
+      Pattern.compile("(?<=://)[^/:,;]*:(?:(?![,;] *(?:[a-z-]{3,}:|sm[:@]|\\$\\{))[^/])*@");
+
   static Stream<ImportLocation> in(Setting setting, String importer) {
     return setting.name().startsWith("spring.config.import")
-        ? Stream.of(setting.value().split("[,;]"))
+        ? Stream.of(LOGIN.matcher(setting.value()).replaceAll("").split("[,;]"))
             .map(each -> new ImportLocation(each.strip(), importer))
         : Stream.empty();
   }
@@ -79,7 +83,11 @@ record ImportLocation(String text, String importer) {
 
   /** Whether it may have properties: only the project's own resources are known. */
   boolean mayExist(List<ConfigurationFile> configuration) {
-    return !part("prefix").startsWith("classpath") || files().isEmpty() || isIn(configuration);
+    return !isKnownResource() || matchesIn(configuration).findAny().isPresent();
+  }
+
+  private boolean isKnownResource() {
+    return part("prefix").startsWith("classpath") && files().isPresent();
   }
 
   /**
@@ -88,18 +96,17 @@ record ImportLocation(String text, String importer) {
    */
   boolean isFromElsewhere(List<ConfigurationFile> configuration) {
     return !text.matches("|(?:optional:)?(?:latchkey|sm)[:@].*")
-        && mayExist(configuration)
-        && !isIn(configuration);
+        && !isKnownResource()
+        && matchesIn(configuration).noneMatch(it -> it.group("profile") == null);
   }
 
-  private boolean isIn(List<ConfigurationFile> configuration) {
+  private Stream<Matcher> matchesIn(List<ConfigurationFile> configuration) {
     return files().stream()
-        .anyMatch(
-            names ->
-                configuration.stream().anyMatch(it -> names.matcher(it.file().name()).matches()));
+        .flatMap(names -> configuration.stream().map(it -> names.matcher(it.file().name())))
+        .filter(Matcher::matches);
   }
 
-  /** The text up to a server's address, which can contain a password. */
+  /** The text up to a server's address, which can contain a token. */
   String withoutAddress() {
     return text.replaceFirst("(?s)://(?!/).+", "://...");
   }
