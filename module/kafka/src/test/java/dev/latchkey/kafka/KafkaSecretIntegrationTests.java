@@ -100,8 +100,8 @@ final class KafkaSecretIntegrationTests {
   void losesNoRecordWhenPasswordAndUserChange() throws Exception {
     server.putUser("user1", "first");
     try (ConfigurableApplicationContext application = application(Application.class)) {
-      assertThat(server.partitions("orders")).as("made by the admin client").isEqualTo(3);
       Load load = new Load(application);
+      assertThat(server.partitions("orders")).as("made by the admin client").isEqualTo(3);
 
       server.putUser("user1", "second");
       rotate(application, "user1", "second");
@@ -129,8 +129,8 @@ final class KafkaSecretIntegrationTests {
     for (int i = 2; i <= 10; i++) {
       double connections = load.connections();
       String user = "user" + i;
-      server.putUser(user, "third");
-      rotate(application, user, "third");
+      server.putUser(user, "password" + i);
+      rotate(application, user, "password" + i);
       server.deleteUser("user" + (i - 1));
       await().atMost(TIMEOUT).until(() -> load.connections() > connections);
       load.awaitLogin();
