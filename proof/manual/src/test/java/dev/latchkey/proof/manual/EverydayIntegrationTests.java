@@ -99,7 +99,7 @@ class EverydayIntegrationTests {
   }
 
   @Test
-  void copiesProductionToStagingAndDecryptsForARollback() throws Exception {
+  void copiesToStagingSharesAKeysetAndDecryptsForARollback() throws Exception {
     Sources.write(machine.directory, "Shop", APPLICATION);
     project.append(
         RESOURCES + "application.properties",
@@ -129,7 +129,10 @@ class EverydayIntegrationTests {
           .contains("duplicate key", "email_index");
 
       machine.variables.put("LATCHKEY_MASTER_KEY_FILE", "../shop-prod.key");
-      machine.variables.put("LATCHKEY_FIELDS_PLAINTEXT_CUSTOMER_EMAIL", "write");
+      assertThatASecondServiceUsesTheSameKeys();
+
+      project.append(SealedShop.PRODUCTION, "latchkey.fields.plaintext.customer.email=write\n");
+      build();
       type(manual.section("Roll a deployment back").first("sh").lines().findFirst().orElseThrow());
 
       assertThat(emailIn(production)).isEqualTo("ann");
@@ -147,9 +150,23 @@ class EverydayIntegrationTests {
     machine.variables.remove("LATCHKEY_MASTER_KEY_FILE");
     type("latchkey init --used-before no --no-server --apply --profiles " + profile);
     machine.variables.put("LATCHKEY_MASTER_KEY_FILE", "../shop-" + profile + ".key");
-    Files.copy(project.build(), machine.directory.resolve("shop.jar"), REPLACE_EXISTING);
+    build();
     type(register("ann", profile) + " --spring.jpa.hibernate.ddl-auto=create-only");
     return jdbc;
+  }
+
+  private void assertThatASecondServiceUsesTheSameKeys() throws Exception {
+    String reads = " --latchkey.keysets.%1$s.owner=shop-prod --latchkey.keysets.%1$s.access=read";
+    String reports =
+        register("ann", "prod")
+            + " --latchkey.owner=reports"
+            + reads.formatted("customers")
+            + reads.formatted("customers-index");
+    assertThat(machine.type(reports, 1)).contains("duplicate key", "email_index");
+  }
+
+  private void build() throws Exception {
+    Files.copy(project.build(), machine.directory.resolve("shop.jar"), REPLACE_EXISTING);
   }
 
   private static String register(String email, String profile) {
