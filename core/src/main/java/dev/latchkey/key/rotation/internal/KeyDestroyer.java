@@ -103,6 +103,7 @@ final class KeyDestroyer {
   }
 
   private void destroy(long key, String by, boolean onTrust, Verdict verdict) {
+    keyset.requireNotFrozen(); // the destruction of another key may have found a fork
     try {
       erase(key, by, onTrust, verdict);
       open.remove(key);
@@ -114,7 +115,9 @@ final class KeyDestroyer {
     } catch (WriteConflictException ex) {
       throw ex;
     } catch (LatchkeyException ex) {
-      waitFor(key, ex, List.of());
+      if (keyset.frozen() == null) { // that is a problem of the keyset, which a restore ends
+        waitFor(key, ex, List.of());
+      }
       throw ex;
     }
   }

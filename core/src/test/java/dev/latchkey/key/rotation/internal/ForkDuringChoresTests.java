@@ -5,7 +5,9 @@ import static dev.latchkey.key.rotation.internal.ChoreFixture.retire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.StoreUnavailableException;
+import dev.latchkey.key.document.OperatorNeededException;
 import dev.latchkey.key.rotation.KeyAction;
+import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -15,7 +17,7 @@ class ForkDuringChoresTests {
   private static final String LOAD = "load keyset";
 
   private final ChoreFixture backend = new ChoreFixture();
-  private final KeysetOwner owner = backend.local("AES256_GCM");
+  private final KeysetOwner owner = backend.inKms();
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
@@ -39,6 +41,23 @@ class ForkDuringChoresTests {
     assertThat(owner.status().frozen()).isEqualTo(isForked);
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void destroysTheNextKeyOnlyIfTheStoreHasItsKeys(boolean isForked) {
+    backend.fail("destroy", new OperatorNeededException("destroy is denied", List.of("destroy")));
+    backend.destroy(owner);
+    backend.destroy(owner);
+    backend.before.put("destroy", isForked ? backend::loseStore : () -> {});
+    backend.fail("save keyset", new StoreUnavailableException("The store is down", "Wait."));
+    backend.requests.clear();
+
+    owner.refresh();
+
+    assertThat(owner.status().frozen()).isEqualTo(isForked);
+    assertThat(backend.requests).filteredOn("destroy"::equals).hasSize(isForked ? 1 : 2);
+    assertThat(owner.status().openDestructions().toString()).doesNotContain("DO NOT RESTART");
+  }
+
   private void refreshWhileAnotherInstanceWrites(boolean isForked) {
     Runnable write =
         () -> {
@@ -46,8 +65,8 @@ class ForkDuringChoresTests {
           if (isForked) {
             backend.loseStore();
           }
-          KeysetOwner other = backend.local("AES256_GCM");
-          for (int i = 0; i < 5; i++) {
+          KeysetOwner other = backend.inKms();
+          while (other.status().generation() <= owner.status().generation()) {
             perform(other, KeyAction.ROTATE, null);
           }
           backend.requests.clear();
