@@ -31,7 +31,7 @@ enum DisabledRule {
   /** Accepts writes without check-and-set. */
   CHECK_AND_SET("lacks", 1),
   /** Promotes the next key after a compromise as if no change mark could be lost. */
-  CHANGE_MARKS("lacks", 6),
+  CHANGE_MARKS("lacks", 9),
   /** Takes an unchanged change mark as proof that the keyset is unchanged. */
   READS_AT_INTERVALS("has proved nothing", 0);
 
