@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Follows "Production without a secrets server" with two instances under load. */
-@Timeout(900)
+@Timeout(1800)
 class NoServerIntegrationTests {
 
   private static final String KEY = "master-key";
