@@ -151,7 +151,6 @@ class ServersIntegrationTests {
           signFor(TTL);
           rotateAll();
           loseVaultWhenRenewalIsDue();
-          signFor(Duration.ofSeconds(10));
           awaitRenewals(renewals(), RENEWALS / 2);
           changeCa(() -> awaitRenewals(renewals(), RENEWALS / 2));
         });
