@@ -109,8 +109,8 @@
     <bouncycastle.version>1.87</bouncycastle.version>
     <!-- The command contains this driver. Remove the entry when Spring Boot's version has caught up. -->
     <postgresql.version>42.7.15</postgresql.version>
-    <!-- The same applies to Jackson. -->
-    <jackson.version>3.1.10</jackson.version>
+    <!-- The same applies to Jackson. The name is unusual, since -D also sets a property in the POMs of libraries. -->
+    <tools-jackson-bom.version>3.1.10</tools-jackson-bom.version>
     <aws-sdk.version>2.59.7</aws-sdk.version>
     <google-iamcredentials.version>2.80.0</google-iamcredentials.version>
     <spring-cloud-vault.version>5.0.2</spring-cloud-vault.version>
@@ -135,7 +135,7 @@
       <dependency>
         <groupId>tools.jackson</groupId>
         <artifactId>jackson-bom</artifactId>
-        <version>${jackson.version}</version>
+        <version>${tools-jackson-bom.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
