@@ -12,6 +12,7 @@ import dev.latchkey.test.internal.Workload;
 import dev.latchkey.test.internal.database.DatabaseSecrets;
 import dev.latchkey.test.internal.database.PostgresServer;
 import io.r2dbc.pool.ConnectionPool;
+import io.r2dbc.pool.PoolMetrics;
 import io.r2dbc.postgresql.api.PostgresqlConnection;
 import io.r2dbc.postgresql.api.PostgresqlResult;
 import io.r2dbc.spi.Connection;
@@ -153,8 +154,16 @@ class PostgresIntegrationTests extends DatabaseContract {
               R2dbcApplication.rotate(context);
 
               await().atMost(TIMEOUT).until(() -> sessions(user(0)) == 0);
+              awaitRefill(context.getBean(ConnectionPool.class).getMetrics().orElseThrow());
             });
     await().atMost(TIMEOUT).until(() -> sessions(user(1)) == 0);
+  }
+
+  /** Reactor's pool can lose a connection that it adds at the moment of its disposal. */
+  private static void awaitRefill(PoolMetrics pool) {
+    await()
+        .atMost(TIMEOUT)
+        .until(() -> pool.idleSize() > 0 && pool.idleSize() == pool.allocatedSize());
   }
 
   @Test
