@@ -3,7 +3,9 @@ package dev.latchkey.proof.manual;
 import static dev.latchkey.proof.manual.ExistingProject.RESOURCES;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.latchkey.proof.manual.recovery.Accounts;
 import dev.latchkey.test.BaoServer;
 import dev.latchkey.test.internal.database.PostgresServer;
 import java.io.IOException;
@@ -17,6 +19,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
@@ -133,10 +137,23 @@ class EverydayIntegrationTests {
 
       project.append(SealedShop.PRODUCTION, "latchkey.fields.plaintext.customer.email=write\n");
       build();
-      type(manual.section("Roll a deployment back").first("sh").lines().findFirst().orElseThrow());
+      addTheEntityToTheProject();
+      type(manual.section("Roll a deployment back").first("sh"));
+      production.execute(Files.readString(machine.directory.resolve("decrypt.sql")));
 
       assertThat(emailIn(production)).isEqualTo("ann");
+      assertThatThrownBy(
+              () -> production.update("insert into customer (id, email) values (0, 'ann')"))
+          .isInstanceOf(DuplicateKeyException.class);
     }
+  }
+
+  /** The command reads the project's own classes. */
+  private void addTheEntityToTheProject() throws IOException {
+    ClassPathResource entity = new ClassPathResource("Customer.class", Accounts.class);
+    Path file = machine.directory.resolve("target/classes").resolve(entity.getPath());
+    Files.createDirectories(file.getParent());
+    Files.write(file, entity.getContentAsByteArray());
   }
 
   private JdbcTemplate goLive(PostgresServer postgres, String profile) throws Exception {
