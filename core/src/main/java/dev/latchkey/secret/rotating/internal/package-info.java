@@ -21,6 +21,9 @@
  *       rejects.
  * </ul>
  *
+ * <p>The overlap is limited to a third of the lease's maximum lifetime. Otherwise, the old and the
+ * new user would exist side by side all the time.
+ *
  * <p>Spring Vault's {@code SecretLeaseContainer} follows leases too, but is not used, for these
  * reasons:
  *
