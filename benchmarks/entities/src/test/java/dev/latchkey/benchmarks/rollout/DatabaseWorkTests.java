@@ -17,7 +17,8 @@ class DatabaseWorkTests {
   @Test
   void readsFewRowsInEachModeAndSendsThreeStatementsForARow(CapturedOutput output)
       throws IOException {
-    DatabaseWork.main(new String[] {"2000"});
+    // a run also sends almost 200 statements for the table as a whole, and their number varies
+    DatabaseWork.main(new String[] {"4000"});
 
     assertThat(output.getOut().lines().filter(line -> line.contains("a search reads")))
         .hasSize(10)
