@@ -74,11 +74,10 @@ record CronJob(Machine machine, Path pod) {
   /** Runs the job once, and returns its log. */
   String run() throws Exception {
     Object yaml = new Yaml().load(BackedUpShop.section("In Kubernetes").first("yaml"));
-    JsonNode container =
-        JsonMapper.shared()
-            .valueToTree(yaml)
-            .at("/spec/jobTemplate/spec/template/spec/containers/0");
-    String mount = container.at("/volumeMounts/0/mountPath").asString();
+    JsonNode template =
+        JsonMapper.shared().valueToTree(yaml).at("/spec/jobTemplate/spec/template/spec");
+    JsonNode container = template.at("/containers/0");
+    String mount = lastingMount(template);
     return machine.type(
         Shell.command("cd %s/image && ", pod)
             + (isRoot() ? "setpriv --reuid=%1$s --regid=%1$s --clear-groups ".formatted(USER) : "")
@@ -92,6 +91,25 @@ record CronJob(Machine machine, Path pod) {
                 .map(it -> Shell.quote(it.asString().replace(mount, volume().toString())))
                 .collect(Collectors.joining(" ")),
         0);
+  }
+
+  /** Where the container mounts the volume that outlasts its pod. */
+  private static String lastingMount(JsonNode template) {
+    List<JsonNode> claims =
+        template
+            .path("volumes")
+            .valueStream()
+            .filter(volume -> volume.has("persistentVolumeClaim"))
+            .map(volume -> volume.path("name"))
+            .toList();
+    return template
+        .at("/containers/0/volumeMounts")
+        .valueStream()
+        .filter(mount -> claims.contains(mount.path("name")))
+        .findFirst()
+        .orElseThrow()
+        .path("mountPath")
+        .asString();
   }
 
   private static boolean isRoot() {
