@@ -86,7 +86,7 @@
             <configuration>
               <target xmlns:if="ant:if">
                 <!-- Each file has one line: what is needed, a tab, and a test class. -->
-                <loadresource property="groups" encoding="UTF-8" quiet="true" failonerror="false">
+                <loadresource property="tests-not-run" encoding="UTF-8" quiet="true" failonerror="false">
                   <concat>
                     <fileset dir="${maven.multiModuleProjectDirectory}/target/not-run/${maven.build.timestamp}"
                              erroronmissingdir="false"/>
@@ -101,8 +101,8 @@
                     </tokenfilter>
                   </filterchain>
                 </loadresource>
-                <echo if:set="groups" taskname="not run"
-                      message="Some tests of these classes were NOT RUN on this machine:&#10;${groups}"/>
+                <echo if:set="tests-not-run" taskname="not run"
+                      message="Some tests of these classes were NOT RUN on this machine:&#10;${tests-not-run}"/>
               </target>
             </configuration>
           </execution>
