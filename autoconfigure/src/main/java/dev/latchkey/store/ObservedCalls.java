@@ -4,6 +4,7 @@ import com.google.crypto.tink.Aead;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.WriteConflictException;
 import dev.latchkey.key.document.SigningKeys;
+import dev.latchkey.key.document.internal.ListingKeysetStore;
 import dev.latchkey.key.document.internal.PinnedKeyEncryptionKeys;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.store.internal.PendingCalls;
@@ -81,9 +82,7 @@ final class ObservedCalls {
     return port.cast(
         Proxy.newProxyInstance(
             port.getClassLoader(),
-            new Class<?>[] {
-              target instanceof PinnedKeyEncryptionKeys ? PinnedKeyEncryptionKeys.class : port
-            },
+            new Class<?>[] {withCapability(port, target)},
             (proxy, method, arguments) -> {
               if (ReflectionUtils.isEqualsMethod(method)) {
                 return proxy == arguments[0];
@@ -101,6 +100,13 @@ final class ObservedCalls {
               }
               return result instanceof Aead key ? observe(Aead.class, type, key) : result;
             }));
+  }
+
+  private static Class<?> withCapability(Class<?> port, Object target) {
+    if (target instanceof ListingKeysetStore) {
+      return ListingKeysetStore.class;
+    }
+    return target instanceof PinnedKeyEncryptionKeys ? PinnedKeyEncryptionKeys.class : port;
   }
 
   private @Nullable Object watch(

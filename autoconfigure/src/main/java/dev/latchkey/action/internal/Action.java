@@ -98,8 +98,7 @@ final class Action {
         return status();
       }
       if (arguments.rewrapsAll()) {
-        return new RewrapAll(rotation, operations, context.getEnvironment())
-            .perform(arguments.request());
+        return new RewrapAll(rotation, operations, context).perform(arguments.request());
       }
       return arguments.action().equals(Option.DESTRUCTION_STEPS)
           ? destructionSteps(arguments.name().orElseThrow())
@@ -195,8 +194,7 @@ final class Action {
     if (name != null && arguments.get(Option.FORMAT).equals(Optional.of("json"))) {
       new ProblemLog(logger).update(open); // the JSON for one name has no list of problems
     }
-    List<String> facts =
-        new UnderWay(rotation, context.getEnvironment(), clock().instant()).lines(name);
+    List<String> facts = new UnderWay(rotation, context, clock().instant()).lines(name);
     String text =
         statusText().of(status, name, open, facts, gaps.lines())
             + arguments.get(Option.PAGE).map(file -> savePage(file, application)).orElse("");

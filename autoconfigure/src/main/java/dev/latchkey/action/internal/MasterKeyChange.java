@@ -2,7 +2,11 @@ package dev.latchkey.action.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.actuate.internal.text.JarCommands;
+import dev.latchkey.backup.internal.OtherKeysets;
+import dev.latchkey.key.KeysetId;
+import dev.latchkey.key.document.internal.KeysetRepository;
 import dev.latchkey.key.rotation.KeysetStatus;
+import dev.latchkey.store.Backend;
 import dev.latchkey.store.internal.MasterKeyIds;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,6 +15,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.Environment;
 
 /**
@@ -18,19 +23,32 @@ import org.springframework.core.env.Environment;
  *
  * @param given the IDs of this process's master keys, beginning with the new key
  * @param sealedFor the key of the sealed file, or null without such a file
+ * @param ofOtherProfiles the owner's stored keysets that this process does not own
+ * @param isComplete whether the master keys of all those keysets are known
  */
-record MasterKeyChange(List<String> given, @Nullable String sealedFor, List<Wrapped> keysets) {
+record MasterKeyChange(
+    List<String> given,
+    @Nullable String sealedFor,
+    List<Wrapped> keysets,
+    List<Wrapped> ofOtherProfiles,
+    boolean isComplete) {
 
   private static final String DO = "          Do: ";
 
   private static final String OLD_KEY =
       " The old key may leave the servers when no keyset and no sealed file needs it. Then keep it offline.";
 
+  MasterKeyChange(List<String> given, @Nullable String sealedFor, List<Wrapped> keysets) {
+    this(given, sealedFor, keysets, List.of(), true);
+  }
+
   /** A keyset, and the ID of its master key. */
   record Wrapped(String name, String key, boolean isOwn) {}
 
   /** The lines for an application; none unless it has several master keys. */
-  static List<String> linesFor(Map<String, KeysetStatus> keysets, Environment environment) {
+  static List<String> linesFor(
+      Map<String, KeysetStatus> keysets, ConfigurableApplicationContext context) {
+    Environment environment = context.getEnvironment();
     List<Wrapped> wrapped = new ArrayList<>();
     new TreeMap<>(keysets)
         .forEach(
@@ -46,10 +64,40 @@ record MasterKeyChange(List<String> given, @Nullable String sealedFor, List<Wrap
       return ids == null || (sealedFor == null && wrapped.isEmpty())
           ? List.of()
           : new MasterKeyChange(ids.given(environment), sealedFor, wrapped)
+              .withOtherProfiles(context)
               .lines(JarCommands.in(environment));
     } catch (LatchkeyException ex) {
       return List.of("Master key: unknown. " + ex.getMessage());
     }
+  }
+
+  /** Reads the store only while a master key is being replaced. */
+  private MasterKeyChange withOtherProfiles(ConfigurableApplicationContext context) {
+    if (given.size() < 2
+        || (keysets.isEmpty()
+            && !"master-key"
+                .equalsIgnoreCase(context.getEnvironment().getProperty("latchkey.kms.type")))) {
+      return this;
+    }
+    OtherKeysets others = OtherKeysets.in(context);
+    List<Wrapped> found = new ArrayList<>();
+    boolean hasAll = others.isComplete();
+    for (KeysetId id : others.ids()) {
+      Backend store = context.getBean(Backend.class);
+      KeysetRepository repository =
+          new KeysetRepository(store.keysets(), store.keyEncryptionKeys());
+      try {
+        store
+            .keysets()
+            .load(id)
+            .map(document -> repository.wrappedBy(id, document))
+            .filter(by -> given.contains(by.key()))
+            .ifPresent(by -> found.add(new Wrapped(id.name(), by.key(), true)));
+      } catch (LatchkeyException | IllegalArgumentException ex) {
+        hasAll = false;
+      }
+    }
+    return new MasterKeyChange(given, sealedFor, keysets, found, hasAll);
   }
 
   List<String> lines(JarCommands commands) {
@@ -58,7 +106,10 @@ record MasterKeyChange(List<String> given, @Nullable String sealedFor, List<Wrap
     }
     String first = given.get(0);
     String others = String.join(", ", given.subList(1, given.size()));
-    List<Wrapped> waiting = keysets.stream().filter(it -> !it.key.equals(first)).toList();
+    List<Wrapped> waiting =
+        Stream.concat(keysets.stream(), ofOtherProfiles.stream())
+            .filter(it -> !it.key.equals(first))
+            .toList();
     if (sealedFor != null && !sealedFor.equals(first)) {
       return List.of(
           "Master key: half replaced. The first key is %s, but the sealed file needs %s.%s%s"
@@ -66,6 +117,12 @@ record MasterKeyChange(List<String> given, @Nullable String sealedFor, List<Wrap
           DO
               + "Keep both keys on the servers. Put the new key first, and deploy the file that `latchkey secret rekey` has sealed for it. Rewrap only after that, once every instance has both keys."
               + OLD_KEY);
+    }
+    if (waiting.isEmpty() && !isComplete) {
+      return List.of(
+          "Master key: the active profiles use only %s. Other keysets were not checked, and may still need %s."
+              .formatted(first, others),
+          DO + "Run 'rewrap' with every profile that declares a keyset." + OLD_KEY);
     }
     if (waiting.isEmpty()) {
       return List.of(
@@ -79,9 +136,17 @@ record MasterKeyChange(List<String> given, @Nullable String sealedFor, List<Wrap
     lines.add(
         "Master key: half replaced by %s.%s%s".formatted(first, named(waiting), bothNeeded()));
     lines.add(DO + "Rewrap only once every instance has restarted with both keys." + OLD_KEY);
-    if (waiting.stream().anyMatch(Wrapped::isOwn)) {
+    if (waiting.stream().filter(keysets::contains).anyMatch(Wrapped::isOwn)) {
       lines.add("          Run: " + commands.rewrapAll());
     }
+    waiting.stream()
+        .filter(ofOtherProfiles::contains)
+        .forEach(
+            it ->
+                lines.add(
+                    DO
+                        + "The active profiles do not own the keyset %s. Unless it is abandoned, run 'rewrap' with its profile too."
+                            .formatted(it.name)));
     return lines;
   }
 

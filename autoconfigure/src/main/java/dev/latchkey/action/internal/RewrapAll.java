@@ -5,6 +5,7 @@ import dev.latchkey.actuate.RotationDescriptor.Performed;
 import dev.latchkey.actuate.RotationOperations;
 import dev.latchkey.actuate.internal.text.ActionRequest;
 import dev.latchkey.actuate.internal.text.JarCommands;
+import dev.latchkey.backup.internal.OtherKeysets;
 import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.key.rotation.internal.RotationService;
 import java.util.ArrayList;
@@ -14,10 +15,13 @@ import java.util.Map;
 import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.core.env.Environment;
+import org.springframework.context.ConfigurableApplicationContext;
 
 /** Rewraps each keyset that the application owns. It stops at a failure, and is safe to repeat. */
-record RewrapAll(RotationService rotation, RotationOperations operations, Environment environment) {
+record RewrapAll(
+    RotationService rotation,
+    RotationOperations operations,
+    ConfigurableApplicationContext context) {
 
   private static final Logger logger = LoggerFactory.getLogger(RewrapAll.class);
 
@@ -31,7 +35,8 @@ record RewrapAll(RotationService rotation, RotationOperations operations, Enviro
       try {
         done.put(name, (Performed) Objects.requireNonNull(operations.perform(one)));
       } catch (LatchkeyException ex) {
-        return Report.of(ex, remedy -> JarCommands.in(environment).advice(name, remedy))
+        return Report.of(
+                ex, remedy -> JarCommands.in(context.getEnvironment()).advice(name, remedy))
             .withNote(
                 "Keysets that are left: %s. Keep the old key until you have repeated this command."
                     .formatted(String.join(", ", names.subList(done.size(), names.size()))));
@@ -42,7 +47,18 @@ record RewrapAll(RotationService rotation, RotationOperations operations, Enviro
     if (names.isEmpty()) {
       lines.add("The application owns no keyset.");
     }
-    lines.addAll(MasterKeyChange.linesFor(rotation.keysets(), environment));
-    return new Report(ExitCode.DONE, String.join("\n", lines), Map.of("keysets", done));
+    OtherKeysets others = OtherKeysets.in(context);
+    lines.addAll(others.lines(all.action()));
+    lines.addAll(MasterKeyChange.linesFor(rotation.keysets(), context));
+    return new Report(
+        ExitCode.DONE,
+        String.join("\n", lines),
+        Map.of(
+            "keysets",
+            done,
+            "leftOut",
+            others.leftOut(all.action()),
+            "notChecked",
+            others.notChecked(all.action())));
   }
 }

@@ -13,10 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import org.springframework.core.env.Environment;
+import org.springframework.context.ConfigurableApplicationContext;
 
 /** The facts that an operator needs even if nothing is wrong. They change no exit code. */
-record UnderWay(RotationService rotation, Environment environment, Instant now) {
+record UnderWay(RotationService rotation, ConfigurableApplicationContext context, Instant now) {
 
   /**
    * The lines for the top of the status.
@@ -25,7 +25,7 @@ record UnderWay(RotationService rotation, Environment environment, Instant now) 
    */
   List<String> lines(@Nullable String only) {
     Map<String, KeysetStatus> keysets = new TreeMap<>(rotation.keysets());
-    List<String> lines = new ArrayList<>(MasterKeyChange.linesFor(keysets, environment));
+    List<String> lines = new ArrayList<>(MasterKeyChange.linesFor(keysets, context));
     if (!rotation.owners().isEmpty()) {
       lines.add(
           "Last backup: "
@@ -37,7 +37,7 @@ record UnderWay(RotationService rotation, Environment environment, Instant now) 
   }
 
   private String noBackup() {
-    if (BackupProperties.recipient(environment).isEmpty()) {
+    if (BackupProperties.recipient(context.getEnvironment()).isEmpty()) {
       return "none is configured. To back up the keys, begin with `latchkey backup keygen`.";
     }
     return rotation.problems().stream().anyMatch(it -> it.kind().equals(ProblemKind.NOT_BACKED_UP))

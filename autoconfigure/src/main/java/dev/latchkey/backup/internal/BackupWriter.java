@@ -69,14 +69,19 @@ public final class BackupWriter {
    * A backup that was written.
    *
    * @param attention what has failed without preventing the backup of the keys
+   * @param notChecked what may exist without a line in the contents
    */
   public record Written(
-      String file, @JsonUnwrapped BackupSummary contents, List<String> attention) {
+      String file,
+      @JsonUnwrapped BackupSummary contents,
+      List<String> attention,
+      List<String> notChecked) {
 
     public String text() {
       List<String> lines =
           new ArrayList<>(List.of("The backup is saved as %s.".formatted(file), contents.text()));
 
+      notChecked.forEach(each -> lines.add("Not checked: " + each));
       attention.forEach(each -> lines.add("\n" + each));
       return String.join("\n", lines);
     }
@@ -123,8 +128,13 @@ public final class BackupWriter {
           "The backup of %s is not recorded".formatted(each.id().name()),
           () -> record.save(backend().keysets(), each.id()));
     }
+    OtherKeysets others = OtherKeysets.in(context);
+    leftOut.addAll(others.leftOut("backup"));
     return new Written(
-        file.toString(), BackupSummary.of(backup, digest, recipient.id(), leftOut), attention);
+        file.toString(),
+        BackupSummary.of(backup, digest, recipient.id(), leftOut),
+        attention,
+        others.notChecked("backup"));
   }
 
   /** Names sort by time, and differ for two jobs in the same second. */

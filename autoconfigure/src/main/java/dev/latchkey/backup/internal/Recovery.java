@@ -5,11 +5,10 @@ import static java.util.Objects.requireNonNull;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.backup.internal.RecoveryStep.Verdict;
 import dev.latchkey.check.internal.ConfiguredPolicies;
-import dev.latchkey.env.internal.raw.RawProperties;
-import dev.latchkey.env.internal.raw.ReferenceUses;
 import dev.latchkey.internal.Printable;
 import dev.latchkey.internal.TextFiles;
 import dev.latchkey.key.KeysetTemplate;
+import dev.latchkey.key.document.StoredDocument;
 import dev.latchkey.key.document.internal.Backup;
 import dev.latchkey.key.document.internal.BackupKey;
 import dev.latchkey.key.document.internal.BackupRecord;
@@ -28,8 +27,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 
@@ -123,19 +122,6 @@ public final class Recovery {
   }
 
   /**
-   * The references in a project's configuration, so that a plan can name those that the file lacks.
-   */
-  public static List<SecretReference> referencesIn(ConfigurableEnvironment project) {
-    RawProperties properties = new RawProperties(project);
-    return Stream.concat(
-            ReferenceUses.in(properties).all().stream()
-                .flatMap(it -> Stream.ofNullable(it.parsed())),
-            properties.imports().stream().map(it -> it.getSource().imported().path()))
-        .map(UsedSecrets::pathOf)
-        .toList();
-  }
-
-  /**
    * Refuses the file of another application. A drill needs no project, so a configuration without a
    * name accepts any file, except in a store that other applications share.
    */
@@ -162,16 +148,27 @@ public final class Recovery {
 
   /** Compares everything with a store, and writes nothing. */
   public Plan plan(Backend backend, SecretSource secrets) {
-    return plan(backend, secrets, List.of(), Set.of());
+    return new Plan(steps(backend, secrets, List.of(), Set.of()));
   }
 
   /**
    * Compares everything with the store of a project, and writes nothing.
    *
-   * @param used see {@link #referencesIn}
    * @param replaced those of {@link #fields()} that get the backup's value
    */
   public Plan plan(
+      Backend backend,
+      SecretSource secrets,
+      ConfigurableEnvironment project,
+      Set<String> replaced) {
+    FileGaps gaps = new FileGaps(backup, project);
+    List<RecoveryStep> steps = steps(backend, secrets, gaps.references(), replaced);
+    steps.addAll(gaps.keysets(backend));
+    steps.addAll(gaps.secrets());
+    return new Plan(steps);
+  }
+
+  private List<RecoveryStep> steps(
       Backend backend, SecretSource secrets, List<SecretReference> used, Set<String> replaced) {
     List<RecoveryStep> steps = new ArrayList<>();
     for (Backup.Keyset each : backup.keysets()) {
@@ -192,13 +189,8 @@ public final class Recovery {
           new SecretRecovery(secrets, replaced)
               .plan(path, backup.secrets().getOrDefault(path, Map.of()), versions));
     }
-    used.stream()
-        .filter(it -> !isIn(paths, it))
-        .distinct()
-        .forEach(
-            it -> steps.add(new RecoveryStep("The file lacks %s.".formatted(it), Verdict.SAFE)));
     steps.sort(Comparator.comparing(step -> step.disputed().isEmpty()));
-    return new Plan(steps);
+    return steps;
   }
 
   private static boolean isIn(Set<String> paths, SecretReference reference) {
@@ -241,6 +233,32 @@ public final class Recovery {
     return advice;
   }
 
+  /**
+   * Names each {@code minimum-generation} with which startup refuses a recovered keyset. The
+   * property guards against a rollback, so only an operator lowers it.
+   */
+  public List<String> adviceOnGenerations(Backend recovered, Environment project) {
+    List<String> advice = new ArrayList<>();
+    for (Backup.Keyset each : backup.keysets()) {
+      String property = "latchkey.keysets.%s.minimum-generation".formatted(each.id().name());
+      Binder.get(project)
+          .bind(property, String.class)
+          .ifBound(
+              minimum -> {
+                long generation =
+                    recovered.keysets().load(each.id()).map(StoredDocument::generation).orElse(0L);
+                // only the deployment may know the value of a placeholder
+                if (!minimum.strip().matches("\\d{1,18}")
+                    || Long.parseLong(minimum.strip()) > generation) {
+                  advice.add(
+                      "Set %s=%s before an instance starts. With a higher value, startup refuses the recovered keyset."
+                          .formatted(property, generation));
+                }
+              });
+    }
+    return advice;
+  }
+
   /** What a recovery does with each keyset and secret. */
   public static final class Plan {
 
@@ -262,6 +280,28 @@ public final class Recovery {
     /** What else does not get its old value back. */
     public List<String> cautions() {
       return steps.stream().flatMap(step -> step.cautions().stream()).map(Printable::text).toList();
+    }
+
+    /** The lines of the keysets that the application may still lack after the recovery. */
+    public List<String> unrecovered() {
+      return steps.stream()
+          .filter(step -> step.verdict() == Verdict.MISSING || step.verdict() == Verdict.LOST)
+          .map(step -> Printable.text(step.text()))
+          .toList();
+    }
+
+    /**
+     * Fails a plan that is only shown, so that an operator does not go on to stop the instances.
+     *
+     * @param applying the command that applies the plan
+     */
+    public void requireNoLostKeyset(String applying) {
+      if (has(Verdict.LOST)) {
+        throw new LatchkeyException(
+            "The file lacks a stored keyset that no longer opens",
+            "Nothing was written. Keep the instances running, and do what the line of that keyset says. To recover everything else, and leave that keyset untouched, run:\n    "
+                + applying);
+      }
     }
 
     /** Fails unless every step may be taken. */

@@ -17,6 +17,10 @@ record RecoveryStep(
   enum Verdict {
     SAFE,
     NEEDS_FORCE,
+    /** The file lacks a keyset that was not found in the store either. The rest is recovered. */
+    MISSING,
+    /** The file lacks a stored keyset that does not open. The rest is recovered. */
+    LOST,
     /** Keys would be lost. */
     REFUSED
   }

@@ -134,6 +134,14 @@ public final class ConfiguredPolicies {
     return new Access(keysets, secrets);
   }
 
+  /** The names of the configured keysets that the application owns. */
+  public static List<String> ownedKeysets(Environment environment) {
+    return ConfiguredKeysets.from(environment).keysets().entrySet().stream()
+        .filter(each -> each.getValue().access().owns())
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
   /** The owner of a keyset; empty if the application has no name. */
   public static Optional<String> owner(String keyset, Environment environment) {
     return text("latchkey.keysets.%s.owner".formatted(keyset), environment)

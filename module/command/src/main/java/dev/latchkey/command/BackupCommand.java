@@ -113,6 +113,9 @@ final class BackupCommand {
     recovery.requireOwner(environment, destination.isShared());
     console.line("Store: %s", destination.description());
     List<String> next = new ArrayList<>();
+    List<String> unrecovered = new ArrayList<>();
+    List<String> settings = new ArrayList<>();
+    String applying = project.advice().with("--apply").again(file.toString());
     if (!apply && destination.isNewEmbeddedStore()) {
       console.line("The store does not exist: create it, and write everything.");
     } else {
@@ -121,10 +124,7 @@ final class BackupCommand {
         Function<Backend, Recovery.Plan> plan =
             backend ->
                 recovery.plan(
-                    destination.connect(backend, login),
-                    target.secrets(),
-                    Recovery.referencesIn(environment),
-                    replaced);
+                    destination.connect(backend, login), target.secrets(), environment, replaced);
         Recovery.Plan shown = target.call(plan);
         shown.lines().forEach(each -> console.line("%s", each));
         shown.check(force);
@@ -132,13 +132,21 @@ final class BackupCommand {
         next.addAll(shown.cautions());
         if (apply) { // plans again, since a refused write is repeated with the application's login
           target.run(backend -> plan.apply(backend).apply(force));
+          unrecovered.addAll(shown.unrecovered());
+          settings.addAll(
+              target.call(backend -> recovery.adviceOnGenerations(backend, environment)));
+        } else {
+          shown.requireNoLostKeyset(applying);
         }
       }
     }
     if (apply) {
       console.line(
-          "%nRecovered%s. Next:",
+          "%nRecovered%s%s. Next:",
+          unrecovered.isEmpty() ? "" : " only the keysets in the file",
           next.isEmpty() ? "" : ", but some secrets may not have their old values");
+      next.addAll(0, unrecovered);
+      next.addAll(settings);
       next.addAll(recovery.advice());
       next.forEach(each -> console.line("- %s", each));
     } else {
@@ -148,7 +156,7 @@ final class BackupCommand {
           digest == null
               ? "If the SHA-256 is in the log of your backup job"
               : "The SHA-256 is right. To recover");
-      console.line("    %s", project.advice().with("--apply").again(file.toString()));
+      console.line("    %s", applying);
     }
   }
 

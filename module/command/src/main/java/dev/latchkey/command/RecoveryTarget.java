@@ -47,11 +47,13 @@ final class RecoveryTarget {
 
   /** A forgotten profile must not put the keys of production into a developer's store. */
   private static String configured(ConfigurableEnvironment environment, Recovery recovery) {
-    if (!recovery.hasKeysets() && SecretStore.sealed.isNamedIn(environment)) {
-      return SecretStore.sealed.name();
-    }
+
     String type = Environments.text("latchkey.store.type", environment).toLowerCase(Locale.ROOT);
     String kms = Environments.text("latchkey.kms.type", environment).toLowerCase(Locale.ROOT);
+    if (!recovery.hasKeysets() && SecretStore.sealed.isNamedIn(environment)) {
+      // the table may have keysets that are newer than the file
+      return type.equals("jdbc") && kms.equals("master-key") ? type : SecretStore.sealed.name();
+    }
     Optional<String> missing = MissingProviders.replacedIn(environment);
     // next to another store, this machine's key file would wrap keysets that no server can open
     boolean hasKms = !kms.matches("|file") || type.matches("|vault|file");
@@ -115,11 +117,14 @@ final class RecoveryTarget {
   /** Returns the store, ready for keysets. */
   Backend connect(Backend store, KeysetLogin login) {
     try {
-      if (isConfigured && recovery.hasKeysets()) {
+      if (isConfigured) {
         login.connect(store);
       }
       return store;
     } catch (LatchkeyException ex) {
+      if (!recovery.hasKeysets()) {
+        return store; // secrets need no database, and the plan says what was not checked
+      }
       throw new LatchkeyException(
           String.valueOf(ex.getMessage()),
           "%s\nWith --sha256, the command takes a lost password of the database from the backup.\nIf only the application can reach its keysets: %s"

@@ -5,8 +5,8 @@ import dev.latchkey.file.internal.PendingChanges.Change;
 import dev.latchkey.file.internal.StoreContents.Document;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.Erased;
-import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.StoredDocument;
+import dev.latchkey.key.document.internal.ListingKeysetStore;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -15,7 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Stores keyset documents in the store's file. */
-final class FileKeysetStore implements KeysetStore {
+final class FileKeysetStore implements ListingKeysetStore {
 
   private static final Logger logger = LoggerFactory.getLogger(FileKeysetStore.class);
 
@@ -32,6 +32,16 @@ final class FileKeysetStore implements KeysetStore {
   public Optional<StoredDocument> load(KeysetId keyset) {
     return Optional.ofNullable(file.read().document(keyset.toString()))
         .map(document -> stored(document, notBefore(document.createdAt())));
+  }
+
+  @Override
+  public Optional<List<String>> documentNames(String owner) {
+    String prefix = owner + "/";
+    return Optional.of(
+        file.read().documents().keySet().stream()
+            .filter(each -> each.startsWith(prefix))
+            .map(each -> each.substring(prefix.length()))
+            .toList());
   }
 
   @Override

@@ -9,8 +9,8 @@ import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.DocumentVersions;
 import dev.latchkey.key.document.DocumentVersions.Version;
 import dev.latchkey.key.document.Erased;
-import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.StoredDocument;
+import dev.latchkey.key.document.internal.ListingKeysetStore;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -26,7 +26,7 @@ import java.util.Optional;
  *
  * @since 0.1
  */
-public final class JdbcKeysetStore implements KeysetStore {
+public final class JdbcKeysetStore implements ListingKeysetStore {
 
   /**
    * The header row proves that the table was not truncated, and is there if the document isn't. A
@@ -137,6 +137,11 @@ public final class JdbcKeysetStore implements KeysetStore {
         createdAt,
         StoredDocument.notBefore(sql().dialect().instant(row, 1), createdAt),
         proved);
+  }
+
+  @Override
+  public Optional<List<String>> documentNames(String owner) {
+    return versions(owner).map(all -> all.newest().keySet().stream().map(KeysetId::name).toList());
   }
 
   @Override

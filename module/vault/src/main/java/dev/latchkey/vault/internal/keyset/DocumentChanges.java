@@ -18,6 +18,7 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -146,6 +147,23 @@ public final class DocumentChanges implements ChangeMarks.Marks {
     return list(owner, documents, require(connection.proofs().current()));
   }
 
+  /** Uses the permission of polls, so the names are unknown in HashiCorp Vault. */
+  Optional<List<String>> names(String owner) {
+    if (usesMarks()) {
+      return Optional.empty();
+    }
+    VaultAnswer answer =
+        request(listing(mount, path, owner), require(connection.proofs().current()));
+    JsonNode names = answer.body().at("/data/keys");
+    return answer.status() == 200 && names.isArray()
+        ? Optional.of(names.valueStream().map(each -> each.asString("")).toList())
+        : Optional.empty();
+  }
+
+  private VaultAnswer request(PolicyLine listing, ReadProof proof) {
+    return connection.get(listing.path(), "list=true", proof.index(), ResponseLimit.METADATA);
+  }
+
   /** Unlike a missing permission, this is over with the next proof: polls must not pause. */
   private ReadProof require(ReadProof proof) {
     if (!proof.proves()) {
@@ -157,8 +175,7 @@ public final class DocumentChanges implements ChangeMarks.Marks {
 
   private Optional<DocumentVersions> list(String owner, Set<KeysetId> documents, ReadProof proof) {
     PolicyLine rule = listing(mount, path, owner);
-    VaultAnswer answer =
-        connection.get(rule.path(), "list=true", proof.index(), ResponseLimit.METADATA);
+    VaultAnswer answer = request(rule, proof);
     if (answer.isOutage()) {
       throw connection.errors("list " + rule.path(), rule.path(), "", "list").of(answer);
     }

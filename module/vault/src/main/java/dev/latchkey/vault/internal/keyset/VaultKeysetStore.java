@@ -6,8 +6,8 @@ import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.DocumentVersions;
 import dev.latchkey.key.document.Erased;
 import dev.latchkey.key.document.ErasureStep;
-import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.document.StoredDocument;
+import dev.latchkey.key.document.internal.ListingKeysetStore;
 import dev.latchkey.vault.internal.client.ReadProof;
 import dev.latchkey.vault.internal.client.ResponseLimit;
 import dev.latchkey.vault.internal.client.VaultConnection;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Stores keyset documents in the KV version 2 engine: one path per keyset, with the document as
  * text in one field. The generation of a document is the engine's version.
  */
-public final class VaultKeysetStore implements KeysetStore {
+public final class VaultKeysetStore implements ListingKeysetStore {
 
   private static final String FIELD = "document";
 
@@ -132,6 +132,11 @@ public final class VaultKeysetStore implements KeysetStore {
 
   private static long number(Optional<Version> version) {
     return version.map(Version::number).orElse(0L);
+  }
+
+  @Override
+  public Optional<List<String>> documentNames(String owner) {
+    return changes.names(owner);
   }
 
   @Override
