@@ -6,6 +6,7 @@ import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import com.google.crypto.tink.subtle.Random;
+import dev.latchkey.internal.BusyFiles;
 import dev.latchkey.internal.Shell;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -14,7 +15,6 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -75,7 +75,7 @@ final class OwnerOnly {
         Files.move(temporary, file); // exists, or there are no hard links; replaces nothing
       }
     } finally {
-      Files.deleteIfExists(temporary);
+      BusyFiles.deleteIfExists(temporary);
     }
     sync(parent(file));
   }
@@ -93,10 +93,9 @@ final class OwnerOnly {
     try {
       writeNew(temporary, content);
       kept &= Files.notExists(file) || link(replaced, file);
-      Files.move(
-          temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+      BusyFiles.replace(temporary, file);
     } catch (IOException ex) {
-      Files.deleteIfExists(temporary);
+      BusyFiles.deleteIfExists(temporary);
       throw ex;
     }
     sync(parent(file));

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.ValueTooLargeException;
+import dev.latchkey.internal.BusyFiles.StillOpenException;
 import dev.latchkey.internal.Shell;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -166,7 +167,8 @@ record StoreDirectory(Path path) {
     }
     return new StoreUnavailableException(
         "%s cannot be %s: %s".formatted(storeFile(), verb, reason(cause)),
-        "Check the file system. Nothing was created or replaced.",
+        (cause instanceof StillOpenException ? StillOpenException.ACTION : "Check the file system.")
+            + " Nothing was created or replaced.",
         cause);
   }
 

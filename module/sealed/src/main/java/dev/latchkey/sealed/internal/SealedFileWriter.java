@@ -3,12 +3,13 @@ package dev.latchkey.sealed.internal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.BusyFiles;
+import dev.latchkey.internal.BusyFiles.StillOpenException;
 import dev.latchkey.internal.NewFile;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
@@ -50,14 +51,19 @@ public final class SealedFileWriter {
         if (target.getFileSystem().supportedFileAttributeViews().contains("posix")) {
           Files.setPosixFilePermissions(lock, Files.getPosixFilePermissions(target));
         }
-        Files.move(lock, target, StandardCopyOption.ATOMIC_MOVE);
+        BusyFiles.replace(lock, target);
         isReplaced = true;
         return next;
       } finally {
         if (!isReplaced) { // otherwise, a file of this name is the lock of the next writer
-          Files.deleteIfExists(lock);
+          BusyFiles.deleteIfExists(lock);
         }
       }
+    } catch (StillOpenException ex) {
+      throw new LatchkeyException(
+          "The sealed file %s cannot be written: %s".formatted(file, ex.getReason()),
+          "Nothing was changed. " + StillOpenException.ACTION,
+          ex);
     } catch (IOException ex) {
       throw Files.notExists(file)
           ? SealedLocation.unreadable(file.toString(), ex)

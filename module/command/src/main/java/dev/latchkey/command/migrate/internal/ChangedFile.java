@@ -4,12 +4,13 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.internal.file.FileKind;
 import dev.latchkey.command.internal.file.Setting;
 import dev.latchkey.command.internal.file.TextFile;
+import dev.latchkey.internal.BusyFiles;
+import dev.latchkey.internal.BusyFiles.StillOpenException;
 import dev.latchkey.internal.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -115,7 +116,11 @@ record ChangedFile(TextFile file, String text, List<String> diff, boolean isNew)
         || !Files.isWritable(path)) {
       throw new LatchkeyException(
           "%s is read-only".formatted(file),
-          Shell.command("Make it writable: `chmod u+w %s`.", file));
+          "Make it writable: `%s`."
+              .formatted(
+                  isPosix()
+                      ? Shell.command("chmod u+w %s", file)
+                      : Shell.command("attrib -r %s", path)));
     }
     if (!TextFile.read(path, file.name()).in(file.charset()).equals(Optional.of(file))) {
       throw new LatchkeyException(
@@ -154,8 +159,15 @@ record ChangedFile(TextFile file, String text, List<String> diff, boolean isNew)
     if (isPosix()) {
       Files.setPosixFilePermissions(temporary, Files.getPosixFilePermissions(path));
     }
-    Files.move(
-        temporary, path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    try {
+      BusyFiles.replace(temporary, path);
+    } catch (StillOpenException ex) {
+      BusyFiles.deleteIfExists(temporary);
+      throw new LatchkeyException(
+          "%s cannot be written: %s".formatted(file, ex.getReason()),
+          StillOpenException.ACTION,
+          ex);
+    }
   }
 
   private boolean isPosix() {
