@@ -2,6 +2,7 @@ package dev.latchkey.autoconfigure;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.check.internal.ConfiguredPolicies;
+import dev.latchkey.internal.StandardStreams;
 import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -26,7 +27,7 @@ final class PrintPolicyEnvironmentPostProcessor implements EnvironmentPostProces
   /** Standard output may be the input of {@code vault policy write}, which would hide a failure. */
   private static int print(String role, ConfigurableEnvironment environment) {
     try {
-      System.out.print(ConfiguredPolicies.of(role, environment));
+      StandardStreams.out().print(ConfiguredPolicies.of(role, environment));
       return 0;
     } catch (LatchkeyException ex) {
       System.err.printf("%s%n%n%s%n", ex.getMessage(), ex.action());

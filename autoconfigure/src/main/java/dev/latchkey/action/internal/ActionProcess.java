@@ -3,6 +3,7 @@ package dev.latchkey.action.internal;
 import dev.latchkey.internal.DaemonThreads;
 import dev.latchkey.internal.Printable;
 import dev.latchkey.internal.Purpose;
+import dev.latchkey.internal.StandardStreams;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -27,7 +28,8 @@ final class ActionProcess {
   /** Less than the 30 seconds after which Kubernetes kills a container. */
   private static final Duration CLEANUP_TIMEOUT = Duration.ofSeconds(25);
 
-  private final PrintStream out = System.out;
+  private final PrintStream original = System.out;
+  private final PrintStream out = StandardStreams.out();
   private final Deque<Runnable> cleanups = new ConcurrentLinkedDeque<>();
   private final Jvm jvm;
   private final boolean printsJson;
@@ -76,7 +78,7 @@ final class ActionProcess {
   void withdraw() {
     ended = true;
     System.clearProperty(MARK);
-    System.setOut(out);
+    System.setOut(original);
   }
 
   /** Prints the report last, so that a person does not have to search the log for it. */

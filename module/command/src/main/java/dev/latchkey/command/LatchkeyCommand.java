@@ -8,6 +8,7 @@ import dev.latchkey.command.internal.Invocation;
 import dev.latchkey.command.internal.Launcher;
 import dev.latchkey.command.internal.Version;
 import dev.latchkey.command.migrate.MigrateCommand;
+import dev.latchkey.internal.StandardStreams;
 import java.io.PrintWriter;
 import picocli.AutoComplete;
 import picocli.CommandLine;
@@ -63,8 +64,8 @@ public final class LatchkeyCommand {
   public static void main(String... arguments) {
     // the runnable jar logs nothing, and SLF4J would warn of that
     System.setProperty("slf4j.internal.verbosity", "ERROR");
-    PrintWriter out = new PrintWriter(System.out, true);
-    PrintWriter err = new PrintWriter(System.err, true);
+    PrintWriter out = StandardStreams.outWriter();
+    PrintWriter err = StandardStreams.errWriter();
     System.exit(
         new Invocation(Launcher.ofProcess(), System.getenv())
             .run(LatchkeyCommand.class, out, err, arguments));

@@ -3,8 +3,8 @@ package dev.latchkey.maven;
 import dev.latchkey.command.LatchkeyCommand;
 import dev.latchkey.command.internal.Invocation;
 import dev.latchkey.command.internal.ProjectLayout;
+import dev.latchkey.internal.StandardStreams;
 import java.io.File;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -81,8 +81,8 @@ abstract class CommandMojo extends AbstractMojo {
                 () ->
                     invocation.run(
                         LatchkeyCommand.class,
-                        new PrintWriter(System.out, true),
-                        new PrintWriter(System.err, true),
+                        StandardStreams.outWriter(),
+                        StandardStreams.errWriter(),
                         arguments.toArray(String[]::new)));
     if (code != 0) {
       throw new MojoFailureException("latchkey %s ended with exit code %s".formatted(name, code));

@@ -1,5 +1,6 @@
 package dev.latchkey.command.internal;
 
+import dev.latchkey.internal.StandardStreams;
 import java.util.Optional;
 
 /** Asks the user at a terminal. A script has none, and passes options instead. */
@@ -13,17 +14,6 @@ public final class Questions {
   }
 
   public static Optional<java.io.Console> terminal() {
-    return Optional.ofNullable(System.console()).filter(Questions::isTerminal);
-  }
-
-  /** Java 22 to 24 have a console for any input. It would read one line of a file. */
-  private static boolean isTerminal(java.io.Console console) {
-    try {
-      return (boolean) java.io.Console.class.getMethod("isTerminal").invoke(console);
-    } catch (NoSuchMethodException ex) {
-      return true; // before Java 22, every console is one
-    } catch (ReflectiveOperationException ex) {
-      throw new IllegalStateException(ex);
-    }
+    return StandardStreams.terminal();
   }
 }

@@ -1,0 +1,77 @@
+package dev.latchkey.internal;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.Console;
+import java.io.File;
+import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.nio.charset.Charset;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Writes UTF-8 to files and pipes, and leaves a terminal its own encoding. Java would use the code
+ * page of Windows, or ASCII in a container without a locale, and replace other characters with '?'.
+ */
+public final class StandardStreams {
+
+  private StandardStreams() {}
+
+  /** Standard output, for a result that an application prints. */
+  public static PrintStream out() {
+    return isRedirected("stdout") ? new PrintStream(System.out, true, UTF_8) : System.out;
+  }
+
+  public static PrintWriter outWriter() {
+    return writer(System.out, "stdout");
+  }
+
+  public static PrintWriter errWriter() {
+    return writer(System.err, "stderr");
+  }
+
+  @SuppressWarnings("DefaultCharset") // it is the encoding of the terminal
+  private static PrintWriter writer(PrintStream stream, String name) {
+    if (isRedirected(name)) {
+      return new PrintWriter(stream, true, UTF_8);
+    }
+    // on Java 17, a writer would use the code page of Windows instead of that of its console
+    String console = System.getProperty("sun." + name + ".encoding");
+    return File.separatorChar == '\\' && console != null && Charset.isSupported(console)
+        ? new PrintWriter(stream, true, Charset.forName(console))
+        : new PrintWriter(stream, true);
+  }
+
+  private static boolean isRedirected(String name) {
+    return isRedirected(name, System.getProperties(), () -> terminal().isPresent());
+  }
+
+  /**
+   * Java 17 names the encoding of a stream only for a terminal. Since Java 19, a redirected stream
+   * has the native encoding, as a terminal outside of Windows does.
+   */
+  static boolean isRedirected(String name, Properties system, BooleanSupplier hasTerminal) {
+    String encoding = system.getProperty(name + ".encoding");
+    return encoding == null
+        ? system.getProperty("sun." + name + ".encoding") == null
+        : encoding.equals(system.getProperty("native.encoding")) && !hasTerminal.getAsBoolean();
+  }
+
+  /** The terminal, if both standard input and standard output are connected to one. */
+  public static Optional<Console> terminal() {
+    return Optional.ofNullable(System.console()).filter(StandardStreams::isTerminal);
+  }
+
+  /** Java 22 to 24 have a console for any input. It would read one line of a file. */
+  private static boolean isTerminal(Console console) {
+    try {
+      return (boolean) Console.class.getMethod("isTerminal").invoke(console);
+    } catch (NoSuchMethodException ex) {
+      return true; // before Java 22, every console is one
+    } catch (ReflectiveOperationException ex) {
+      throw new IllegalStateException(ex);
+    }
+  }
+}
