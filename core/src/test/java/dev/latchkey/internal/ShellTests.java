@@ -46,6 +46,14 @@ class ShellTests {
   }
 
   @Test
+  void quotesAPathForEachShellOfWindows() {
+    assertThat(Shell.quote("C:\\Users\\O'Brien\\my shop.jar", true))
+        .isEqualTo("\"C:\\Users\\O'Brien\\my shop.jar\"");
+    assertThat(Shell.quote("C:\\$(touch y)", true)).isEqualTo("'C:\\$(touch y)'");
+    assertThat(Shell.quote("C:\\shop\\", true)).isEqualTo("'C:\\shop\\'");
+  }
+
+  @Test
   void leavesAPlainArgumentAsItIs() {
     assertThat(Shell.command("vault kv get %s", "secret/orders-db"))
         .isEqualTo("vault kv get secret/orders-db");

@@ -31,7 +31,9 @@ public interface Launcher {
   static Launcher ofProcess() {
     String script = System.getProperty("latchkey-command.launcher");
     if (script != null) {
-      return of(script);
+      // PowerShell takes a line that begins with quotes for a text
+      boolean isQuoted = File.separatorChar == '\\' && !quotedForWindows(script).equals(script);
+      return isQuoted ? of("cmd", "/c", "call", script) : of(script);
     }
     String jar = System.getProperty("java.class.path", "");
     return jar.endsWith(".jar") && !jar.contains(File.pathSeparator)
