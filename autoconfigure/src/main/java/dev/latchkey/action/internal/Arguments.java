@@ -5,6 +5,7 @@ import dev.latchkey.actuate.internal.text.InvalidRequestException;
 import dev.latchkey.internal.NearestName;
 import dev.latchkey.internal.Printable;
 import dev.latchkey.internal.Purpose;
+import dev.latchkey.internal.UserPaths;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.internal.data.InstanceName;
 import java.io.File;
@@ -77,6 +78,9 @@ final class Arguments {
         "There is no option %s. Did you mean %s?".formatted(name, option.flag()));
     String value = argument.startsWith(name + "=") ? argument.substring(name.length() + 1) : "";
     require(!value.isBlank(), "%s has no value. Write %s.".formatted(name, option.example()));
+    if (option == Option.OUTPUT || option == Option.PAGE) {
+      value = UserPaths.expand(value, UserPaths.home(System.getenv()));
+    }
     require(options.put(option, value) == null, name + " is given twice.");
   }
 

@@ -2,10 +2,12 @@ package dev.latchkey.backup.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.TextFiles;
+import dev.latchkey.internal.UserPaths;
 import dev.latchkey.key.document.internal.BackupKey;
 import dev.latchkey.property.internal.EffectiveProperty;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -50,7 +52,10 @@ public record BackupProperties(@Nullable String publicKey) {
           "Name the public key that `latchkey backup keygen` wrote, such as classpath:backup-key.json.");
     }
     String source = "%s in %s".formatted(location, property);
-    try (InputStream stream = new DefaultResourceLoader().getResource(location).getInputStream()) {
+    try (InputStream stream =
+        location.startsWith("file:~")
+            ? Files.newInputStream(UserPaths.of(location))
+            : new DefaultResourceLoader().getResource(location).getInputStream()) {
       return BackupKey.parsePublic(TextFiles.read(stream, source), source);
     } catch (IOException ex) {
       throw new LatchkeyException(

@@ -2,6 +2,7 @@ package dev.latchkey.imports.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.imports.internal.format.KeyOptions;
+import dev.latchkey.internal.UserPaths;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
@@ -159,7 +160,7 @@ public record ImportFrom(
 
   Path path() {
     try {
-      return Path.of(location.startsWith("//") ? location.substring(2) : location);
+      return UserPaths.of(location.startsWith("/") ? "file:" + location : location);
     } catch (InvalidPathException ex) {
       throw invalid(property);
     }

@@ -4,6 +4,7 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.autoconfigure.internal.RefreshProperties;
 import dev.latchkey.internal.PercentEncoding;
+import dev.latchkey.internal.UserPaths;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.secret.SecretValue;
 import dev.latchkey.store.StoreContext;
@@ -61,7 +62,7 @@ final class DirectorySecretSource implements SecretSource {
   }
 
   private Path root() {
-    return properties.obtain().root().toAbsolutePath();
+    return UserPaths.of(properties.obtain().root().toString()).toAbsolutePath();
   }
 
   private Duration settle() {

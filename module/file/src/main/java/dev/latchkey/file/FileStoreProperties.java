@@ -1,6 +1,7 @@
 package dev.latchkey.file;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.UserPaths;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -31,7 +32,7 @@ record FileStoreProperties(
   Path directoryPath() {
     try {
       if (StringUtils.hasText(directory)) {
-        return Path.of(directory);
+        return UserPaths.of(directory);
       }
     } catch (InvalidPathException ex) {
       // reported below, like an empty one
@@ -47,7 +48,7 @@ record FileStoreProperties(
       return null;
     }
     try {
-      Path path = Path.of(key);
+      Path path = UserPaths.of(key);
       if (path.isAbsolute() && (!KEY.matcher(key).matches() || Files.exists(path))) {
         return path;
       }

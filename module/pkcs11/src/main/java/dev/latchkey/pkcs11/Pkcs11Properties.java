@@ -1,6 +1,7 @@
 package dev.latchkey.pkcs11;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.UserPaths;
 import dev.latchkey.pkcs11.internal.Pin;
 import dev.latchkey.pkcs11.internal.TokenSettings;
 import java.nio.file.Path;
@@ -79,7 +80,8 @@ record Pkcs11Properties(
     return Pin.of(pin, PREFIX + ".pin");
   }
 
-  private static Path required(String name, @Nullable Path path, String example) {
+  private static Path required(String name, @Nullable Path given, String example) {
+    Path path = given == null ? null : UserPaths.of(given.toString());
     if (path == null || !path.isAbsolute()) {
       throw new LatchkeyException(
           "latchkey.kms.pkcs11.%s is %s, but latchkey.kms.type=pkcs11 requires it"

@@ -6,6 +6,7 @@ import dev.latchkey.certificates.internal.issuing.DevelopmentCa;
 import dev.latchkey.certificates.internal.issuing.PkiEngine;
 import dev.latchkey.internal.Purpose;
 import dev.latchkey.internal.Shell;
+import dev.latchkey.internal.UserPaths;
 import dev.latchkey.property.internal.ProcessPurpose;
 import dev.latchkey.store.Backend;
 import dev.latchkey.vault.internal.client.VaultConnection;
@@ -75,7 +76,7 @@ final class Authorities {
         Binder.get(environment)
             .bind("latchkey.store.file.directory", String.class)
             .orElse(".latchkey");
-    Path file = Path.of(directory, "development-ca.pem").toAbsolutePath().normalize();
+    Path file = UserPaths.of(directory).resolve("development-ca.pem").toAbsolutePath().normalize();
     try {
       Files.deleteIfExists(file); // does not write through a link
       return Files.writeString(file, ca.pem());

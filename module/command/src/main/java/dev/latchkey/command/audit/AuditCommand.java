@@ -5,7 +5,6 @@ import dev.latchkey.command.audit.internal.Baseline;
 import dev.latchkey.command.audit.internal.Report;
 import dev.latchkey.command.audit.internal.Table;
 import dev.latchkey.command.internal.Console;
-import dev.latchkey.command.internal.InvalidArgumentException;
 import dev.latchkey.command.internal.Progress;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.rule.PropertyMetadata;
@@ -17,7 +16,6 @@ import dev.latchkey.command.internal.scan.Scan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.PathMatcher;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,8 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.function.Predicate;
-import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -75,6 +71,7 @@ public final class AuditCommand implements Callable<Integer> {
   @Option(
       names = "--exclude",
       paramLabel = "GLOB",
+      arity = "1..*", // on Windows, Java replaces a pattern with the files that match it
       description = "Leaves out the files or directories whose path in the project matches.")
   private List<String> excluded = new ArrayList<>();
 
@@ -106,7 +103,7 @@ public final class AuditCommand implements Callable<Integer> {
     Scan scan;
     Audit audit;
     try (Progress progress = console.progress()) {
-      scan = Scan.of(directory, includeTests, exclusions(directory), rules, progress);
+      scan = Scan.of(directory, includeTests, new Exclusions(directory, excluded), rules, progress);
       if (writeBaseline) {
         Baseline.write(directory.resolve(BASELINE), scan.hits());
       }
@@ -159,20 +156,5 @@ public final class AuditCommand implements Callable<Integer> {
         showExamples,
         notes,
         scan.coverage());
-  }
-
-  private Predicate<Path> exclusions(Path directory) {
-    List<PathMatcher> matchers = new ArrayList<>();
-    for (String glob : excluded) {
-      try {
-        String pattern = glob.replaceAll("^\\./|/$", "");
-        matchers.add(directory.getFileSystem().getPathMatcher("glob:" + pattern));
-      } catch (PatternSyntaxException ex) {
-        throw new InvalidArgumentException(
-            "Invalid --exclude '%s': %s".formatted(glob, ex.getDescription()),
-            "Use a path in the project, or a pattern such as data/*.csv or **.log.");
-      }
-    }
-    return path -> matchers.stream().anyMatch(each -> each.matches(path));
   }
 }

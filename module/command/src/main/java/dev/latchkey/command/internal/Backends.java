@@ -4,6 +4,7 @@ import static dev.latchkey.command.internal.MissingProviders.STAND_IN;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.internal.VaultVariables.Role;
+import dev.latchkey.internal.UserPaths;
 import dev.latchkey.sealed.internal.SealedSettings;
 import dev.latchkey.store.Backend;
 import dev.latchkey.store.StoreContext;
@@ -43,7 +44,7 @@ record Backends(Path project, VaultVariables shell, Advice advice) {
 
   /** The configured directory of the embedded store. */
   static Path embeddedStore(Path project, ConfigurableEnvironment environment) {
-    return project.resolve(environment.getProperty(EMBEDDED, ".latchkey"));
+    return UserPaths.in(project, environment.getProperty(EMBEDDED, ".latchkey"));
   }
 
   /** The properties that select a store and a KMS, and no other place for secrets. */

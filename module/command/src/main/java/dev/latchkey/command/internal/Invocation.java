@@ -1,6 +1,8 @@
 package dev.latchkey.command.internal;
 
+import dev.latchkey.vault.internal.shell.HomeDirectory;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -15,6 +17,7 @@ public record Invocation(Launcher launcher, Map<String, String> variables) {
   /** Runs a command and returns its exit code. */
   public int run(Class<?> command, PrintWriter out, PrintWriter err, String... arguments) {
     return new CommandLine(command, new Factory(this))
+        .registerConverter(Path.class, HomeDirectory.of(variables)::expand)
         .setOut(out)
         .setErr(err)
         .setExecutionExceptionHandler(

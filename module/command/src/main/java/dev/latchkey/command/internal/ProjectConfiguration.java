@@ -1,6 +1,7 @@
 package dev.latchkey.command.internal;
 
 import dev.latchkey.command.internal.file.FileLimit;
+import dev.latchkey.internal.UserPaths;
 import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.property.internal.MasterKeyText;
 import dev.latchkey.sealed.internal.SealedSettings;
@@ -113,7 +114,7 @@ record ProjectConfiguration(Path directory, List<String> names, Map<String, Stri
 
   /** The project names the master key's file on its servers, which other machines do not have. */
   private String ifItExists(String keyFile) {
-    Path file = directory.resolve(keyFile.replaceFirst("^file:(//)?", ""));
+    Path file = UserPaths.in(directory, keyFile);
     return Files.isRegularFile(file) ? file.toString() : "";
   }
 

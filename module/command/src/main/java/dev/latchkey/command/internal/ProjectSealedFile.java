@@ -1,6 +1,7 @@
 package dev.latchkey.command.internal;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.UserPaths;
 import dev.latchkey.sealed.internal.SealedFile;
 import dev.latchkey.sealed.internal.SealedSettings;
 import java.io.IOException;
@@ -30,7 +31,7 @@ public record ProjectSealedFile(Path project, ConfigurableEnvironment environmen
     try {
       Path path =
           location.startsWith(ResourceUtils.FILE_URL_PREFIX)
-              ? ResourceUtils.getFile(location).toPath()
+              ? UserPaths.in(project, ResourceUtils.getFile(location).getPath())
               : Path.of(location.replaceFirst("^classpath:/*", "src/main/resources/"));
       return project.resolve(path).normalize();
     } catch (IOException ex) {

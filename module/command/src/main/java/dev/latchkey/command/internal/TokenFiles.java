@@ -57,8 +57,13 @@ final class TokenFiles {
 
   /** Whether a text is a path to a token file. */
   boolean contains(String path) {
+    // Spring reads file://a/b as an absolute path
+    return isToken(path) || isToken(path.replaceFirst("^file:", ""));
+  }
+
+  private boolean isToken(String path) {
     try {
-      Path file = home.expand(path.replaceFirst("^file:", "")).toRealPath();
+      Path file = home.expand(path).toRealPath();
       for (Path each : logins) {
         if (Files.isSameFile(each, file)) {
           return true;

@@ -1,6 +1,7 @@
 package dev.latchkey.file.internal;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.UserPaths;
 import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.secret.SecretSource;
@@ -77,10 +78,11 @@ public final class FileStore implements Connection {
             other ->
                 logger.warn(
                     "Created an embedded store with new keys at {}, although there is one at {}. To"
-                        + " decrypt what its keys encrypted, set latchkey.store.file.directory={}",
+                        + " decrypt what its keys encrypted, edit application.properties, and"
+                        + " set latchkey.store.file.directory={}",
                     created.path(),
                     other,
-                    other),
+                    UserPaths.asProperty(other)),
             () -> logger.info("Created an embedded store with new keys at {}", created.path()));
     return file;
   }

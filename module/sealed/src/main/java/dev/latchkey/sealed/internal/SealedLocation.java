@@ -2,6 +2,7 @@ package dev.latchkey.sealed.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.internal.TextFiles;
+import dev.latchkey.internal.UserPaths;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,7 +36,7 @@ final class SealedLocation {
   String read() {
     try {
       if (isFile()) {
-        return read(ResourceUtils.getFile(location).toPath().toAbsolutePath());
+        return read(UserPaths.of(ResourceUtils.getFile(location).getPath()).toAbsolutePath());
       }
       String path = location.substring(ResourceUtils.CLASSPATH_URL_PREFIX.length());
       try (InputStream stream = new ClassPathResource(path, classLoader).getInputStream()) {

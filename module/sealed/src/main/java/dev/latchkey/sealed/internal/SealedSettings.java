@@ -1,6 +1,7 @@
 package dev.latchkey.sealed.internal;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.internal.UserPaths;
 import dev.latchkey.key.internal.AccessesKeyMaterial;
 import dev.latchkey.property.internal.CredentialFile;
 import dev.latchkey.property.internal.EffectiveProperty;
@@ -109,8 +110,7 @@ public final class SealedSettings {
   }
 
   private static Optional<Path> keyFile(Environment environment, Path workingDirectory) {
-    return path(KEY_FILE, environment)
-        .map(path -> workingDirectory.resolve(path.replaceFirst("^file:(//)?", "")));
+    return path(KEY_FILE, environment).map(path -> UserPaths.in(workingDirectory, path));
   }
 
   /** Refuses the key as a property, which would end up in Git or in the list of processes. */

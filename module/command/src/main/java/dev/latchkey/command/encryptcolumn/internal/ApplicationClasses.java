@@ -5,6 +5,7 @@ import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.Launcher;
 import dev.latchkey.command.internal.file.BuildModules;
 import dev.latchkey.fields.internal.mapping.AttributeDescription;
+import dev.latchkey.internal.UserPaths;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -34,7 +35,7 @@ record ApplicationClasses(Path project, List<String> named, Reach reach, Console
         named.isEmpty()
             ? EncryptedAttributes.buildOutput(project)
             : named.stream()
-                .map(it -> project.resolve(it).normalize())
+                .map(it -> UserPaths.in(project, it).normalize())
                 .filter(Files::exists)
                 .toList();
     List<Path> all = Stream.concat(chosen.stream(), ofBuild().stream()).distinct().toList();
@@ -54,7 +55,7 @@ record ApplicationClasses(Path project, List<String> named, Reach reach, Console
               + " not find a module with entities or repositories, add --classes for each such module.");
     }
     named.stream()
-        .filter(each -> Files.notExists(project.resolve(each)))
+        .filter(each -> Files.notExists(UserPaths.in(project, each)))
         .forEach(each -> console.line("Not examined: --classes %s does not exist.", each));
     noteOthers(every.stream().filter(each -> same(each, own).findAny().isEmpty()).toList(), all);
     return own.stream()

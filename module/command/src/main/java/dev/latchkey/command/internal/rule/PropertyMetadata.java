@@ -1,5 +1,6 @@
 package dev.latchkey.command.internal.rule;
 
+import dev.latchkey.internal.UserPaths;
 import java.io.File;
 import java.io.IOException;
 import java.net.URL;
@@ -47,7 +48,7 @@ public final class PropertyMetadata {
     PropertyMetadata metadata = new PropertyMetadata();
     List<URL> urls = new ArrayList<>();
     for (String each : classPath.split(File.pathSeparator)) {
-      urls.add(directory.resolve(each).toUri().toURL());
+      urls.add(UserPaths.in(directory, each).toUri().toURL());
     }
     try (URLClassLoader loader = new URLClassLoader(urls.toArray(URL[]::new), null)) {
       for (String file : FILES) {

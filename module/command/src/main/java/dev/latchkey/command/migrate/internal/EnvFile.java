@@ -85,12 +85,7 @@ public final class EnvFile {
   }
 
   public static EnvFile read(Path path) throws IOException {
-    // no shell expands the tilde within an argument of Maven
-    Path file =
-        path.startsWith("~")
-            ? Path.of(System.getProperty("user.home"), path.toString().substring(1))
-            : path;
-    return parse(file, TextFiles.read(file, "The file " + path));
+    return parse(path, TextFiles.read(path, "The file " + path));
   }
 
   public static EnvFile parse(Path path, String text) {

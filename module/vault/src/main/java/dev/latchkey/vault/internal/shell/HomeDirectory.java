@@ -1,6 +1,6 @@
 package dev.latchkey.vault.internal.shell;
 
-import java.io.File;
+import dev.latchkey.internal.UserPaths;
 import java.nio.file.Path;
 import java.util.Map;
 
@@ -9,15 +9,10 @@ public record HomeDirectory(String path) {
 
   /** Prefers {@code HOME}, as {@code vault login} does. The JVM does not read that variable. */
   public static HomeDirectory of(Map<String, String> variables) {
-    return new HomeDirectory(
-        Variable.first(variables, "HOME")
-            .map(Variable::value)
-            .orElseGet(() -> System.getProperty("user.home", "")));
+    return new HomeDirectory(UserPaths.home(variables));
   }
 
   public Path expand(String file) {
-    return file.startsWith("~/") || file.startsWith("~" + File.separator)
-        ? Path.of(path, file.substring(2))
-        : Path.of(file);
+    return Path.of(UserPaths.expand(file, path));
   }
 }
