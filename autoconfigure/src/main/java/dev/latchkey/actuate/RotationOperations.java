@@ -5,6 +5,7 @@ import dev.latchkey.actuate.RotationDescriptor.HiddenReference;
 import dev.latchkey.actuate.internal.text.ActionAudit;
 import dev.latchkey.actuate.internal.text.ActionRequest;
 import dev.latchkey.actuate.internal.text.Commands;
+import dev.latchkey.actuate.internal.text.CompromiseRisks;
 import dev.latchkey.actuate.internal.text.DestructionProcedure;
 import dev.latchkey.actuate.internal.text.InvalidRequestException;
 import dev.latchkey.actuate.internal.text.KeysetNotes;
@@ -196,8 +197,8 @@ public final class RotationOperations {
             ? forget(owner, data, request.by())
             : rotator.perform(known, keyId, request.force(), request.by());
     KeysetStatus status = rotator.status();
-    if (known == KeyAction.COMPROMISE && status.closingCommands().isEmpty()) {
-      risk = Optional.of(risk.map(each -> each + ". ").orElse("") + olderDocuments(status));
+    if (known == KeyAction.COMPROMISE) {
+      risk = CompromiseRisks.of(status, risk);
     }
     return new RotationDescriptor.Performed(
         known.text(),
@@ -212,14 +213,6 @@ public final class RotationOperations {
         ("Keyset %s: keys can now be destroyed without a count of %s. If that data is"
                 + " still encrypted with a key, it is lost when the key is destroyed")
             .formatted(rotator.name(), data));
-  }
-
-  /** Returns the advice on older documents of a keyset, which only Transit can refuse. */
-  private static String olderDocuments(KeysetStatus status) {
-    return ("If an older document is restored while no instance runs, its compromised keys"
-            + " count as valid again. To refuse it, set"
-            + " latchkey.keysets.%s.minimum-generation=%s")
-        .formatted(status.id().name(), status.generation());
   }
 
   private SecretDescriptor.@Nullable Performed performOnSecret(

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.TreeSet;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
@@ -64,7 +65,7 @@ record NewMasterKey(Project project, Console console, String keyFile) {
     SealedSecrets old = sealed.open(project.advice());
     old.requireKey();
     MasterKey key = MasterKey.generate();
-    SealedFile ignored =
+    SealedFile rekeyed =
         SealedFileWriter.update(
             sealed.file(),
             current -> {
@@ -82,6 +83,24 @@ record NewMasterKey(Project project, Console console, String keyFile) {
     console.line(
         "- Restart with %s alone. Keep %s offline, for older jars and dumps.",
         key.id(), old.keyId());
+    nameExposedSecrets(rekeyed);
+    if (wrapsKeysets(environment)) {
+      console.line(
+          "If the old master key is compromised, so are the keysets. After the rewrap, run the jar with --latchkey.action=compromise --latchkey.all-keysets=true.");
+    }
+  }
+
+  private void nameExposedSecrets(SealedFile file) {
+    console.line(
+        "The old master key still opens these secrets, and deleted ones, in Git's history. If it is compromised, change each at its issuer.");
+    for (String path : new TreeSet<>(file.paths())) {
+      console.line("  %s: %s", path, String.join(", ", new TreeSet<>(file.fields(path))));
+    }
+    if (file.paths().isEmpty()) {
+      console.line("  (the file has no secret now)");
+    }
+    console.line(
+        "Do not change a pepper, which is part of stored hashes, unless the application can use both values.");
   }
 
   private void prepare(ProjectSealedFile sealed) throws IOException {

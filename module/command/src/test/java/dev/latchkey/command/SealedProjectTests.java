@@ -95,6 +95,18 @@ class SealedProjectTests {
   }
 
   @Test
+  void namesEachSecretThatTheOldKeyStillOpens() {
+    shop.put("secret/db user", "c4nary-user");
+    shop.put("secret/unused key", "c4nary-key");
+    shop.useKey("first.key");
+
+    assertThat(shop.ok("secret rekey --key-file ~/new.key"))
+        .containsSubsequence(
+            "Git's history", "secret/db: password, user", "secret/unused: key", "pepper")
+        .doesNotContain("c4nary", "action=compromise");
+  }
+
+  @Test
   void sealsForANewKeyOnly() {
     shop.useKey("first.key");
 

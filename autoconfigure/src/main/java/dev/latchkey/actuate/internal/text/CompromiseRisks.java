@@ -1,0 +1,48 @@
+package dev.latchkey.actuate.internal.text;
+
+import dev.latchkey.key.rotation.KeysetStatus;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Says what the replacement of compromised keys leaves to an operator. */
+public final class CompromiseRisks {
+
+  /** The steps after which a compromised master key opens no key that is in use. */
+  public static final String ORDER =
+      "restart every instance with both master keys, run \"rewrap\", and then run \"compromise\" again";
+
+  private CompromiseRisks() {}
+
+  /** Adds the risks of a keyset whose keys were just marked to the risk of the request itself. */
+  public static Optional<String> of(KeysetStatus keyset, Optional<String> ofRequest) {
+    return Stream.of(ofRequest, masterKey(keyset), olderDocuments(keyset))
+        .flatMap(Optional::stream)
+        .reduce((first, second) -> first + ". " + second);
+  }
+
+  /** Only a rewrap moves a keyset to another master key, and this process may lack the new key. */
+  private static Optional<String> masterKey(KeysetStatus keyset) {
+    KeysetStatus.Wrapping wrapping = keyset.wrapping();
+    if (wrapping == null || !wrapping.document().kms().equals("master-key")) {
+      return Optional.empty();
+    }
+    String key = wrapping.document().key();
+    return Optional.of(
+        wrapping.isCurrent()
+            ? "Master key %s wraps the new keys. If that master key is compromised too, replace it, and then repeat this action"
+                .formatted(key)
+            : "The OLD master key %s wraps the new keys. If that master key is compromised, so are the new keys: %s"
+                .formatted(key, ORDER));
+  }
+
+  /** Only Transit can refuse the older documents of a keyset. */
+  private static Optional<String> olderDocuments(KeysetStatus keyset) {
+    return keyset.closingCommands().isEmpty()
+        ? Optional.of(
+            ("If an older document is restored while no instance runs, its compromised keys"
+                    + " count as valid again. To refuse it, set"
+                    + " latchkey.keysets.%s.minimum-generation=%s")
+                .formatted(keyset.id().name(), keyset.generation()))
+        : Optional.empty();
+  }
+}
