@@ -100,6 +100,9 @@ final class Action {
       if (arguments.rewrapsAll()) {
         return new RewrapAll(rotation, operations, context).perform(arguments.request());
       }
+      if (arguments.isBatch()) {
+        return actOnEach(arguments.request());
+      }
       return arguments.action().equals(Option.DESTRUCTION_STEPS)
           ? destructionSteps(arguments.name().orElseThrow())
           : act(arguments.request());
@@ -134,8 +137,14 @@ final class Action {
         "file=" + backup.file(),
         "recipient=" + contents.recipient(),
         "sha256=" + contents.sha256());
-    return new Report(
-        backup.attention().isEmpty() ? ExitCode.DONE : ExitCode.ATTENTION, backup.text(), backup);
+    Report report =
+        new Report(
+            backup.attention().isEmpty() ? ExitCode.DONE : ExitCode.ATTENTION,
+            backup.text(),
+            backup);
+    return ReencryptAll.afterBackup(rotation.owners(), commands)
+        .map(report::withNote)
+        .orElse(report);
   }
 
   /** Brings this process up to what an instance knows after its first refresh. */
@@ -262,6 +271,28 @@ final class Action {
     return new Report(ExitCode.DONE, steps, Map.of("steps", steps));
   }
 
+  private Report actOnEach(ActionRequest request) throws InterruptedException {
+    Batch batch = new Batch(request, context);
+    if (batch.isForAllKeysets()) {
+      batch.noteOtherKeysets();
+    } else if (operations.named(request.name()) == null) {
+      return unknown(request.name());
+    } else if (batch.keysets().isEmpty()) {
+      throw new InvalidRequestException("The application does not own a keyset with this name.");
+    }
+    UncountedData uncounted = new UncountedData(context.getBeanFactory());
+    EndCompromisedKeys end = new EndCompromisedKeys(batch, uncounted, clock());
+    switch (request.keyAction()) {
+      case COMPROMISE -> new CompromiseAll(batch, context, clock()).perform();
+      case REENCRYPT -> new ReencryptAll(batch, uncounted, process).perform();
+      case SCHEDULE_DESTROY -> end.schedule();
+      case CANCEL_DESTROY -> end.cancel();
+      case DESTROY -> end.destroy();
+      default -> throw new IllegalArgumentException(request.action());
+    }
+    return batch.report(openProblems(), clock().instant());
+  }
+
   private Report act(ActionRequest request) throws InterruptedException {
     String name = request.name();
     if (arguments.get(Option.KEYSET).isEmpty() && rotation.find(name).isPresent()) {
@@ -334,7 +365,7 @@ final class Action {
   }
 
   /** Whether the compromised key stays active until an operator replaces it. */
-  private static boolean keepsCompromisedKey(KeysetOwner keyset) {
+  static boolean keepsCompromisedKey(KeysetOwner keyset) {
     return keyset.data().metadata().active().compromised()
         && !keyset.data().rotatesInSteps()
         && !Outcome.isReplacedAutomatically(keyset.status());
@@ -349,7 +380,12 @@ final class Action {
     Keyset keyset = (Keyset) Objects.requireNonNull(operations.named(name));
 
     Performed now = new Performed(performed.action(), keyset, performed.risk(), message);
-    return new Report(code, statusText().of(name, now, openProblems()), now);
+    Report report = new Report(code, statusText().of(name, now, openProblems()), now);
+    return performed.action().equals(KeyAction.COMPROMISE.text())
+        ? MasterKeyChange.beforeCompromise(owners().toList(), context.getEnvironment())
+            .map(report::withNote)
+            .orElse(report)
+        : report;
   }
 
   private Report unknown(String name) {

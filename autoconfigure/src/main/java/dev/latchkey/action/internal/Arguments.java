@@ -27,6 +27,12 @@ final class Arguments {
   private static final List<Option> SUBJECTS =
       List.of(Option.KEYSET, Option.SECRET, Option.CERTIFICATE);
 
+  private static final List<String> FOR_WHOLE_KEYSETS =
+      List.of("compromise", "reencrypt", "rewrap");
+
+  private static final List<String> FOR_COMPROMISED_KEYS =
+      List.of("schedule-destroy", "cancel-destroy", "destroy");
+
   private final Map<Option, String> options = new EnumMap<>(Option.class);
   private final List<String> others = new ArrayList<>();
 
@@ -94,10 +100,11 @@ final class Arguments {
                 NearestName.of(action(), Option.actions())
                     .map(" Did you mean '%s'?"::formatted)
                     .orElse("")));
+    requireOneOf(Option.ALL_KEYSETS, "true", "false");
     long subjects = SUBJECTS.stream().filter(options::containsKey).count();
     require(subjects < 2, "An action takes only one keyset, secret or certificate.");
     require(
-        subjects == 1 || isStatus() || isBackup() || rewrapsAll(),
+        subjects == 1 || isForAllKeysets() || isStatus() || isBackup() || rewrapsAll(),
         "\"%s\" requires %s.".formatted(action(), Option.KEYSET.example()));
   }
 
@@ -118,11 +125,43 @@ final class Arguments {
     } else {
       refuse(Option.OUTPUT);
     }
-    if (KeyAction.find(action()).isPresent()) {
+    if (isBatch()) {
+      checkBatch();
+    } else if (KeyAction.find(action()).isPresent()) {
       Long ignored = request().keyId(); // fails before the application loads
     } else {
       List.of(Option.KEY, Option.DATA, Option.FORCE).forEach(this::refuse);
     }
+  }
+
+  /** No option that is forgotten or left over may widen the action. */
+  private void checkBatch() {
+    String all = Option.ALL_KEYSETS.example();
+    String compromised = Option.KEY.flag() + "=" + Option.COMPROMISED;
+    require(
+        !request().force(),
+        "%s does not work with %s or %s. Force one keyset or key at a time."
+            .formatted(Option.FORCE.flag(), all, compromised));
+    require(
+        isForAllKeysets() ? name().isEmpty() : options.containsKey(Option.KEYSET),
+        "Use either %s or %s, and no other name.".formatted(all, Option.KEYSET.example()));
+    refuse(Option.DATA);
+    if (FOR_COMPROMISED_KEYS.contains(action())) {
+      require(
+          isForCompromisedKeys(),
+          "With %s, \"%s\" requires %s.".formatted(all, action(), compromised));
+      return;
+    }
+    require(
+        !isForCompromisedKeys(),
+        "Only these actions accept %s: %s."
+            .formatted(compromised, String.join(", ", FOR_COMPROMISED_KEYS)));
+    if (!FOR_WHOLE_KEYSETS.contains(action())) {
+      refuse(Option.ALL_KEYSETS);
+    }
+    require(
+        !options.containsKey(Option.KEY),
+        "The ID of a key requires %s instead of %s.".formatted(Option.KEYSET.example(), all));
   }
 
   private static void checkOutput(String path) {
@@ -180,6 +219,19 @@ final class Arguments {
 
   boolean rewrapsAll() {
     return action().equals(KeyAction.REWRAP.text()) && name().isEmpty();
+  }
+
+  /** Whether the options select several keysets or keys. */
+  boolean isBatch() {
+    return isForAllKeysets() || isForCompromisedKeys();
+  }
+
+  private boolean isForAllKeysets() {
+    return Boolean.parseBoolean(options.get(Option.ALL_KEYSETS));
+  }
+
+  private boolean isForCompromisedKeys() {
+    return Option.COMPROMISED.equals(options.get(Option.KEY));
   }
 
   boolean isBackup() {

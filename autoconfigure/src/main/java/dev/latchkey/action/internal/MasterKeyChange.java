@@ -1,16 +1,19 @@
 package dev.latchkey.action.internal;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.actuate.internal.text.CompromiseRisks;
 import dev.latchkey.actuate.internal.text.JarCommands;
 import dev.latchkey.backup.internal.OtherKeysets;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.internal.KeysetRepository;
 import dev.latchkey.key.rotation.KeysetStatus;
+import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.store.Backend;
 import dev.latchkey.store.internal.MasterKeyIds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -68,6 +71,39 @@ record MasterKeyChange(
               .lines(JarCommands.in(environment));
     } catch (LatchkeyException ex) {
       return List.of("Master key: unknown. " + ex.getMessage());
+    }
+  }
+
+  /**
+   * What to do first, if a master key that is being replaced would wrap new keys of the keysets.
+   */
+  static Optional<String> beforeCompromise(List<KeysetOwner> keysets, Environment environment) {
+    List<Wrapped> old = new ArrayList<>();
+    for (KeysetOwner each : keysets) {
+      KeysetStatus.Wrapping by = each.status().wrapping();
+      if (by != null
+          && by.document().kms().equals("master-key")
+          && (!by.isCurrent() || isSealedForAnother(by.document().key(), environment))) {
+        old.add(new Wrapped(each.name(), by.document().key(), true));
+      }
+    }
+    return old.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "The master key is half replaced.%s Put the new master key first, %s.\n          Run: %s"
+                .formatted(
+                    named(old), CompromiseRisks.ORDER, JarCommands.in(environment).rewrapAll()));
+  }
+
+  /** The sealed file shows the new key even if the process has its keys in the wrong order. */
+  private static boolean isSealedForAnother(String key, Environment environment) {
+    try {
+      return MasterKeyIds.find()
+          .flatMap(ids -> ids.ofSealedFile(environment))
+          .filter(id -> !id.equals(key))
+          .isPresent();
+    } catch (LatchkeyException ex) {
+      return false; // an unreadable file must not delay the replacement of keys
     }
   }
 

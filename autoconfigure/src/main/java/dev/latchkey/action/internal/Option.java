@@ -12,9 +12,10 @@ import java.util.stream.Stream;
 enum Option {
   ACTION("ACTION", "what to do"),
   KEYSET("NAME", "the keyset to act on"),
+  ALL_KEYSETS("true", "every keyset that the application owns, instead of one"),
   SECRET("NAME", "a rotating secret, instead of a keyset"),
   CERTIFICATE("NAME", "a certificate, instead of a keyset"),
-  KEY("ID", "the key, for actions that take one"),
+  KEY("ID", "the key, for actions that take one; or 'compromised'"),
   DATA("NAME", "the data to forget"),
   FORCE("true", "overrides a precaution"),
   ACTOR("NAME", "who acts, for receipts and the log"),
@@ -27,6 +28,9 @@ enum Option {
   static final String DESTRUCTION_STEPS = "destruction-steps";
   static final String PUBLIC_KEYS = "public-keys";
 
+  /** The value of {@link #KEY} that selects each compromised key. */
+  static final String COMPROMISED = "compromised";
+
   private final String value;
   private final String description;
 
@@ -36,7 +40,7 @@ enum Option {
   }
 
   String property() {
-    return "latchkey." + name().toLowerCase(Locale.ROOT);
+    return "latchkey." + name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   String flag() {

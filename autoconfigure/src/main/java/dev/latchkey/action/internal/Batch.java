@@ -1,0 +1,290 @@
+package dev.latchkey.action.internal;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.actuate.RotationDescriptor.Keyset;
+import dev.latchkey.actuate.RotationDescriptor.Performed;
+import dev.latchkey.actuate.RotationOperations;
+import dev.latchkey.actuate.internal.text.ActionRequest;
+import dev.latchkey.actuate.internal.text.JarCommands;
+import dev.latchkey.actuate.internal.text.ProblemText;
+import dev.latchkey.backup.internal.OtherKeysets;
+import dev.latchkey.internal.Shell;
+import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.internal.problem.Remedy;
+import dev.latchkey.key.KeysetAccess;
+import dev.latchkey.key.rotation.KeyAction;
+import dev.latchkey.key.rotation.internal.KeysetOwner;
+import dev.latchkey.key.rotation.internal.RotationService;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.util.StringUtils;
+
+/**
+ * One action for several keysets or keys. Each item is a request of its own, with the guards, the
+ * audit event and the receipt of a single command. An item that fails does not stop the others.
+ *
+ * @see CompromiseAll
+ * @see ReencryptAll
+ * @see EndCompromisedKeys
+ */
+final class Batch {
+
+  static final String INDENT = " ".repeat(10);
+
+  private static final Logger logger = LoggerFactory.getLogger(Batch.class);
+
+  /** These problems have a command for each key. The next step of a batch replaces them. */
+  private static final Set<String> REPLACED = Set.of("compromised-data", "compromised-key-kept");
+
+  private static final String STILL_ACTIVE = "compromised-key-active";
+
+  private final ActionRequest request;
+  private final ConfigurableApplicationContext context;
+  private final RotationOperations operations;
+  private final JarCommands commands;
+  private final Map<String, List<Result>> results = new TreeMap<>();
+  private final List<Left> left = new ArrayList<>();
+  private final List<String> notes = new ArrayList<>();
+  private final Set<ExitCode> codes = EnumSet.noneOf(ExitCode.class);
+  private final Set<String> unreplaced = new HashSet<>();
+
+  private record Result(String message, @Nullable String risk) {}
+
+  /** An unfinished item, and the command that continues it. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record Left(String keyset, @Nullable String key, String reason, String command) {
+
+    String text() {
+      return "Left: keyset %s%s: %s\n%sRun: %s"
+          .formatted(
+              keyset,
+              key == null ? "" : ", key " + key,
+              reason.strip().replaceAll("\\R+", "\n" + INDENT + "| "),
+              INDENT,
+              command);
+    }
+  }
+
+  record Body(Map<String, Performed> keysets, List<Left> left, List<String> notes) {}
+
+  /** What completes an item after its request. */
+  @FunctionalInterface
+  interface Sequel {
+    void follow(Performed performed) throws InterruptedException;
+  }
+
+  Batch(ActionRequest request, ConfigurableApplicationContext context) {
+    this.request = request;
+    this.context = context;
+    this.operations = context.getBean(RotationOperations.class);
+    this.commands = JarCommands.in(context.getEnvironment());
+  }
+
+  ActionRequest request() {
+    return request;
+  }
+
+  boolean isForAllKeysets() {
+    return request.name().isEmpty();
+  }
+
+  /** The owned keysets that the command line selects, by name. */
+  List<KeysetOwner> keysets() {
+    return context.getBean(RotationService.class).owners().stream()
+        .filter(it -> isForAllKeysets() || it.name().equals(request.name()))
+        .sorted(Comparator.comparing(KeysetOwner::name))
+        .toList();
+  }
+
+  /** Names the keysets that this process cannot change. They leave a compromise unfinished. */
+  void noteOtherKeysets() {
+    OtherKeysets others = OtherKeysets.in(context);
+    List<String> lines = new ArrayList<>(others.lines(request.action()));
+    if (request.keyAction() == KeyAction.COMPROMISE) {
+      if (!others.ids().isEmpty()) {
+        codes.add(ExitCode.ATTENTION);
+        lines.add(
+            "With another profile, name each keyset with %s.".formatted(Option.KEYSET.example()));
+      }
+      context.getBean(RotationService.class).keysets().values().stream()
+          .filter(it -> it.access() == KeysetAccess.READ)
+          .forEach(
+              it ->
+                  lines.add(
+                      "Left out: keyset %s (this application can read its keys: ask its owner to replace them)"
+                          .formatted(it.id())));
+    }
+    if (!lines.isEmpty()) {
+      note(String.join("\n", lines));
+    }
+  }
+
+  /** Performs the action for one item. If that or its sequel fails, the item is left. */
+  void perform(String keyset, @Nullable String key, Sequel sequel) throws InterruptedException {
+    logger.info("Performing {} on {} (requested by {})", request.action(), keyset, request.by());
+    String again = command(request.action(), keyset, key);
+    try {
+      sequel.follow(
+          (Performed)
+              Objects.requireNonNull(
+                  operations.perform(
+                      new ActionRequest(
+                          keyset, request.action(), key, null, /* force= */ false, request.by()))));
+    } catch (LatchkeyException ex) {
+      logger.warn("Keyset {} is left: {}", keyset, ex.getMessage()); // others may take hours
+      leave(
+          ExitCode.of(ex),
+          new Left(
+              keyset,
+              key,
+              "%s. %s".formatted(ex.getMessage(), commands.advice(keyset, Remedy.of(ex))),
+              again));
+    } catch (RuntimeException ex) { // the message of another library can contain a secret
+      leave(
+          ExitCode.FAILED,
+          new Left(
+              keyset, key, "The action failed with %s.".formatted(ex.getClass().getName()), again));
+    }
+  }
+
+  /** Reports on a keyset, without an effect on the exit code. */
+  void say(String keyset, @Nullable String message, @Nullable String risk) {
+    results
+        .computeIfAbsent(keyset, it -> new ArrayList<>())
+        .add(new Result(String.valueOf(message), risk));
+  }
+
+  /** Counts an item as finished. */
+  void done() {
+    codes.add(ExitCode.DONE);
+  }
+
+  void leave(ExitCode code, Left item) {
+    codes.add(code);
+    left.add(item);
+  }
+
+  /** Leaves a whole keyset to an operator. */
+  void skip(String keyset, String reason, String command) {
+    leave(ExitCode.ATTENTION, new Left(keyset, null, reason, command));
+  }
+
+  /** Leaves a keyset whose active key is compromised, with the advice of the status. */
+  void skipUnreplaced(KeysetOwner keyset) {
+    String name = keyset.name();
+    Problem problem =
+        commands.advise(
+            keyset.problems().stream()
+                .filter(it -> it.kind().name().equals(STILL_ACTIVE))
+                .findFirst()
+                .orElseThrow());
+    Remedy remedy = problem.remedy();
+    unreplaced.add(name);
+    skip(
+        name,
+        "%s. %s %s"
+            .formatted(
+                StringUtils.capitalize(problem.finding().toString()),
+                remedy.text(),
+                String.join(" ", remedy.risks()))
+            .strip(),
+        remedy.commands().stream().findFirst().orElse(command(Option.STATUS, name, null)));
+  }
+
+  boolean hasLeftItems() {
+    return !left.isEmpty();
+  }
+
+  /** Adds a paragraph to the end of the report. */
+  void note(String paragraph) {
+    notes.add(paragraph);
+  }
+
+  /** Names the step that follows, and its command. */
+  void next(String step, String command) {
+    note(nextStep((left.isEmpty() ? "" : "Finish what is left. ") + step, command));
+  }
+
+  static String nextStep(String step, String command) {
+    return "Next: %s\n%sRun: %s".formatted(step, INDENT, command);
+  }
+
+  /** The command for one keyset, or for all keysets if the name is empty. */
+  String command(String action, String keyset, @Nullable String key) {
+    return command(commands, action, keyset, key);
+  }
+
+  static String command(JarCommands commands, String action, String keyset, @Nullable String key) {
+    return "%s %s=%s %s%s"
+        .formatted(
+            commands.launcher(),
+            Option.ACTION.flag(),
+            action,
+            keyset.isEmpty()
+                ? Option.ALL_KEYSETS.example()
+                : Shell.command("--latchkey.keyset=%s", keyset),
+            key == null ? "" : " %s=%s".formatted(Option.KEY.flag(), key));
+  }
+
+  /** The result of all items. Its exit code is theirs, or asks for attention if theirs differ. */
+  Report report(List<Problem> problems, Instant now) {
+    Map<String, Performed> keysets = new TreeMap<>();
+    List<String> lines = new ArrayList<>();
+    results.forEach(
+        (name, own) -> {
+          keysets.put(
+              name,
+              new Performed(
+                  request.action(),
+                  (Keyset) Objects.requireNonNull(operations.named(name)),
+                  joined(own, Result::risk, ". "),
+                  joined(own, Result::message, " ")));
+          for (Result each : own) {
+            lines.add(each.message());
+            Stream.ofNullable(each.risk()).forEach(it -> lines.add(INDENT + "Risk: " + it));
+          }
+        });
+    List<String> paragraphs = new ArrayList<>();
+    paragraphs.add(
+        keysets().isEmpty() ? "The application owns no keyset." : String.join("\n", lines));
+    paragraphs.add(left.stream().map(Left::text).collect(Collectors.joining("\n")));
+    paragraphs.add(
+        String.join(
+            "\n", ProblemText.lines(problems.stream().filter(this::isUntold).toList(), now)));
+    paragraphs.addAll(notes);
+    paragraphs.removeIf(String::isEmpty);
+    return new Report(
+        codes.size() > 1 ? ExitCode.ATTENTION : codes.stream().findFirst().orElse(ExitCode.DONE),
+        String.join("\n\n", paragraphs),
+        new Body(keysets, left, notes));
+  }
+
+  private boolean isUntold(Problem problem) {
+    String kind = problem.kind().name();
+    return !REPLACED.contains(kind)
+        && !(kind.equals(STILL_ACTIVE) && unreplaced.contains(problem.name()));
+  }
+
+  private static @Nullable String joined(
+      List<Result> results, Function<Result, @Nullable String> part, String separator) {
+    String text =
+        results.stream().map(part).filter(Objects::nonNull).collect(Collectors.joining(separator));
+    return text.isEmpty() ? null : text;
+  }
+}
