@@ -84,6 +84,7 @@ final class ActionLaunch {
   /** Marks the environment, and keeps the options from becoming properties. */
   void prepare(ConfigurableEnvironment environment) {
     ProcessPurpose.set(arguments.purpose(), environment);
+    arguments.traits().forEach(each -> ProcessPurpose.add(each, environment));
     application.setBannerMode(Banner.Mode.OFF);
     String name = CommandLinePropertySource.COMMAND_LINE_PROPERTY_SOURCE_NAME;
     PropertySource<?> all = environment.getPropertySources().get(name);

@@ -8,6 +8,7 @@ import dev.latchkey.internal.Purpose;
 import dev.latchkey.internal.UserPaths;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.internal.data.InstanceName;
+import dev.latchkey.property.internal.ProcessPurpose.Trait;
 import java.io.File;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -110,6 +111,10 @@ final class Arguments {
 
   private void checkParameters() {
     requireOneOf(Option.FORCE, "true", "false");
+    requireOneOf(Option.ACCEPT_UNCHANGED, "true", "false");
+    if (!action().equals(KeyAction.REENCRYPT.text())) {
+      refuse(Option.ACCEPT_UNCHANGED);
+    }
     requireOneOf(Option.FORMAT, "text", "json");
     if (!isStatus()) {
       refuse(Option.PAGE);
@@ -256,6 +261,15 @@ final class Arguments {
     return KeyAction.find(action()).filter(it -> it != KeyAction.COUNT).isPresent()
         ? Purpose.ACTION
         : Purpose.INSPECTION;
+  }
+
+  List<Trait> traits() {
+    if (Boolean.parseBoolean(options.get(Option.ACCEPT_UNCHANGED))) {
+      return List.of(Trait.REWRITES_ROWS, Trait.ACCEPTS_UNCHANGED);
+    }
+    return List.of(KeyAction.REENCRYPT.text(), KeyAction.DECRYPT.text()).contains(action())
+        ? List.of(Trait.REWRITES_ROWS)
+        : List.of();
   }
 
   /** Nothing verifies the actor's name, so this also names the account and the host. */

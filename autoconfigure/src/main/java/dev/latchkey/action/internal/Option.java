@@ -18,6 +18,7 @@ enum Option {
   KEY("ID", "the key, for actions that take one; or 'compromised'"),
   DATA("NAME", "the data to forget"),
   FORCE("true", "overrides a precaution"),
+  ACCEPT_UNCHANGED("true", "with reencrypt, confirms plaintext that a converter passes on"),
   ACTOR("NAME", "who acts, for receipts and the log"),
   FORMAT("json", "prints JSON instead of text"),
   PAGE("FILE", "with status, saves the page"),
@@ -40,7 +41,7 @@ enum Option {
   }
 
   String property() {
-    return "latchkey." + name().toLowerCase(Locale.ROOT).replace('_', '-');
+    return "latchkey." + name().toLowerCase(Locale.ROOT).replace('_', '-').replace('_', '-');
   }
 
   String flag() {
@@ -72,7 +73,7 @@ enum Option {
 
   static String usage() {
     return Stream.of(values())
-            .map(each -> "  %-29s%s\n".formatted(each.example(), each.description))
+            .map(each -> "  %-28s %s\n".formatted(each.example(), each.description))
             .collect(Collectors.joining("", "Options:\n", "Actions: "))
         + actions().stream()
             .filter(it -> !it.equals(KeyAction.RESTORE.text()))

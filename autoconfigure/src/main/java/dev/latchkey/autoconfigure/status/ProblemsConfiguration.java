@@ -12,6 +12,7 @@ import dev.latchkey.internal.Purpose;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemList;
 import dev.latchkey.internal.problem.ProblemSource;
+import dev.latchkey.internal.problem.Request;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.key.rotation.internal.column.ColumnStatusSource;
 import dev.latchkey.property.internal.ProcessPurpose;
@@ -61,7 +62,9 @@ final class ProblemsConfiguration {
             ApplicationStatus.lookupProblems(lookups, holder)),
         problem -> {
           Problem due = rotation.unlessRunProceeds(problem);
-          return takesRequests ? due : JarCommands.in(environment).advise(due);
+          return takesRequests && due.remedy().requests().stream().noneMatch(Request::needsJar)
+              ? due
+              : JarCommands.in(environment).advise(due);
         });
   }
 

@@ -10,7 +10,23 @@ public final class ProcessPurpose {
 
   private static final String SOURCE = "latchkeyPurpose:";
 
+  /** What an action does beyond its purpose. */
+  public enum Trait {
+    /** It re-encrypts or decrypts rows. */
+    REWRITES_ROWS,
+    /** It takes plaintext that a former converter returns unchanged. */
+    ACCEPTS_UNCHANGED
+  }
+
   private ProcessPurpose() {}
+
+  public static void add(Trait trait, ConfigurableEnvironment environment) {
+    environment.getPropertySources().addLast(new MapPropertySource(SOURCE + trait, Map.of()));
+  }
+
+  public static boolean has(Trait trait, ConfigurableEnvironment environment) {
+    return environment.getPropertySources().contains(SOURCE + trait);
+  }
 
   /** Adds an empty property source. Only its name counts, since libraries wrap property sources. */
   public static void set(Purpose purpose, ConfigurableEnvironment environment) {

@@ -24,8 +24,19 @@ public record Request(
     boolean needsInstance,
     @Nullable String risk) {
 
+  /** The option with which an operator confirms the plaintext that a converter passes on. */
+  public static final String ACCEPT_UNCHANGED = "--latchkey.accept-unchanged=true";
+
+  private static final String UNCHANGED = "accept-unchanged";
+
   public static Request reencrypt() {
     return of("reencrypt");
+  }
+
+  public static Request acceptUnchanged() {
+    return reencrypt()
+        .with(UNCHANGED, true)
+        .risking("Each such text becomes the value of its row.");
   }
 
   public static Request count() {
@@ -74,6 +85,12 @@ public record Request(
     return of("decrypt").forced("The database, its logs and its backups get the plaintext.");
   }
 
+  /** A decryption of columns that all have a converter, and so get no plaintext. */
+  public static Request decryptThrough(String converters) {
+    return decrypt()
+        .risking("Only the old key of %s then protects the rows.".formatted(converters));
+  }
+
   private static Request of(String action) {
     return new Request(Map.of("action", action), null, null, false, null);
   }
@@ -109,6 +126,11 @@ public record Request(
     return new Request(Collections.unmodifiableMap(all), keyset, property, needsInstance, risk);
   }
 
+  /** Whether only the application's jar can perform it, and not the endpoint. */
+  public boolean needsJar() {
+    return fields.containsKey(UNCHANGED);
+  }
+
   /** The body for the endpoint, as JSON. */
   public String body() {
     return fields.entrySet().stream()
@@ -123,7 +145,7 @@ public record Request(
   /** The body, and where to send it. */
   @Override
   public String toString() {
-    return body()
+    return (needsJar() ? "reencrypt from the application's jar, with " + ACCEPT_UNCHANGED : body())
         + (keyset == null ? "" : " to keyset " + keyset)
         + (property == null
             ? ""
