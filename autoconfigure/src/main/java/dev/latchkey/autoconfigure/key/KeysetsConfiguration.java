@@ -8,6 +8,7 @@ import dev.latchkey.autoconfigure.internal.EveryBean;
 import dev.latchkey.autoconfigure.internal.RefreshProperties;
 import dev.latchkey.autoconfigure.internal.ServedJwkSets;
 import dev.latchkey.backup.internal.BackupProperties;
+import dev.latchkey.backup.internal.Drill;
 import dev.latchkey.follow.internal.Followers;
 import dev.latchkey.imports.internal.ImportFrom;
 import dev.latchkey.imports.internal.KeysetImports;
@@ -34,6 +35,7 @@ import dev.latchkey.store.internal.ApplicationName;
 import dev.latchkey.store.internal.ImportProblems;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -91,6 +93,10 @@ final class KeysetsConfiguration {
             time,
             events,
             ProcessPurpose.in(environment));
+    Optional<Drill> drill = Drill.in(beans);
+    if (drill.isPresent()) {
+      return drill.get().open(opener, definitions.all());
+    }
     // keys in memory need not fit earlier rows
     boolean checksRows =
         !opened.isInMemory()

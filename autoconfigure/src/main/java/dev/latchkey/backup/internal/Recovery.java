@@ -86,7 +86,15 @@ public final class Recovery {
 
   /** The time, the digest, the keys and the paths of secrets. */
   public String contents() {
-    return BackupSummary.of(backup, digest, recipient, Set.of()).text();
+    return summary().text();
+  }
+
+  BackupSummary summary() {
+    return BackupSummary.of(backup, digest, recipient, Set.of());
+  }
+
+  Backup backup() {
+    return backup;
   }
 
   /**

@@ -16,21 +16,32 @@ final class Generation {
   private final KeyIndex keys;
 
   private final UsageCounters.Counter unnamed;
+  private final @Nullable String refusal;
 
   /**
    * @param primitives Tink's primitives, in the order of the slots
    * @param spareId the key that is promoted next, or {@link KeyIds#NONE}
+   * @param refusal why its keys must not be used, or null
    */
-  Generation(Object[] primitives, KeysetHandle keyset, long spareId, UsageCounters usage)
+  Generation(
+      Object[] primitives,
+      KeysetHandle keyset,
+      long spareId,
+      UsageCounters usage,
+      @Nullable String refusal)
       throws GeneralSecurityException {
     this.primitives = primitives;
     this.spareId = spareId;
+    this.refusal = refusal;
     this.active = KeyIndex.Key.of(keyset.getPrimary(), usage);
     this.keys = new KeyIndex(keyset, usage);
     this.unnamed = usage.unnamed();
   }
 
   Object primitive(int slot) {
+    if (refusal != null) {
+      throw new IllegalStateException(refusal);
+    }
     return primitives[slot];
   }
 

@@ -197,6 +197,12 @@ public final class KeysetRegistry {
     return recent;
   }
 
+  /** Lets every primitive of a loaded keyset throw, because its keys only stand in for others. */
+  public void refuseUse(String name, String reason) {
+    entry(name).live.refuseUse(reason);
+    entry(name).live.swap(snapshot(name));
+  }
+
   /** Declares that the data of a keyset may have keys of another store, as a copy of production. */
   public void expectOtherKeys(String name) {
     entry(name).expectsOtherKeys = true;

@@ -42,6 +42,7 @@ final class LiveKeyset {
   private final UsageCounters usage = new UsageCounters();
 
   private volatile boolean isRaw;
+  private volatile @Nullable String refusal;
 
   /**
    * @param interfaces what the keys are for: fewer than all of the family if only public keys are
@@ -111,7 +112,7 @@ final class LiveKeyset {
       if (tokens != null) {
         next.add(tokens);
       }
-      current.set(new Generation(next.toArray(), keyset, spareId, usage));
+      current.set(new Generation(next.toArray(), keyset, spareId, usage, refusal));
     } catch (GeneralSecurityException ex) {
       throw new LatchkeyException(
           "A keyset that must provide %s holds keys of another kind".formatted(names()),
@@ -139,6 +140,11 @@ final class LiveKeyset {
       return (PublicKeySign) data -> signer.sign(remote, data);
     }
     return TinkKeys.primitive(keyset, type);
+  }
+
+  /** Lets the primitives of all later generations throw. */
+  void refuseUse(String reason) {
+    refusal = reason;
   }
 
   void useRawTemplate() {

@@ -1,5 +1,6 @@
 package dev.latchkey.reencryption.internal;
 
+import dev.latchkey.key.internal.KeyIds;
 import dev.latchkey.key.live.Reencryptor;
 import java.util.Optional;
 
@@ -27,6 +28,11 @@ public interface RoutedReencryptor extends Reencryptor {
   /** Whether the {@link #foreignWriter} has written a stored value. */
   default boolean isForeign(byte[] stored) {
     return false;
+  }
+
+  /** The key that a stored value names, even if no keyset has it; else {@link KeyIds#NONE}. */
+  default long keyNamedBy(byte[] stored) {
+    return KeyIds.ofPrefix(stored);
   }
 
   /** Replaces ciphertexts with their plaintext. Only for values that are written as plaintext. */

@@ -154,6 +154,11 @@ public record StoredValues(
   }
 
   @Override
+  public long keyNamedBy(byte[] stored) {
+    return form.keyId(stored);
+  }
+
+  @Override
   public boolean identifies(long keyId) {
     return keys.identifies(keyId);
   }

@@ -1,0 +1,66 @@
+package dev.latchkey.backup.internal;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.env.internal.text.SecretLookupException;
+import dev.latchkey.key.document.internal.Backup;
+import dev.latchkey.secret.SecretSource;
+import dev.latchkey.secret.SecretValue;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The secrets of a backup file during a drill. A missing secret is never generated. */
+record SavedSecrets(SecretSource memory, Backup backup) implements SecretSource {
+
+  private static final String DESCRIPTION = "backup file";
+
+  private static final String HOW_TO_SUPPLY =
+      "Use a newer backup. If Vault leases this secret, no file has it: give its client a username and a password instead. If a property such as latchkey.datasource.secret names the secret, set that property to false.";
+
+  /** Describes the secrets for which a lookup or a rotating secret has asked the file in vain. */
+  static List<String> lackedIn(Throwable failure) {
+    if (failure instanceof SecretLookupException lookups) {
+      return lookups.failures().stream()
+          .filter(it -> isOfFile(it.cause()))
+          .map(it -> "The file lacks %s. %s".formatted(it.reference(), HOW_TO_SUPPLY))
+          .distinct()
+          .toList();
+    }
+    return isOfFile(failure)
+        ? List.of("The file lacks a secret (%s). %s".formatted(failure.getMessage(), HOW_TO_SUPPLY))
+        : List.of();
+  }
+
+  /** Every failure of a source names that source. */
+  private static boolean isOfFile(Throwable failure) {
+    return failure instanceof LatchkeyException
+        && String.valueOf(failure.getMessage()).contains(DESCRIPTION);
+  }
+
+  @Override
+  public Optional<SecretValue> read(String path, @Nullable String version) {
+    // in memory, the number of a version that the file lacks may belong to another version
+    if (version != null
+        && !backup.versions().getOrDefault(path, Map.of()).containsKey(Long.valueOf(version))) {
+      return Optional.empty();
+    }
+    return memory.read(path, version);
+  }
+
+  /** Takes the values with which an operator overrides a rotating secret. */
+  @Override
+  public void write(String path, Map<String, @Nullable Object> fields, long expectedVersion) {
+    memory.write(path, fields, expectedVersion);
+  }
+
+  @Override
+  public Optional<String> howToGenerate(String path, String field) {
+    return Optional.of(HOW_TO_SUPPLY);
+  }
+
+  @Override
+  public String description() {
+    return DESCRIPTION;
+  }
+}
