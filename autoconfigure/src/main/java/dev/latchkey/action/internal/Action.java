@@ -15,6 +15,7 @@ import dev.latchkey.actuate.internal.text.Outcome;
 import dev.latchkey.actuate.internal.text.PageText;
 import dev.latchkey.backup.internal.BackupSummary;
 import dev.latchkey.backup.internal.BackupWriter;
+import dev.latchkey.backup.internal.Drill;
 import dev.latchkey.internal.ApplicationTime;
 import dev.latchkey.internal.AttendedRun;
 import dev.latchkey.internal.Inspectable;
@@ -94,6 +95,10 @@ final class Action {
         return publicKeys(arguments.name().orElseThrow());
       }
       start();
+      if (arguments.isDrill()) {
+        inspect();
+        return DrillLaunch.report(Drill.in(context).orElseThrow().judge(context));
+      }
       if (arguments.isStatus()) {
         return status();
       }

@@ -14,6 +14,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.Banner;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.SpringBootExceptionReporter;
+import org.springframework.boot.bootstrap.BootstrapRegistry;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.LifecycleProcessor;
@@ -41,6 +42,7 @@ final class ActionLaunch {
   private final Arguments arguments;
   private final ActionProcess process;
   private final RejectedCredentials rejected = new RejectedCredentials();
+  private @Nullable DrillLaunch drill;
 
   private ActionLaunch(SpringApplication application, Arguments arguments, ActionProcess process) {
     this.application = application;
@@ -82,10 +84,13 @@ final class ActionLaunch {
   }
 
   /** Marks the environment, and keeps the options from becoming properties. */
-  void prepare(ConfigurableEnvironment environment) {
+  void prepare(ConfigurableEnvironment environment, BootstrapRegistry bootstrap) {
     ProcessPurpose.set(arguments.purpose(), environment);
     arguments.traits().forEach(each -> ProcessPurpose.add(each, environment));
     application.setBannerMode(Banner.Mode.OFF);
+    if (arguments.isDrill()) {
+      drill = DrillLaunch.begin(arguments, process, bootstrap, environment);
+    }
     String name = CommandLinePropertySource.COMMAND_LINE_PROPERTY_SOURCE_NAME;
     PropertySource<?> all = environment.getPropertySources().get(name);
     if (all != null && all.containsProperty(Option.ACTION.property())) {
@@ -99,6 +104,9 @@ final class ActionLaunch {
   /** Destroys the beans as a failed startup does: a listener of a close would expect a start. */
   void prepare(ConfigurableApplicationContext context) {
     application.setRegisterShutdownHook(false);
+    if (drill != null) {
+      drill.prepare(context);
+    }
     SharedResources.protect(context);
     QuartzSchedules.protect(context);
     context.getBeanFactory().addBeanPostProcessor(rejected);
@@ -159,6 +167,9 @@ final class ActionLaunch {
 
   /** Reports as Spring Boot does, and exits: the application's threads could keep the JVM alive. */
   void failed(@Nullable ConfigurableApplicationContext context, Throwable failure) {
+    if (drill != null) {
+      drill.failed(failure);
+    }
     if (!process.hasEnded()
         && SpringFactoriesLoader.forDefaultResourceLocation(application.getClassLoader())
             .load(

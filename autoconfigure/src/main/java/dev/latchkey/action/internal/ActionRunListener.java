@@ -45,7 +45,7 @@ final class ActionRunListener implements SpringApplicationRunListener, Ordered {
   public void environmentPrepared(
       ConfigurableBootstrapContext bootstrapContext, ConfigurableEnvironment environment) {
     if (launch != null) {
-      launch.prepare(environment);
+      launch.prepare(environment, bootstrapContext);
     } else {
       ActionProcess.purpose().ifPresent(it -> ProcessPurpose.set(it, environment));
     }

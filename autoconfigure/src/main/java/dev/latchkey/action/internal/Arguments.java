@@ -34,6 +34,8 @@ final class Arguments {
   private static final List<String> FOR_COMPROMISED_KEYS =
       List.of("schedule-destroy", "cancel-destroy", "destroy");
 
+  private static final List<Option> OF_DRILL = List.of(Option.BACKUP_FILE, Option.PRIVATE_KEY);
+
   private final Map<Option, String> options = new EnumMap<>(Option.class);
   private final List<String> others = new ArrayList<>();
 
@@ -85,7 +87,7 @@ final class Arguments {
         "There is no option %s. Did you mean %s?".formatted(name, option.flag()));
     String value = argument.startsWith(name + "=") ? argument.substring(name.length() + 1) : "";
     require(!value.isBlank(), "%s has no value. Write %s.".formatted(name, option.example()));
-    if (option == Option.OUTPUT || option == Option.PAGE) {
+    if (option == Option.OUTPUT || option == Option.PAGE || OF_DRILL.contains(option)) {
       value = UserPaths.expand(value, UserPaths.home(System.getenv()));
     }
     require(options.put(option, value) == null, name + " is given twice.");
@@ -105,7 +107,7 @@ final class Arguments {
     long subjects = SUBJECTS.stream().filter(options::containsKey).count();
     require(subjects < 2, "An action takes only one keyset, secret or certificate.");
     require(
-        subjects == 1 || isForAllKeysets() || isStatus() || isBackup() || rewrapsAll(),
+        subjects == 1 || isForAllKeysets() || isStatus() || isBackup() || isDrill() || rewrapsAll(),
         "\"%s\" requires %s.".formatted(action(), Option.KEYSET.example()));
   }
 
@@ -121,6 +123,7 @@ final class Arguments {
     }
     // before a count that may take long
     get(Option.PAGE).ifPresent(page -> requireWritable("page", page));
+    checkDrill();
     if (isBackup()) {
       SUBJECTS.forEach(this::refuse);
       require(
@@ -167,6 +170,17 @@ final class Arguments {
     require(
         !options.containsKey(Option.KEY),
         "The ID of a key requires %s instead of %s.".formatted(Option.KEYSET.example(), all));
+  }
+
+  private void checkDrill() {
+    if (!isDrill()) {
+      OF_DRILL.forEach(this::refuse);
+      return;
+    }
+    SUBJECTS.forEach(this::refuse);
+    OF_DRILL.forEach(
+        each ->
+            require(options.containsKey(each), "\"drill\" requires %s.".formatted(each.example())));
   }
 
   private static void checkOutput(String path) {
@@ -237,6 +251,10 @@ final class Arguments {
 
   private boolean isForCompromisedKeys() {
     return Option.COMPROMISED.equals(options.get(Option.KEY));
+  }
+
+  boolean isDrill() {
+    return action().equals(Option.DRILL);
   }
 
   boolean isBackup() {

@@ -22,10 +22,13 @@ enum Option {
   ACTOR("NAME", "who acts, for receipts and the log"),
   FORMAT("json", "prints JSON instead of text"),
   PAGE("FILE", "with status, saves the page"),
-  OUTPUT("PATH", "with backup, a directory or a new file");
+  OUTPUT("PATH", "with backup, a directory or a new file"),
+  BACKUP_FILE("FILE", "with drill, the backup to check"),
+  PRIVATE_KEY("FILE", "with drill, the key that opens the backup");
 
   static final String STATUS = "status";
   static final String BACKUP = "backup";
+  static final String DRILL = "drill";
   static final String DESTRUCTION_STEPS = "destruction-steps";
   static final String PUBLIC_KEYS = "public-keys";
 
@@ -66,7 +69,7 @@ enum Option {
   /** The values of {@link #ACTION}. */
   static List<String> actions() {
     return Stream.concat(
-            Stream.of(STATUS, BACKUP, DESTRUCTION_STEPS, PUBLIC_KEYS),
+            Stream.of(STATUS, BACKUP, DRILL, DESTRUCTION_STEPS, PUBLIC_KEYS),
             Stream.of(KeyAction.values()).map(KeyAction::text))
         .toList();
   }

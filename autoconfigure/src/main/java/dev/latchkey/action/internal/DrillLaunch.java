@@ -1,0 +1,90 @@
+package dev.latchkey.action.internal;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.backup.internal.Drill;
+import dev.latchkey.backup.internal.DrillDatabases;
+import dev.latchkey.backup.internal.DrillVerdict;
+import dev.latchkey.backup.internal.Recovery;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.springframework.boot.bootstrap.BootstrapRegistry;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.ConfigurableEnvironment;
+
+/** The steps that the startup of a drill has in addition to those of {@link ActionLaunch}. */
+record DrillLaunch(Drill drill, ActionProcess process) {
+
+  /** Opens the file, before the application reads its configuration. */
+  static DrillLaunch begin(
+      Arguments arguments,
+      ActionProcess process,
+      BootstrapRegistry bootstrap,
+      ConfigurableEnvironment environment) {
+    try {
+      Recovery file =
+          Recovery.open(
+              readable(Option.BACKUP_FILE, arguments), readable(Option.PRIVATE_KEY, arguments));
+      return new DrillLaunch(Drill.begin(file, bootstrap, environment), process);
+    } catch (IOException ex) {
+      throw process.exit(
+          Report.error(
+              ExitCode.FAILED,
+              "The backup file or its private key cannot be read: " + ex.getClass().getSimpleName(),
+              "Copy both files again."));
+    } catch (LatchkeyException ex) {
+      throw process.exit(Report.of(ex, UnaryOperator.identity()));
+    }
+  }
+
+  /** Does not repeat the value, which may be the private key itself. */
+  private static Path readable(Option option, Arguments arguments) {
+    File file = new File(arguments.get(option).orElseThrow());
+    if (!file.canRead() || file.isDirectory()) {
+      throw new LatchkeyException(
+          option.flag() + " does not name a readable file",
+          "Correct the path, which is relative to %s.".formatted(Path.of("").toAbsolutePath()));
+    }
+    return file.toPath();
+  }
+
+  void prepare(ConfigurableApplicationContext context) {
+    requireChosenDatabases(context);
+    drill.join(context);
+    // annotations and imported secrets add properties later
+    context.addBeanFactoryPostProcessor(beans -> requireChosenDatabases(context));
+  }
+
+  private void requireChosenDatabases(ConfigurableApplicationContext context) {
+    List<String> configured = DrillDatabases.configuredIn(context.getEnvironment());
+    if (!configured.isEmpty()) {
+      throw process.exit(
+          Report.error(
+              ExitCode.INVALID,
+              "The application's configuration sets %s, so the drill could reach production's database"
+                  .formatted(String.join(", ", configured)),
+              "Restore a copy of the database, and add %s. If Vault normally leases the login, also add --latchkey.datasource.secret=false, and set the variables SPRING_DATASOURCE_USERNAME and SPRING_DATASOURCE_PASSWORD."
+                  .formatted(
+                      configured.stream()
+                          .map("--%s=COPY"::formatted)
+                          .collect(Collectors.joining(" ")))));
+    }
+  }
+
+  /** Exits with a verdict if the file is the cause of a failed startup. */
+  void failed(Throwable failure) {
+    Optional<DrillVerdict> verdict = drill.explain(failure);
+    if (verdict.isPresent()) {
+      throw process.exit(report(verdict.get()));
+    }
+  }
+
+  static Report report(DrillVerdict verdict) {
+    return new Report(
+        verdict.passed() ? ExitCode.DONE : ExitCode.ATTENTION, verdict.text(), verdict);
+  }
+}
