@@ -109,9 +109,12 @@ final class DirectoryLock implements AutoCloseable {
 
   private static @Nullable Object fileKey(Path directory) {
     try {
-      return Files.readAttributes(
-              directory.resolve(FILE), BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
-          .fileKey();
+      Object key =
+          Files.readAttributes(
+                  directory.resolve(FILE), BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
+              .fileKey();
+      return key != null ? key : FILE; // Windows has no key, and shows only that the file exists
+
     } catch (IOException ex) {
       return null;
     }
