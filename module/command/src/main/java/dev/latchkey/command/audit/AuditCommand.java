@@ -103,7 +103,13 @@ public final class AuditCommand implements Callable<Integer> {
     Scan scan;
     Audit audit;
     try (Progress progress = console.progress()) {
-      scan = Scan.of(directory, includeTests, new Exclusions(directory, excluded), rules, progress);
+      scan =
+          Scan.of(
+              directory,
+              includeTests,
+              new Exclusions(directory, project.usersPath("~"), excluded),
+              rules,
+              progress);
       if (writeBaseline) {
         Baseline.write(directory.resolve(BASELINE), scan.hits());
       }

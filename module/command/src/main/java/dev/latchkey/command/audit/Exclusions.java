@@ -1,6 +1,7 @@
 package dev.latchkey.command.audit;
 
 import dev.latchkey.command.internal.InvalidArgumentException;
+import dev.latchkey.internal.UserPaths;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
 import java.util.ArrayList;
@@ -14,9 +15,9 @@ final class Exclusions implements Predicate<Path> {
   private final Path project;
   private final List<PathMatcher> matchers = new ArrayList<>();
 
-  Exclusions(Path project, List<String> globs) {
+  Exclusions(Path project, Path home, List<String> globs) {
     this.project = project;
-    globs.forEach(this::add);
+    globs.forEach(each -> add(UserPaths.expand(each, home.toString())));
   }
 
   /**
