@@ -3,6 +3,7 @@ package dev.latchkey.internal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.latchkey.test.internal.machine.Machine;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -35,7 +36,7 @@ class ShellTests {
   void passesAnArgumentUnchanged(String argument, @TempDir Path directory) throws IOException {
     String command = Shell.command("printf '[%%s]' %s", argument);
 
-    Process shell = new ProcessBuilder("sh").directory(directory.toFile()).start();
+    Process shell = Machine.sh().directory(directory.toFile()).start();
     try (OutputStream input = shell.getOutputStream()) {
       input.write(command.getBytes(UTF_8));
     }

@@ -3,18 +3,16 @@ package dev.latchkey.docs;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.latchkey.test.internal.machine.Machine;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs {@code .ci/deploy} in a small clone, with a script that prints what Maven would build. */
-@DisabledOnOs(OS.WINDOWS)
 @Tag("slow")
 class DeployScriptTests {
 
@@ -64,8 +62,7 @@ class DeployScriptTests {
   }
 
   private String run(String script) throws Exception {
-    ProcessBuilder shell =
-        new ProcessBuilder("sh", "-c", script, Path.of("..").toAbsolutePath().toString());
+    ProcessBuilder shell = Machine.sh("-c", script, Path.of("..").toAbsolutePath().toString());
     shell.environment().keySet().removeIf(name -> name.startsWith("GIT_"));
     shell.environment().put("GIT_CONFIG_GLOBAL", "/dev/null");
     shell.environment().put("PATH", directory.resolve("bin") + ":" + System.getenv("PATH"));

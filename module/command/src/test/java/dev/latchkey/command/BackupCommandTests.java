@@ -24,8 +24,6 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class BackupCommandTests {
@@ -103,7 +101,6 @@ class BackupCommandTests {
   }
 
   @Test
-  @DisabledOnOs(OS.WINDOWS)
   void letsOnlyItsOwnerReadThePrivateKey() throws IOException {
     assertThat(Files.getPosixFilePermissions(privateKey))
         .isEqualTo(PosixFilePermissions.fromString("rw-------"));

@@ -7,6 +7,7 @@ import dev.latchkey.test.BaoServer;
 import dev.latchkey.test.internal.database.MariaDbServer;
 import dev.latchkey.test.internal.database.PostgresServer;
 import dev.latchkey.test.internal.database.TableReaders;
+import dev.latchkey.test.internal.machine.Machine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -170,8 +171,7 @@ class DatabaseCommandIntegrationTests {
 
   private static void shell(String script, BaoServer server) throws Exception {
     ProcessBuilder shell =
-        new ProcessBuilder(
-                "sh", "-ec", "vault() { \"$0\" \"$@\"; }\n" + script, BaoServer.binary().toString())
+        Machine.sh("-ec", "vault() { \"$0\" \"$@\"; }\n" + script, BaoServer.binary().toString())
             .redirectErrorStream(true);
     shell.environment().put("BAO_ADDR", server.uri().toString());
     shell.environment().put("BAO_TOKEN", server.rootToken());

@@ -2,6 +2,7 @@ package dev.latchkey.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.latchkey.test.internal.machine.Machine;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;
@@ -9,15 +10,12 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Files that would not fit into the heap. They are sparse, and so take no room. */
 @Tag("slow")
-@EnabledOnOs({OS.LINUX, OS.MAC})
 class LargeFilesTests {
 
   private static final String INIT =
@@ -29,6 +27,7 @@ class LargeFilesTests {
 
   @BeforeEach
   void create() {
+    Machine.requireUnix("sparse files and /dev/zero");
     shop = new TestProject(home.resolve("shop"));
     shop.resource(
         "application.properties",

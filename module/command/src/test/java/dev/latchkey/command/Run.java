@@ -1,5 +1,6 @@
 package dev.latchkey.command;
 
+import dev.latchkey.test.internal.machine.Machine;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -8,6 +9,11 @@ import java.util.List;
 
 /** What one run of the command printed. */
 public record Run(int code, String out, String err) {
+
+  public Run {
+    out = Machine.text(out);
+    err = Machine.text(err);
+  }
 
   public static Run in(Path project, String... arguments) {
     List<Object> all = new ArrayList<>(List.of(arguments));

@@ -2,6 +2,7 @@ package dev.latchkey.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.latchkey.test.internal.machine.Machine;
 import dev.latchkey.test.internal.process.JavaProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,8 +46,7 @@ class RunnableJarIntegrationTests {
     Path bin = Archive.unpack(home.resolve("my tools"));
     Files.createSymbolicLink(home.resolve("latchkey"), home.relativize(bin.resolve("latchkey")));
     Files.writeString(project.resolve("application.yml"), "db.password: Zk48qLp2-one");
-    ProcessBuilder shell =
-        new ProcessBuilder("sh", "-c", "latchkey --version && latchkey migrate --path 'a/b'");
+    ProcessBuilder shell = Machine.sh("-c", "latchkey --version && latchkey migrate --path 'a/b'");
     shell.environment().merge("PATH", home.toString(), (path, first) -> first + ":" + path);
     shell.environment().put("JAVA_HOME", System.getProperty("java.home"));
 

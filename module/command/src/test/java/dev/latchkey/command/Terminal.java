@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.latchkey.command.internal.Invocation;
 import dev.latchkey.command.internal.Launcher;
 import dev.latchkey.test.BaoServer;
+import dev.latchkey.test.internal.machine.Machine;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
@@ -47,7 +48,7 @@ public record Terminal(Map<String, String> variables) {
   public Run type(String line) throws IOException, InterruptedException {
     Run run = new Run(0, "", "");
     for (String command : line.split(" \\| ", -1)) {
-      List<String> words = words(command);
+      List<String> words = Machine.words(command);
       run =
           words.get(0).equals("vault")
               ? vault(words.subList(1, words.size()), run.out())
@@ -55,11 +56,6 @@ public record Terminal(Map<String, String> variables) {
       assertThat(run.code()).as("%s: %s", command, run).isZero();
     }
     return run;
-  }
-
-  private static List<String> words(String command) throws IOException, InterruptedException {
-    Run split = execute(new ProcessBuilder("sh", "-c", "printf '%s\\n' " + command), "");
-    return split.out().lines().toList();
   }
 
   private static Run vault(List<String> arguments, String input)

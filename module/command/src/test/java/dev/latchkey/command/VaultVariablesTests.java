@@ -292,10 +292,11 @@ class VaultVariablesTests {
   private SSLContext selfSigned(Path certificate) throws Exception {
     Path file = home.resolve("server.p12");
     String keytool = Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
-    String script =
-        "\"$0\" -genkeypair -alias a -keyalg EC -dname CN=a -ext san=ip:127.0.0.1"
-            + " -storepass changeit -keystore \"$1\"";
-    Terminal.execute(new ProcessBuilder("sh", "-c", script, keytool, file.toString()), "");
+    String options =
+        "-genkeypair -alias a -keyalg EC -dname CN=a -ext san=ip:127.0.0.1 -storepass changeit";
+    ProcessBuilder command = new ProcessBuilder(keytool, "-keystore", file.toString());
+    command.command().addAll(1, List.of(options.split(" ", -1)));
+    Terminal.execute(command, "");
     char[] password = "changeit".toCharArray();
     KeyStore keys = KeyStore.getInstance(file.toFile(), password);
     Files.writeString(

@@ -7,6 +7,7 @@ import dev.latchkey.file.internal.Host;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.store.internal.disk.Disks;
 import dev.latchkey.store.internal.disk.Mounts;
+import dev.latchkey.test.internal.machine.Machine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,6 +42,7 @@ class EmbeddedStoreGuardTests {
     "volume/keys, key,        key"
   })
   void tellsEachProcessOnceWhichFilesToSave(String store, String key, String lost) {
+    Machine.requireUnix("the mounts of a container");
     for (int process = 0; process < 2; process++) {
       List<String> problems = start(store, key, container(null));
 
@@ -53,11 +55,13 @@ class EmbeddedStoreGuardTests {
 
   @Test
   void isQuietOnAVolume() {
+    Machine.requireUnix("the mounts of a container");
     assertThat(start("volume/keys", "volume/key", container(CloudPlatform.KUBERNETES))).isEmpty();
   }
 
   @Test
   void judgesASuppliedStoreButNoSuppliedKey() {
+    Machine.requireUnix("the mounts of a container");
     assertThat(start("keys", "key", new Disks(null, false, new Mounts("")))).isEmpty();
 
     assertThat(start("volume/keys", "key", container(null))).isEmpty();
@@ -94,6 +98,7 @@ class EmbeddedStoreGuardTests {
 
   @Test
   void asksForEfsOnFargate() {
+    Machine.requireUnix("the mounts of a container");
     Disks fargate = new Disks(CloudPlatform.AWS_ECS, true, container(null).mounts(), true);
 
     assertThat(start("volume/keys", "volume/key", fargate).get(0))

@@ -8,6 +8,7 @@ import dev.latchkey.file.internal.Host;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.store.Backend;
 import dev.latchkey.store.StoreContext;
+import dev.latchkey.test.internal.machine.Machine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,7 +60,7 @@ class FileStoreProviderTests {
 
   @Test
   void acceptsAPathAsLongAsAKey() {
-    String path = "/var/run/secrets/order-service/latchkey-key";
+    String path = (Machine.IS_WINDOWS ? "C:" : "") + "/var/run/secrets/order-service/latchkey-key";
 
     assertThat(new FileStoreProperties(".latchkey", path).keyPath()).isEqualTo(Path.of(path));
   }

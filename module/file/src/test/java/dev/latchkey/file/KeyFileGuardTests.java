@@ -11,6 +11,7 @@ import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.store.internal.disk.Disks;
 import dev.latchkey.store.internal.disk.Mounts;
+import dev.latchkey.test.internal.machine.Machine;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -63,6 +64,7 @@ class KeyFileGuardTests {
   @ParameterizedTest
   @ValueSource(strings = {VOLUME, "2 1 0:2 / HOME/.config rw - nfs4 files:/keys rw"})
   void createsTheKeyOnAVolume(String mount) {
+    Machine.requireUnix("the mounts of a container");
     assertThat(start(guard(KUBERNETES, true, mounts(mount), () -> true))).isEmpty();
     assertThat(key).isNotEmptyFile();
   }
@@ -84,6 +86,7 @@ class KeyFileGuardTests {
 
   @Test
   void warnsEachProcessOfAContainerUntilTheKeyIsMounted() {
+    Machine.requireUnix("the mounts of a container");
     for (int process = 0; process < 2; process++) {
       assertThat(start(guard(null, true, mounts(""), () -> true)))
           .singleElement()

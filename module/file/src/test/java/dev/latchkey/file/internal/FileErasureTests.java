@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.Erased;
+import dev.latchkey.test.internal.machine.Machine;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -32,7 +33,7 @@ class FileErasureTests {
   void overwritesTheOldFileWhenAWriteReplacesIt() throws IOException {
     try (FileStore store = fixture.open()) {
       store.keysets().save(ORDERS, "first", 0);
-      try (InputStream replaced = Files.newInputStream(fixture.storeFile())) {
+      try (InputStream replaced = watchStoreFile()) {
         long size = Files.size(fixture.storeFile());
 
         store.keysets().save(ORDERS, "second", 1);
@@ -49,7 +50,7 @@ class FileErasureTests {
     try (FileStore store = fixture.open()) {
       store.keysets().save(ORDERS, "first", 0);
       Erased erased;
-      try (InputStream replaced = Files.newInputStream(fixture.storeFile())) {
+      try (InputStream replaced = watchStoreFile()) {
         erased = store.keysets().erase(ORDERS, 1);
         assertThat(replaced.readAllBytes()).isNotEmpty().containsOnly(0);
       }
@@ -122,5 +123,22 @@ class FileErasureTests {
       assertThat(store.secrets().read("secret/orders-db", null)).isPresent();
     }
     assertThat(link).doesNotExist();
+  }
+
+  /** Windows does not replace an open file. There, a hard link is overwritten with the file. */
+  private InputStream watchStoreFile() throws IOException {
+    if (!Machine.IS_WINDOWS) {
+      return Files.newInputStream(fixture.storeFile());
+    }
+    Path link = Files.createLink(fixture.root().resolve("watched"), fixture.storeFile());
+    return new InputStream() {
+      private int position;
+
+      @Override
+      public int read() throws IOException {
+        byte[] bytes = Files.readAllBytes(link);
+        return position < bytes.length ? bytes[position++] & 0xff : -1;
+      }
+    };
   }
 }

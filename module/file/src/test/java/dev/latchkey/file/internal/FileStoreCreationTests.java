@@ -2,6 +2,7 @@ package dev.latchkey.file.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.latchkey.internal.UserPaths;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,11 +29,11 @@ class FileStoreCreationTests {
     Path second = open(now);
 
     assertThat(output)
-        .contains("Created an embedded store with new keys at %s\n".formatted(first))
+        .contains("Created an embedded store with new keys at %s%n".formatted(first))
         .contains(
             "Created an embedded store with new keys at %s, although there is one at %s"
                 .formatted(second, first))
-        .contains("latchkey.store.file.directory=" + first);
+        .contains("latchkey.store.file.directory=" + UserPaths.asProperty(first));
   }
 
   @Test

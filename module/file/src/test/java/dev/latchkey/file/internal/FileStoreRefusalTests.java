@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.key.KeysetId;
+import dev.latchkey.test.internal.machine.Machine;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -168,6 +169,7 @@ class FileStoreRefusalTests {
 
   @Test
   void keepsABackupThatIsMadeOfHardLinks() throws IOException {
+    Machine.requireUnix("the number of a file's hard links");
     fixture.make();
     Path backup = Files.createDirectory(fixture.root().resolve("backup"));
     for (String name : List.of("store", "lock")) {
@@ -352,7 +354,9 @@ class FileStoreRefusalTests {
     refuses(
         () ->
             fixture.open(
-                fixture.directory(), null, new Host(Map.of(), Path.of("?"), fixture.root())),
+                fixture.directory(),
+                null,
+                new Host(Map.of(), Path.of(Machine.IS_WINDOWS ? "" : "?"), fixture.root())),
         "the user has no home directory",
         "Set latchkey.store.file.key");
   }
@@ -397,6 +401,7 @@ class FileStoreRefusalTests {
 
   @Test
   void failsWhenTheDirectoryIsNotWritable() {
+    Machine.requireUnix("POSIX permissions of files");
     Path linux = Path.of("/sys/kernel"); // which even root cannot write
     Path system = Files.isDirectory(linux) ? linux : Path.of("/System");
 

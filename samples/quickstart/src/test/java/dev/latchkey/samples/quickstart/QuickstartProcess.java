@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
 /** A Java process with a working directory and a home directory of its own. */
 final class QuickstartProcess implements AutoCloseable {
 
-  private static final Pattern ORDERS = Pattern.compile("curl -s localhost:(\\d+)/orders");
+  private static final Pattern ORDERS =
+      Pattern.compile("curl(?:\\.exe)? -s localhost:(\\d+)/orders");
 
   private final Process process;
 

@@ -2,6 +2,7 @@ package dev.latchkey.samples.quickstart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.latchkey.test.internal.machine.Machine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +32,7 @@ class TenMinutesIntegrationTests {
 
   @Test
   void everyCommandPrintsWhatThePageShows() throws Exception {
+    Machine.requireUnix("a POSIX shell");
     Path sample = Files.createDirectories(clone.resolve("samples/quickstart"));
     VaultScript vault = null;
     QuickstartProcess service = null;
@@ -73,10 +75,7 @@ class TenMinutesIntegrationTests {
 
   private String run(String command) throws IOException {
     Process process =
-        new ProcessBuilder("sh", "-c", command)
-            .directory(clone.toFile())
-            .redirectErrorStream(true)
-            .start();
+        Machine.sh("-c", command).directory(clone.toFile()).redirectErrorStream(true).start();
     return new String(process.getInputStream().readAllBytes()).strip();
   }
 

@@ -1,6 +1,7 @@
 package dev.latchkey.vault.internal.keyset;
 
 import dev.latchkey.test.BaoServer;
+import dev.latchkey.test.internal.machine.Machine;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -33,7 +34,7 @@ public final class OperatorShell {
 
   public void paste(List<String> commands) throws IOException, InterruptedException {
     for (String command : commands) {
-      ProcessBuilder shell = new ProcessBuilder("sh", "-c", command).redirectErrorStream(true);
+      ProcessBuilder shell = Machine.sh("-c", command).redirectErrorStream(true);
       shell.environment().merge("PATH", bin.toString(), (path, own) -> own + ":" + path);
       for (String prefix : List.of("BAO_", "VAULT_")) {
         shell.environment().put(prefix + "ADDR", server.uri().toString());
