@@ -5,6 +5,7 @@ import dev.latchkey.actuate.RotationDescriptor.Next;
 import dev.latchkey.actuate.internal.text.KeysetNotes;
 import dev.latchkey.actuate.internal.text.Markup;
 import dev.latchkey.actuate.internal.text.PageText;
+import dev.latchkey.actuate.internal.text.RunText;
 import dev.latchkey.internal.problem.Request;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.rotation.KeyAction;
@@ -13,6 +14,7 @@ import dev.latchkey.key.rotation.KeysetStatus.Reencryption;
 import dev.latchkey.key.rotation.KeysetStatus.Reencryption.Rows;
 import dev.latchkey.key.rotation.KeysetStatus.References;
 import dev.latchkey.key.rotation.KeysetStatus.Signing;
+import dev.latchkey.key.rotation.internal.data.RunPause;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -237,9 +239,9 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
             ? 0
             : remaining == 0 ? 1 : (double) rows.read() / (rows.read() + remaining);
     return Markup.of(
-        "<div>%s: %s%s read, %s changed, %s failed%s%s%s%s</div>%s",
+        "<div>%s: %s%s read, %s changed, %s failed%s%s%s%s%s</div>%s",
         title,
-        run.complete() ? "done, " : "",
+        state(run),
         rows.read(),
         rows.changed(),
         rows.failed(),
@@ -247,13 +249,21 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
         left == null
             ? ""
             : ", %s per second, about %s left".formatted(rows.perSecond(), PageText.of(left)),
-        run.problem() == null ? "" : ". " + run.problem(),
+        RunText.limit(run),
+        run.problem() == null || RunPause.holds(run) ? "" : ". " + run.problem(),
         run.complete() ? Markup.NONE : TimeLine.share(share, 1, left),
         run.triggers().isEmpty()
             ? Markup.NONE
             : Markup.of(
                 "<p>Its updates fire these triggers: %s. Rows that a trigger copies are neither encrypted nor counted.</p>",
                 String.join(", ", run.triggers())));
+  }
+
+  private static String state(Reencryption run) {
+    if (run.complete()) {
+      return run.failed() > 0 ? "ended with failed rows, " : "done, ";
+    }
+    return RunPause.holds(run) ? "paused, " : "";
   }
 
   private Markup signing() {

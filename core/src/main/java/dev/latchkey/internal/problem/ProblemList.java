@@ -25,6 +25,7 @@ public final class ProblemList {
       Comparator.comparing(Problem::severity)
           .thenComparing(it -> !it.forbidsRestart())
           .thenComparing(it -> !MissingKeys.areReportedBy(it))
+          .thenComparing(it -> !UnguardedRows.areReportedBy(it))
           .thenComparing(it -> it.kind().asksForBackup())
           .thenComparing(it -> it.remedy().waits());
 

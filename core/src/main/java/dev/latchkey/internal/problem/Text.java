@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * page and a terminal can each render them. Only templates are parsed, and the build requires them
  * to be constants. Text from users and servers stays as it is.
  *
- * @param parts strings, and values of the types {@link Code}, {@link Force}, {@link Instant} and
- *     {@link Request}
+ * @param parts strings, and values of the types {@link Code}, {@link Force}, {@link Rate}, {@link
+ *     Instant} and {@link Request}
  */
 public record Text(List<Object> parts) {
 
@@ -28,6 +28,9 @@ public record Text(List<Object> parts) {
 
   /** The option that forces a request. */
   public static final Text FORCE = new Text(List.of(new Force()));
+
+  /** The option that limits the rate of a run. */
+  public static final Text RATE = new Text(List.of(new Rate()));
 
   /** A command, statement or property. */
   public record Code(String text) {
@@ -42,6 +45,14 @@ public record Text(List<Object> parts) {
     @Override
     public String toString() {
       return "\"force\": true";
+    }
+  }
+
+  /** The part of {@link #RATE}. */
+  public record Rate() {
+    @Override
+    public String toString() {
+      return "\"rate\": ROWS_PER_SECOND";
     }
   }
 

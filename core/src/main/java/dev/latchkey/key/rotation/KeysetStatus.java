@@ -343,7 +343,7 @@ public record KeysetStatus(
    * @param by who requested it
    * @param startedAt when it was requested
    * @param instance the instance that works on it, or was the last to do so; null if it waits for
-   *     one
+   *     one, and {@code paused} if an operator has paused it
    * @param data what is being re-encrypted, such as {@code rows of customer.iban}; null before the
    *     first row and once everything is done
    * @param complete whether everything is done, and no rotation has outdated that
@@ -361,6 +361,7 @@ public record KeysetStatus(
    * @param rows the same figures for whole rows; null if the version that ran it did not store them
    * @param failures the first rows that were left unchanged
    * @param triggers the triggers that its updates fire, which may copy the old values elsewhere
+   * @param rate the most rows per second, as an operator has set it; null if no limit applies
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Reencryption(
@@ -380,7 +381,8 @@ public record KeysetStatus(
       String action,
       @Nullable Rows rows,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Failure> failures,
-      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> triggers) {
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> triggers,
+      @Nullable Long rate) {
 
     public Reencryption {
       action = action == null ? KeyAction.REENCRYPT.text() : action;
@@ -404,6 +406,46 @@ public record KeysetStatus(
      * @param reason never contains the value
      */
     public record Failure(String data, String id, String reason) {}
+
+    /** A re-encryption without a limit on its rate. */
+    public Reencryption(
+        String by,
+        Instant startedAt,
+        @Nullable String instance,
+        @Nullable String data,
+        boolean complete,
+        long read,
+        long reencrypted,
+        long failed,
+        @Nullable Long remaining,
+        long perSecond,
+        @Nullable String problem,
+        @Nullable String key,
+        boolean outdated,
+        String action,
+        @Nullable Rows rows,
+        List<Failure> failures,
+        List<String> triggers) {
+      this(
+          by,
+          startedAt,
+          instance,
+          data,
+          complete,
+          read,
+          reencrypted,
+          failed,
+          remaining,
+          perSecond,
+          problem,
+          key,
+          outdated,
+          action,
+          rows,
+          failures,
+          triggers,
+          null);
+    }
 
     /** A re-encryption about whose rows nothing more is known. */
     public Reencryption(

@@ -1,18 +1,25 @@
 package dev.latchkey.reencryption;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.latchkey.internal.JsonDocuments;
+import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.KeysetStatus.Reencryption.Failure;
+import dev.latchkey.key.rotation.internal.data.RunPause;
 import dev.latchkey.reencryption.internal.jdbc.RegisteredColumn;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +36,8 @@ import tools.jackson.databind.json.JsonMapper;
  * @param decrypts the names of the data that it decrypts; empty if it re-encrypts
  * @param earlier the columns in which rows had failed when it was requested
  * @param fills the columns of indexes whose searches were refused when an instance began its work
+ * @param rate the most rows per second, also for later runs; null without a limit
+ * @param rateKey the key that was active when the rate was set; null if an earlier run had the rate
  */
 record JobState(
     int format,
@@ -40,7 +49,9 @@ record JobState(
     @Nullable Scope scope,
     List<String> decrypts,
     List<DataProgress> earlier,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> fills) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> fills,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long rate,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long rateKey) {
 
   private static final JsonMapper JSON = new JsonMapper();
 
@@ -54,6 +65,10 @@ record JobState(
 
   /** A heartbeat further in the future was written before the store's clock was set back. */
   static final Duration MAX_AHEAD = Duration.ofMinutes(10);
+
+  private static final Duration CENTURY = Duration.ofDays(36_500);
+
+  private static final Pattern PAUSE = Pattern.compile("(paused by .* at )(.*)");
 
   JobState {
     Objects.requireNonNull(by);
@@ -76,7 +91,7 @@ record JobState(
       @Nullable Scope scope) {
     this(
         format, by, startedAt, instance, heartbeat, progress, scope, List.of(), List.of(),
-        List.of());
+        List.of(), null, null);
   }
 
   /**
@@ -112,11 +127,66 @@ record JobState(
     return new JobState(FORMAT, by, now, null, Duration.ZERO, JobProgress.NONE, null);
   }
 
-  /** The same request, which remembers the failed rows of the previous one. */
+  /** The same request, which remembers the failed rows and the rate of the previous one. */
   JobState following(@Nullable JobState last) {
     List<DataProgress> failed = last == null ? List.of() : last.failing();
     return new JobState(
-        format, by, startedAt, instance, heartbeat, progress, scope, decrypts, failed, fills);
+        format,
+        by,
+        startedAt,
+        instance,
+        heartbeat,
+        progress,
+        scope,
+        decrypts,
+        failed,
+        fills,
+        last == null ? null : last.rate,
+        null);
+  }
+
+  /** The same request with a rate that an operator sets while this key is active. 0 removes it. */
+  JobState limitedTo(long rowsPerSecond, long key) {
+    boolean isLimited = rowsPerSecond > 0;
+    return new JobState(
+        format,
+        by,
+        startedAt,
+        instance,
+        heartbeat,
+        progress,
+        scope,
+        decrypts,
+        earlier,
+        fills,
+        isLimited ? rowsPerSecond : null,
+        isLimited ? key : null);
+  }
+
+  /**
+   * The same request with a claim that never expires. Versions that know no pause obey it too: the
+   * claim stops their worker, and the problem lets an operator claim the run.
+   */
+  JobState paused(String actor, Instant now) {
+    String note = "paused by %s at %s".formatted(actor, now.truncatedTo(ChronoUnit.SECONDS));
+    return claimedBy(RunPause.CLAIMANT, CENTURY).with(progress.interrupted(note));
+  }
+
+  @JsonIgnore
+  boolean isPaused() {
+    return RunPause.CLAIMANT.equals(instance);
+  }
+
+  /** Who has paused it and when, such as {@code paused by alice at TIME}. */
+  Text pause() {
+    Matcher note = PAUSE.matcher(String.valueOf(progress.problem()));
+    try {
+      return note.matches()
+          ? Text.of("%s%s", note.group(1), Instant.parse(note.group(2)))
+          : Text.of("paused");
+    } catch (DateTimeParseException ex) {
+      return Text.valueOf(note.group());
+    }
   }
 
   /** The same request for a decryption, which does not change whether a re-encryption is due. */
@@ -125,7 +195,8 @@ record JobState(
         last != null && last.progress.complete() && last.skipped().isEmpty() ? last.scope : null;
     Scope own = new Scope(done == null ? 0 : done.key(), names.toString(), null, names, null);
     return new JobState(
-        format, by, startedAt, instance, heartbeat, progress, own, names, earlier, fills);
+        format, by, startedAt, instance, heartbeat, progress, own, names, earlier, fills, rate,
+        rateKey);
   }
 
   boolean decryptsData() {
@@ -147,19 +218,22 @@ record JobState(
 
   JobState claimedBy(@Nullable String claimant, Duration interval) {
     return new JobState(
-        format, by, startedAt, claimant, interval, progress, scope, decrypts, earlier, fills);
+        format, by, startedAt, claimant, interval, progress, scope, decrypts, earlier, fills, rate,
+        rateKey);
   }
 
   JobState with(JobProgress reached) {
     return new JobState(
-        format, by, startedAt, instance, heartbeat, reached, scope, decrypts, earlier, fills);
+        format, by, startedAt, instance, heartbeat, reached, scope, decrypts, earlier, fills, rate,
+        rateKey);
   }
 
   /** The same request, which is known to fill further indexes. */
   JobState filling(List<String> names) {
     List<String> all = Stream.concat(fills.stream(), names.stream()).distinct().toList();
     return new JobState(
-        format, by, startedAt, instance, heartbeat, progress, scope, decrypts, earlier, all);
+        format, by, startedAt, instance, heartbeat, progress, scope, decrypts, earlier, all, rate,
+        rateKey);
   }
 
   /** Empty if the run has finished that column. */
@@ -181,7 +255,9 @@ record JobState(
         next,
         decrypts,
         failing(),
-        fills);
+        fills,
+        rate,
+        rateKey);
   }
 
   /** The same, after an instance that lacks some data has done all of its own. */
@@ -201,7 +277,9 @@ record JobState(
         new Scope(scope.key(), scope.data(), still, scope.plain(), scope.stage()),
         decrypts,
         earlier,
-        fills);
+        fills,
+        rate,
+        rateKey);
   }
 
   @Nullable Stage stage() {
@@ -214,7 +292,8 @@ record JobState(
             ? null
             : new Scope(scope.key(), scope.data(), scope.skipped(), scope.plain(), stage);
     return new JobState(
-        format, by, startedAt, instance, heartbeat, progress, next, decrypts, earlier, fills);
+        format, by, startedAt, instance, heartbeat, progress, next, decrypts, earlier, fills, rate,
+        rateKey);
   }
 
   /** This state as it is read from a document of that time. */
@@ -238,6 +317,7 @@ record JobState(
    */
   boolean isClaimable(Duration age) {
     return !progress.complete()
+        && !isPaused()
         && (instance == null
             || age.dividedBy(MISSED).compareTo(heartbeat) > 0
             || age.plus(MAX_AHEAD).isNegative());
@@ -246,8 +326,9 @@ record JobState(
   /**
    * @param skipped the data that is still left out
    * @param hasChanged whether its key or the mode of a column has changed since it began
+   * @param limit the rate that applies to it, or null
    */
-  KeysetStatus.Reencryption status(List<String> skipped, boolean hasChanged) {
+  KeysetStatus.Reencryption status(List<String> skipped, boolean hasChanged, @Nullable Long limit) {
     boolean outdated = progress.complete() && hasChanged;
     boolean waits = progress.complete() && !skipped.isEmpty();
     Position position = progress.position();
@@ -275,7 +356,8 @@ record JobState(
         progress.columns().stream()
             .flatMap(column -> column.triggers().stream())
             .distinct()
-            .toList());
+            .toList(),
+        limit);
   }
 
   String write() {

@@ -2,7 +2,7 @@ package dev.latchkey.reencryption;
 
 import dev.latchkey.internal.TimeText;
 import dev.latchkey.internal.problem.Problem;
-import dev.latchkey.internal.problem.ProblemKind;
+import dev.latchkey.internal.problem.UnguardedRows;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.rotation.internal.data.DataReencryption;
 import java.time.Duration;
@@ -15,8 +15,6 @@ import java.util.Optional;
  * only a pass that begins after all instances have followed completes the run.
  */
 final class LateWriters {
-
-  private static final ProblemKind WAITING = ProblemKind.info("writes-paused");
 
   /** Ends the digest of a pass that began too early to complete the run. */
   private static final String EARLY = " early";
@@ -44,7 +42,11 @@ final class LateWriters {
   static boolean continues(JobState job, String digest) {
     return job.scope() != null
         && List.of(digest, digest + EARLY).contains(job.scope().data())
-        && !BETWEEN_PASSES.equals(job.progress().position());
+        && !isBetweenPasses(job);
+  }
+
+  static boolean isBetweenPasses(JobState job) {
+    return BETWEEN_PASSES.equals(job.progress().position());
   }
 
   private static boolean isEarly(JobState job) {
@@ -67,7 +69,7 @@ final class LateWriters {
 
   /** Why the next pass cannot begin yet. */
   Optional<String> reasonToWait(JobState job) {
-    if (!BETWEEN_PASSES.equals(job.progress().position())) {
+    if (!isBetweenPasses(job) || job.isPaused()) {
       return Optional.empty();
     }
     if (job.scope() != null
@@ -89,9 +91,9 @@ final class LateWriters {
         .filter(reason -> !keyset.rejectsDuplicates())
         .map(
             reason ->
-                WAITING
+                UnguardedRows.WRITES_PAUSED
                     .of("%s", reason)
                     .act(
-                        "Keep writes to the unique index paused until the re-encryption is complete."));
+                        "Keep writes to the unique index paused until the re-encryption is complete, or it can accept duplicates."));
   }
 }

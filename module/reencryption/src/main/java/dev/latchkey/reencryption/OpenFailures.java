@@ -11,6 +11,7 @@ import dev.latchkey.internal.problem.ProblemKind;
 import dev.latchkey.internal.problem.Remedy;
 import dev.latchkey.internal.problem.Request;
 import dev.latchkey.internal.problem.Text;
+import dev.latchkey.sql.internal.dialect.RowErrors;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
@@ -24,6 +25,10 @@ import org.slf4j.LoggerFactory;
 final class OpenFailures {
 
   static final ProblemKind ROWS_FAILED = ProblemKind.warning("rows-failed");
+
+  private static final Text DUPLICATE =
+      Text.of(
+          "For a duplicate, the named row may be the original, so do not delete it yet. To find the other row, load the named row in your application, and search for its value. Compare both rows, and merge or change them.");
 
   private static final Logger logger = LoggerFactory.getLogger(OpenFailures.class);
 
@@ -89,8 +94,25 @@ final class OpenFailures {
     }
   }
 
-  /** What an operator has to do about one column. */
-  static Problem attention(DataProgress column) {
+  /** What an operator has to do about each column. */
+  List<Problem> attention(JobState job) {
+    List<DataProgress> open = of(job);
+    return open.stream().map(column -> attention(column, duplicatesIn(column, open))).toList();
+  }
+
+  /** A duplicate fails in the column of its index, and may then fail in the column of its value. */
+  private static long duplicatesIn(DataProgress column, List<DataProgress> all) {
+    List<String> ids =
+        all.stream()
+            .filter(it -> it.table().equals(column.table()))
+            .flatMap(it -> it.failures().stream())
+            .filter(row -> row.reason().contains(RowErrors.DUPLICATE))
+            .map(FailedRow::id)
+            .toList();
+    return column.failures().stream().filter(row -> ids.contains(row.id())).count();
+  }
+
+  private static Problem attention(DataProgress column, long duplicates) {
     String listed =
         column.failures().stream()
             .collect(
@@ -109,21 +131,26 @@ final class OpenFailures {
             column.name(),
             column.decrypts() ? "decrypted" : "re-encrypted",
             listed.isEmpty() ? "" : ": " + listed)
-        .with(Remedy.act(advice(column)))
+        .with(Remedy.act(advice(column, duplicates)))
         .send(column.decrypts() ? Request.decrypt() : Request.reencrypt());
   }
 
-  private static Text advice(DataProgress column) {
+  private static Text advice(DataProgress column, long duplicates) {
     List<FailedRow> listed = column.failures();
     long withoutKey =
         listed.stream().filter(it -> it.reason().contains(MissingKeys.REASON)).count();
+    String others =
+        withoutKey + duplicates < listed.size()
+            ? " Repair or delete only the rows with another reason."
+            : "";
     if (withoutKey > 0) {
-      return MissingKeys.KEEP_ROWS.plus(
-          withoutKey < listed.size() ? " Repair or delete only the rows with another reason." : "");
+      return MissingKeys.KEEP_ROWS.then(duplicates > 0 ? DUPLICATE : Text.NONE).plus(others);
     }
-    return Text.of(
-        "%sRepair or delete these rows, then repeat the run.",
-        column.failed() > listed.size() ? "The log of the run names more. " : "");
+    String more = column.failed() > listed.size() ? "The log of the run names more. " : "";
+    if (duplicates > 0) {
+      return Text.of("%s%s%s Then repeat the run.", more, DUPLICATE, others);
+    }
+    return Text.of("%sRepair or delete these rows, then repeat the run.", more);
   }
 
   private static String name(FailedRow row, DataProgress column) {

@@ -11,8 +11,6 @@ import dev.latchkey.internal.AttendedRun;
 import dev.latchkey.internal.DaemonThreads;
 import dev.latchkey.internal.Durations;
 import dev.latchkey.internal.problem.Problem;
-import dev.latchkey.internal.problem.ProblemKind;
-import dev.latchkey.internal.problem.Request;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.rotation.KeysetStatus;
@@ -21,12 +19,12 @@ import dev.latchkey.key.rotation.internal.column.IndexKeys;
 import dev.latchkey.key.rotation.internal.column.RowCheck;
 import dev.latchkey.key.rotation.internal.data.DataReencryption;
 import dev.latchkey.key.rotation.internal.data.InstanceName;
+import dev.latchkey.key.rotation.internal.data.RunPause;
 import dev.latchkey.reencryption.JobStore.Stored;
 import dev.latchkey.reencryption.internal.jdbc.RegisteredColumn;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -35,6 +33,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,7 +45,8 @@ import org.slf4j.LoggerFactory;
  */
 final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
 
-  private static final ProblemKind DECRYPTION_WAITING = ProblemKind.warning("decryption-waiting");
+  /** How often a request is tried while other instances write the document. */
+  private static final int ATTEMPTS = 5;
 
   private static final Logger logger = LoggerFactory.getLogger(ReencryptionJob.class);
 
@@ -67,6 +67,8 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
 
   private final LateWriters writers;
   private final StepChecks checks;
+  private final RunUrgency urgency;
+  private final RunProblems problems;
 
   private final KeysetStore keysets;
   private final JobStore documents;
@@ -80,6 +82,7 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
 
   private volatile Consumer<Set<String>> afterRun = names -> {};
   private volatile Predicate<String> needsFilling = name -> false;
+  private volatile Predicate<String> lacksIndexes = name -> false;
   private volatile @Nullable ReencryptionWork work;
   private volatile @Nullable Thread worker;
   private boolean hasLeft;
@@ -104,6 +107,8 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
     this.failures = new OpenFailures(data);
     this.writers = new LateWriters(keys, interval);
     this.checks = new StepChecks(keys, failures, this::digest, interval);
+    this.urgency = new RunUrgency(keys, this.data, triggers, name -> lacksIndexes.test(name));
+    this.problems = new RunProblems(this.data, triggers, urgency, writers, failures);
     this.keysets = keysets;
     this.documents = new JobStore(keyset, keysets);
     this.interval = interval;
@@ -120,6 +125,11 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
   /** Sets what says, before a run changes rows, which of its columns are indexes to fill. */
   void onStart(Predicate<String> question) {
     needsFilling = question;
+  }
+
+  /** Sets what says, without a query, whether a unique index lacks rows of a column. */
+  void findUnguardedWith(Predicate<String> question) {
+    lacksIndexes = question;
   }
 
   synchronized void follow(Followers followers) {
@@ -180,28 +190,106 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
 
   @Override
   public void start(String by) {
-    request(by, List.of());
+    start(by, null);
+  }
+
+  @Override
+  public void start(String by, @Nullable Long rate) {
+    request(by, List.of(), rate);
   }
 
   @Override
   public void decrypt(String by) {
-    request(by, data.plain());
+    decrypt(by, null);
+  }
+
+  @Override
+  public void decrypt(String by, @Nullable Long rate) {
+    request(by, data.plain(), rate);
+  }
+
+  @Override
+  public RunPause pause(String by) {
+    Stored before = repeated(() -> storePause(by)).orElse(null);
+    if (before == null) {
+      return RunPause.NO_RUN;
+    }
+    JobState run = before.state();
+    if (data.all().stream().anyMatch(Reencryption::acceptsPlaintext)) {
+      run =
+          run.filling(probeIndexes()); // only the rows show whether their indexes were filled first
+    }
+    List<String> risks = urgency.risks(run);
+    return new RunPause(
+        !run.isPaused(),
+        run.isPaused() || run.isClaimable(before.age()) ? null : run.instance(),
+        risks.isEmpty() ? null : String.join(" ", risks));
+  }
+
+  /** Returns the run as it was before; empty if no run is unfinished. */
+  private Optional<Stored> storePause(String by) {
+    Stored found = load();
+    if (found == null || found.state().progress().complete()) {
+      return Optional.empty();
+    }
+    JobState run = found.state();
+    if (!run.isPaused()) {
+      ReencryptionWork running = work;
+      if (running != null) {
+        JobProgress progress = running.progress();
+        run = progress.complete() ? run : reached(run, progress, running);
+      }
+      save(
+          StepChecks.noted(run.paused(by, clock.instant()), /* wasOvertaken= */ false),
+          found.generation());
+      end();
+      logger.info("{}: paused by {}", description(), by);
+    }
+    return Optional.of(found);
+  }
+
+  /** Repeats a read and its write if a report of the worker comes between them. */
+  private synchronized <T> T repeated(Supplier<T> change) {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return change.get();
+      } catch (WriteConflictException ex) {
+        if (attempt == ATTEMPTS) {
+          throw ex;
+        }
+      }
+    }
   }
 
   /**
    * @param decrypts the data to decrypt; empty to re-encrypt
    */
-  private synchronized void request(String by, List<String> decrypts) {
-    Stored found = work == null ? load() : stored;
+  private synchronized void request(String by, List<String> decrypts, @Nullable Long rate) {
+    boolean wasWorking = repeated(() -> storeRequest(by, decrypts, rate));
+    Following engine = following;
+    if (engine != null && !wasWorking) {
+      engine.start(heartbeat);
+    }
+  }
+
+  /** Returns whether this instance was already working on the run. */
+  private boolean storeRequest(String by, List<String> decrypts, @Nullable Long rate) {
+    Stored found = load(); // even a worker has to, since it may not have noticed a pause
+    if (found == null || found.state().progress().complete()) {
+      end();
+    }
+    boolean wasWorking = work != null;
     if (found == null) {
-      claim(requested(by, decrypts, null), 0);
+      claim(limited(requested(by, decrypts, null), rate), 0);
     } else {
       JobState last = found.state();
       boolean isSame = !last.progress().complete() && last.decrypts().equals(decrypts);
       if (isFree(found)) {
         // an automatic retry keeps the problem until it gets further, so that no alert flaps
         claim(
-            isSame ? last.with(last.progress().retried()) : requested(by, decrypts, last),
+            limited(
+                isSame ? last.with(last.progress().retried()) : requested(by, decrypts, last),
+                rate),
             found.generation());
       } else if (!isSame) {
         throw new RotationRefusedException(
@@ -209,15 +297,24 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
                 .formatted(keyset.name(), last.decryptsData() ? "decryption" : "re-encryption"),
             "Send the action again when that run is complete.",
             null);
-      } else if (work != null) {
-        return;
-      } // else another instance works on it
+      } else if (rate != null) {
+        save(limited(last, rate), found.generation()); // the worker finds it at its next report
+      }
     }
+    return wasWorking;
+  }
 
-    Following engine = following;
-    if (engine != null) {
-      engine.start(heartbeat);
+  /** The response says whether an inherited rate applies, which depends on the indexes. */
+  private JobState limited(JobState run, @Nullable Long rate) {
+    if (rate != null) {
+      return run.limitedTo(rate, keys.metadata().active().id());
     }
+    return run.rate() == null ? run : run.filling(probeIndexes());
+  }
+
+  /** Asks the databases which indexes cannot be searched. */
+  private List<String> probeIndexes() {
+    return data.names().stream().filter(needsFilling).toList();
   }
 
   /** After an interruption, the operator may have removed its cause. */
@@ -287,7 +384,8 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
         .status(
             triggers.skipped(state),
             (!state.decryptsData() && triggers.precedesRotation(state))
-                || (scope != null && data.encryptsAnyOf(scope.plain())));
+                || (scope != null && data.encryptsAnyOf(scope.plain())),
+            urgency.rateOf(known.state()));
   }
 
   @Override
@@ -298,7 +396,7 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
   @Override
   public boolean proceeds() {
     Stored known = stored;
-    JobState last = known == null ? null : known.state();
+    JobState last = last();
     if (last != null && !last.progress().complete()) {
       return !last.decryptsData() && last.progress().problem() == null;
     }
@@ -307,27 +405,36 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
   }
 
   @Override
-  public List<Problem> attention() {
+  public boolean advances() {
     Stored known = stored;
-    JobState job = known == null ? null : known.state();
-    List<Problem> problems = new ArrayList<>();
-    if (job != null && !job.progress().complete() && !canWorkOn(job)) {
-      problems.add(
-          DECRYPTION_WAITING
-              .of(
-                  "the decryption of the %s needs an instance with Plaintext.WRITE",
-                  String.join(", ", job.decrypts()))
-              .act(
-                  "Start such an instance. To cancel the decryption instead, stop such instances and %s.",
-                  Request.reencrypt()));
-    } else if (looked) {
-      triggers.attention(job).ifPresent(problems::add);
+    boolean isAbandoned =
+        known != null
+            && work == null
+            && known.state().isClaimable(known.age())
+            && !LateWriters.isBetweenPasses(known.state());
+    return !isAbandoned && proceeds();
+  }
+
+  /** The last run. A full disk that interrupts it can also keep the store from recording that. */
+  private @Nullable JobState last() {
+    Stored known = stored;
+    ReencryptionWork running = work;
+    if (known == null) {
+      return null;
     }
-    if (job != null) {
-      writers.attention(job).ifPresent(problems::add);
-      failures.of(job).forEach(column -> problems.add(OpenFailures.attention(column)));
-    }
-    return problems;
+    return running != null && running.hasEnded() && running.progress().problem() != null
+        ? known.state().with(running.progress())
+        : known.state();
+  }
+
+  @Override
+  public List<Problem> attention() {
+    return problems.of(last(), looked, advances());
+  }
+
+  @Override
+  public Optional<String> reasonToIgnoreRate() {
+    return Optional.ofNullable(last()).flatMap(urgency::reasonToIgnoreRate);
   }
 
   @Override
@@ -522,12 +629,20 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
     Thread thread = DaemonThreads.named("latchkey-reencrypt").newThread(() -> run(state, next));
     work = next;
     worker = thread;
+    applyRate(state);
     thread.start();
+  }
+
+  private void applyRate(JobState run) {
+    ReencryptionWork running = work;
+    if (running != null) {
+      running.limit(Objects.requireNonNullElse(urgency.rateOf(run), 0L));
+    }
   }
 
   private void run(JobState state, ReencryptionWork next) {
     writers.examine(state, data.all());
-    next.fill(data.names().stream().filter(needsFilling).toList());
+    next.fill(probeIndexes());
     if (!next.fills().isEmpty()) {
       wake(); // the rows soon no longer show that to other instances
     }
@@ -552,14 +667,13 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
       save(reached(claimed.state(), progress, running), claimed.generation());
     } catch (WriteConflictException ex) {
       Stored found = load();
-      if (found == null || !Objects.equals(found.state().instance(), claimed.state().instance())) {
-        logger.info("{}: another instance has taken over", description());
+      if (found == null || work == null) {
         end();
         return;
       }
       save(
           reached(found.state(), progress, running),
-          found.generation()); // the last response was lost
+          found.generation()); // the rate has changed, or the last response was lost
     }
     if (ended || progress.complete()) {
       end();
@@ -651,6 +765,13 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
       looked = true;
       return null;
     }
+    if (work != null && !InstanceName.get().equals(found.state().instance())) {
+      logger.info(
+          "{}: {}",
+          description(),
+          found.state().isPaused() ? found.state().pause() : "another instance has taken over");
+      end();
+    }
     if (isNewEnd(found) && !found.state().skipped().isEmpty()) {
       keys.readData(); // the names may be newer than those that this instance knows
     }
@@ -676,6 +797,7 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
     }
     stored = next;
     looked = true;
+    applyRate(next.state());
     if (hasEnded) {
       keys.proceed();
     }

@@ -177,6 +177,7 @@ final class ReencryptionJobs implements SmartInitializingSingleton, SmartLifecyc
         new ReencryptionJob(
             keyset.id(), keys, triggers, data, store.get().keysets(), interval, Clock.systemUTC());
     job.onStart(name -> counters.stream().anyMatch(each -> each.needsFilling(name)));
+    job.findUnguardedWith(name -> counters.stream().anyMatch(each -> each.isUnguarded(name)));
     job.onEnd(names -> counters.forEach(each -> each.runEnded(names)));
     owner.data().reencryptWith(job);
     jobs.add(job);

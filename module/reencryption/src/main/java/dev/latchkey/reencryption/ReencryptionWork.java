@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.reencryption.internal.jdbc.LaterColumn;
+import dev.latchkey.sql.internal.dialect.FailureCauses;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -14,6 +15,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -37,6 +39,7 @@ final class ReencryptionWork implements Runnable {
   private long doneBefore;
   private final long startedAt = System.nanoTime();
   private final RunGates gates = new RunGates();
+  private final Throttle throttle = new Throttle(System::nanoTime);
   private FailedParts failed;
   private @Nullable LatchkeyException hidden;
   private volatile JobProgress progress;
@@ -78,13 +81,15 @@ final class ReencryptionWork implements Runnable {
 
   private void fail(RuntimeException ex) {
     // only our own messages are known to contain no value
-    String reason = ex instanceof LatchkeyException ? ex.getMessage() : ex.getClass().getName();
+    String reason =
+        (ex instanceof LatchkeyException ? ex.getMessage() : ex.getClass().getName())
+            + FailureCauses.of(ex).map(", because "::concat).orElse("");
     String fix =
         ex instanceof LatchkeyException known && known.getCause() == null
             ? ". " + known.action()
             : "";
     logger.warn("Re-encryption is interrupted, and resumes later: {}{}", reason, fix);
-    progress = progress.interrupted(String.valueOf(reason));
+    progress = progress.interrupted(reason);
   }
 
   /** Lists all columns, with the numbers of their rows if those are known. */
@@ -221,19 +226,24 @@ final class ReencryptionWork implements Runnable {
 
   private <I> boolean run(Part<I> part, Position position, SharedRows shared) {
     Rows<I> rows = part.data().ordered(part.rows(), position);
+    int columns = Math.max(1, shared.inTableOf(part).size());
     if (failed.first() != null || !(rows instanceof Rows.OfColumn<I> column)) {
-      return pass(part, rows, position, Map.of());
+      return pass(part, rows, position, Map.of(), columns);
     }
     Map<Part<?>, LaterColumn<I>> later = shared.after(part, column.column());
     try {
-      return pass(part, column.with(List.copyOf(later.values())), position, later);
+      return pass(part, column.with(List.copyOf(later.values())), position, later, columns);
     } finally {
       later.forEach((each, values) -> writtenEarlier.merge(each, values.written(), Long::sum));
     }
   }
 
   private <I> boolean pass(
-      Part<I> part, Rows<I> rows, Position position, Map<Part<?>, LaterColumn<I>> later) {
+      Part<I> part,
+      Rows<I> rows,
+      Position position,
+      Map<Part<?>, LaterColumn<I>> later,
+      int columns) {
     Run<I> run = part.data().start(rows, rows.idAt(position));
     run.follow(writtenEarlier.getOrDefault(part, 0L));
     if (hidden == null && run.hidden() != null) {
@@ -243,6 +253,7 @@ final class ReencryptionWork implements Runnable {
     JobProgress before = progress;
     DataProgress column = unread(part.data(), 0L);
     List<String> triggers = triggers(part.rows());
+    Consumer<Progress<?>> delay = throttle.forPass(columns, writtenEarlier.getOrDefault(part, 0L));
     return part.data()
         .finish(
             run,
@@ -262,6 +273,7 @@ final class ReencryptionWork implements Runnable {
                               .plus(column.reached(more, run.failures(), triggers))
                               .plusWritten(written))
                       : before.plusReencrypted(more);
+              delay.accept(more);
               if (stopped) {
                 Thread.currentThread().interrupt();
               }
@@ -275,6 +287,12 @@ final class ReencryptionWork implements Runnable {
    */
   void stop() {
     stopped = true;
+    throttle.stop();
+  }
+
+  /** Sets the most rows per second from now on. 0 means no limit. */
+  void limit(long rate) {
+    throttle.limit(rate);
   }
 
   private JobProgress withRate(JobProgress reached) {

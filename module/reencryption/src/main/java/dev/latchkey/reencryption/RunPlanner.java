@@ -3,10 +3,12 @@ package dev.latchkey.reencryption;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemKind;
 import dev.latchkey.internal.problem.Request;
+import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.internal.KeyLife;
+import dev.latchkey.key.rotation.KeysetStatus.Reencryption.Rows;
 import dev.latchkey.key.rotation.internal.data.DataReencryption;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,6 +26,7 @@ final class RunPlanner {
   private static final ProblemKind REENCRYPTION_INCOMPLETE =
       ProblemKind.warning("reencryption-incomplete");
   private static final ProblemKind INDEX_OUTDATED = ProblemKind.warning("index-outdated");
+  private static final ProblemKind REENCRYPTION_PAUSED = ProblemKind.warning("reencryption-paused");
 
   private static final String AFTER_ROTATION = "reencrypt=after-rotation";
   static final String LATE_ROWS = AFTER_ROTATION + ", for remaining rows";
@@ -162,7 +165,6 @@ final class RunPlanner {
   Optional<Problem> attention(@Nullable JobState last) {
     if (last != null && !last.progress().complete()) {
       return Optional.ofNullable(last.progress().problem())
-          .filter(problem -> isAutomatic() || last.decryptsData())
           .map(
               problem ->
                   REENCRYPTION_INCOMPLETE
@@ -185,7 +187,32 @@ final class RunPlanner {
               .send(Request.reencrypt()));
     }
 
-    return !isAutomatic() && indexed && isNeeded(last)
+    return Optional.empty();
+  }
+
+  /** The problem of a run that an operator has paused. */
+  static Problem paused(JobState run) {
+    Rows rows = RowFigures.of(run.progress());
+    Long left = rows == null ? null : rows.remaining();
+    return REENCRYPTION_PAUSED
+        .of(
+            "the %s was %s%s",
+            run.decryptsData() ? "decryption" : "re-encryption",
+            run.pause(),
+            left == null || left == 0
+                ? ""
+                : ", with %s %s left".formatted(Text.number(left), left == 1 ? "row" : "rows"))
+        .act("Resume it when the database has room. To go slower, add %s.", Text.RATE)
+        .send(run.decryptsData() ? Request.decrypt() : Request.reencrypt());
+  }
+
+  /** The problem of an index whose key has rotated, unless a run is moving its rows. */
+  Optional<Problem> outdatedIndex(@Nullable JobState last) {
+    boolean isOutdated =
+        (last == null || last.progress().complete())
+            ? isNeeded(last)
+            : last.progress().problem() != null && isNeeded(null);
+    return !isAutomatic() && indexed && isOutdated
         ? Optional.of(
             INDEX_OUTDATED
                 .of(

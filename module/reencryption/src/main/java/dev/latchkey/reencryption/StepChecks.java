@@ -209,6 +209,10 @@ final class StepChecks {
     if (stage == null || since == null || !stage.indexes().containsAll(indexes())) {
       return RowCheck.NOT_BEGUN;
     }
+    if (last.isPaused()) {
+      return RowCheck.needsRun(
+          since, "an operator has paused the run that checks the rows", "Resume the run.");
+    }
     if (!stage.keys().equals(keys)) {
       return RowCheck.pending(since, "a run has to move the rows to the current keys first");
     }

@@ -30,10 +30,11 @@ class RunPlannerTests {
 
     index.perform(KeyAction.COMPROMISE, null, false, "alice");
     assertThat(index.data().metadata().active().id()).isEqualTo(compromised);
-    assertThat(triggers.attention(null)).isEmpty();
+    assertThat(triggers.outdatedIndex(null)).isEmpty();
 
     index.perform(KeyAction.ROTATE, null, true, "alice");
-    assertThat(triggers.attention(null).orElseThrow().text()).contains("not been computed again");
+    assertThat(triggers.outdatedIndex(null).orElseThrow().text())
+        .contains("not been computed again");
   }
 
   /** As with the history of a table, which is counted but cannot be written. */

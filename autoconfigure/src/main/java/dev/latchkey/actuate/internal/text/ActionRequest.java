@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param key the ID of a key, for actions that take one
  * @param data the name of the data to forget
  * @param by who requests the action
+ * @param rate the most rows per second, for a run
  */
 public record ActionRequest(
     String name,
@@ -20,13 +21,60 @@ public record ActionRequest(
     @Nullable String key,
     @Nullable String data,
     boolean force,
-    String by) {
+    String by,
+    @Nullable String rate) {
+
+  /** The action that stops a run. A new {@link KeyAction} would break a user's switch. */
+  public static final String PAUSE = "pause";
 
   /** The names of the actions on a keyset, as the end of a sentence. */
   public static final String ACTIONS =
-      Arrays.stream(KeyAction.values())
-          .map(each -> '"' + each.text() + '"')
+      Stream.concat(Arrays.stream(KeyAction.values()).map(KeyAction::text), Stream.of(PAUSE))
+          .map(each -> '"' + each + '"')
           .collect(Collectors.joining(", ", "one of ", "."));
+
+  /** A request without a rate. */
+  public ActionRequest(
+      String name,
+      String action,
+      @Nullable String key,
+      @Nullable String data,
+      boolean force,
+      String by) {
+    this(name, action, key, data, force, by, null);
+  }
+
+  /** The same request for another keyset. */
+  public ActionRequest on(String keyset) {
+    return new ActionRequest(keyset, action, key, data, force, by, rate);
+  }
+
+  public boolean isPause() {
+    return action.equals(PAUSE);
+  }
+
+  public boolean startsRun() {
+    return action.equals(KeyAction.REENCRYPT.text()) || action.equals(KeyAction.DECRYPT.text());
+  }
+
+  /**
+   * The rate of a run; 0 for no limit, and null to keep the stored rate.
+   *
+   * @throws InvalidRequestException if it is unexpected, or not a whole number
+   */
+  public @Nullable Long rowsPerSecond() {
+    if (rate == null) {
+      return null;
+    }
+    if (!startsRun()) {
+      throw new InvalidRequestException("Only \"reencrypt\" and \"decrypt\" accept \"rate\".");
+    }
+    if (!rate.matches("[0-9]{1,18}")) {
+      throw new InvalidRequestException(
+          "Invalid \"rate\": expected a whole number of rows per second, such as 500, or 0 for no limit.");
+    }
+    return Long.valueOf(rate);
+  }
 
   /**
    * The action on a keyset.
@@ -71,7 +119,9 @@ public record ActionRequest(
                 "key=" + (key == null ? "" : key),
                 "force=" + force,
                 "outcome=" + outcome),
-            Stream.ofNullable(data).map(it -> "data=" + it))
+            Stream.concat(
+                Stream.ofNullable(data).map(it -> "data=" + it),
+                Stream.ofNullable(rate).map(it -> "rate=" + it)))
         .toArray(String[]::new);
   }
 }

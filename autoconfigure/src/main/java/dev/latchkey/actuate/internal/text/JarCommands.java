@@ -106,6 +106,7 @@ public record JarCommands(String launcher) implements Commands {
   @Override
   public Text advice(String keyset, Text text) {
     return text.replace(Text.Force.class, force -> Text.of("`--latchkey.force=true`"))
+        .replace(Text.Rate.class, rate -> Text.of("`--latchkey.rate=ROWS_PER_SECOND`"))
         .replace(
             Request.class,
             it -> it.needsInstance() ? Text.valueOf(it) : Text.of("run `%s`", request(keyset, it)));

@@ -477,6 +477,16 @@ public final class KeysetOwner implements Rotator {
 
   @Override
   public Optional<String> perform(KeyAction action, @Nullable Long key, boolean force, String by) {
+    return perform(action, key, force, by, null);
+  }
+
+  /**
+   * Performs what an operator requests.
+   *
+   * @param rate for a run, the most rows per second; 0 for no limit, and null to keep the rate
+   */
+  public Optional<String> perform(
+      KeyAction action, @Nullable Long key, boolean force, String by, @Nullable Long rate) {
     if (action == KeyAction.COUNT) {
       data.countAll(); // without the lock, since it may take long
       return Optional.empty();
@@ -489,11 +499,11 @@ public final class KeysetOwner implements Rotator {
           case FORGET -> forget(null, by);
           case REENCRYPT -> {
             keyset.follow(); // refuses after a rollback
-            data.reencrypt(by);
+            data.reencrypt(by, rate);
           }
           case DECRYPT -> {
             keyset.follow();
-            note = Optional.of(data.decrypt(force, by));
+            note = Optional.of(data.decrypt(force, by, rate));
           }
           case RESTORE -> {
             note = restorer.restore(force);

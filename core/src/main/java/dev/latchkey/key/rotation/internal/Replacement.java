@@ -7,6 +7,7 @@ import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.KeysetStatus.NextStep;
 import dev.latchkey.key.rotation.KeysetStatus.NextStep.Action;
+import dev.latchkey.key.rotation.internal.data.RunPause;
 import java.time.Instant;
 
 /**
@@ -31,6 +32,13 @@ record Replacement(boolean mayBeUnique, boolean inSteps, boolean isHeldBack, boo
       return Remedy.act(
           Text.of(
               "Ask the operators of %s, its owner, when they replace it.", keyset.id().owner()));
+    }
+    boolean isPaused = RunPause.holds(keyset.reencryption());
+    if (isPaused && inSteps && !keyset.frozen()) {
+      return Remedy.act(
+              Text.of(
+                  "Resume the paused re-encryption. The compromised key stays active until that run has checked all rows."))
+          .send(Request.reencrypt());
     }
     if (keyset.frozen() || isHeldBack) {
       return Remedy.act(
@@ -66,7 +74,7 @@ record Replacement(boolean mayBeUnique, boolean inSteps, boolean isHeldBack, boo
         Text.of(
             "Latchkey replaces it %s%s.",
             promotes ? Text.of("at %s", at) : "once every instance knows the next key",
-            runFollows ? ", and then re-encrypts " + rows(keyset) : ""));
+            runFollows && !isPaused ? ", and then re-encrypts " + rows(keyset) : ""));
   }
 
   /** The columns of a table share their rows, so only a single column has a count of rows. */

@@ -9,6 +9,7 @@ import dev.latchkey.internal.problem.ProblemSource;
 import dev.latchkey.internal.problem.Remedy;
 import dev.latchkey.internal.problem.Request;
 import dev.latchkey.internal.problem.Text;
+import dev.latchkey.internal.problem.UnguardedRows;
 import dev.latchkey.key.internal.TinkKeys;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.KeyReferences;
@@ -323,17 +324,28 @@ public final class RotationService implements RotationStatus, ProblemSource {
    * A problem that only needs a re-encryption says to wait while one proceeds without a request.
    */
   public Problem unlessRunProceeds(Problem problem) {
+    Optional<KeysetData> data =
+        Optional.ofNullable(problem.name())
+            .flatMap(this::owned)
+            .filter(this::exists)
+            .map(KeysetOwner::data);
+    if (UnguardedRows.areReportedBy(problem)) {
+      return data.filter(KeysetData::reencryptionAdvances).isPresent()
+          ? UnguardedRows.duringRun(problem)
+          : problem;
+    }
     boolean waits =
         problem.remedy().text().isEmpty()
             && problem.remedy().requests().equals(List.of(Request.reencrypt()))
-            && Optional.ofNullable(problem.name())
-                .flatMap(this::owned)
-                .filter(this::exists)
-                .filter(it -> it.data().reencryptionProceeds())
-                .isPresent();
-    return waits
-        ? problem.with(
-            Remedy.waitFor(Text.of("Latchkey processes these rows now, on a running instance.")))
-        : problem;
+            && data.filter(KeysetData::reencryptionProceeds).isPresent();
+    if (!waits) {
+      return problem;
+    }
+    Remedy wait =
+        Remedy.waitFor(Text.of("Latchkey processes these rows now, on a running instance."));
+    return problem.with(
+        problem.remedy().risks().contains(UnguardedRows.RISK)
+            ? wait.risking(UnguardedRows.RISK)
+            : wait);
   }
 }

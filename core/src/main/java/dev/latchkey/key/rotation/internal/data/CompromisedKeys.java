@@ -92,6 +92,15 @@ public final class CompromisedKeys {
             .send(Request.reencrypt());
   }
 
+  /** Whether a key is compromised, and no count has shown that it has no data. */
+  static boolean mayBeUsedBy(KeysetData data) {
+    KeyMetadata active = data.metadata().active();
+    return active.compromised()
+        || data.metadata().keys().stream()
+            .filter(key -> key.state() == KeyState.COMPROMISED)
+            .anyMatch(key -> mayHaveData(key, data.lastCounts().get(key.id()), active, data));
+  }
+
   private static boolean mayHaveData(
       KeyMetadata key,
       KeysetStatus.@Nullable References counted,

@@ -11,6 +11,7 @@ import dev.latchkey.key.rotation.internal.column.RowCheck;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -27,12 +28,36 @@ public interface DataReencryption {
   void start(String by);
 
   /**
+   * Starts or resumes a re-encryption, or changes the rate of one that is running.
+   *
+   * @param rate the most rows per second from now on; 0 for no limit, and null to keep the rate
+   */
+  default void start(String by, @Nullable Long rate) {
+    start(by);
+  }
+
+  /** Stops an unfinished run on all instances, until it is requested again. */
+  default RunPause pause(String by) {
+    return RunPause.NO_RUN;
+  }
+
+  /** Why the unfinished run ignores the rate of earlier runs. Does not access the store. */
+  default Optional<String> reasonToIgnoreRate() {
+    return Optional.empty();
+  }
+
+  /**
    * Starts a run that decrypts the data which is written as plaintext.
    *
    * @throws LatchkeyException also if a re-encryption is running
    */
   default void decrypt(String by) {
     throw new LatchkeyException("This data cannot be decrypted", "Decrypt it with your own code.");
+  }
+
+  /** The same with a {@linkplain #start(String, Long) rate}. */
+  default void decrypt(String by, @Nullable Long rate) {
+    decrypt(by);
   }
 
   /** The progress, as far as this instance knows; null if it was never requested. */
@@ -48,6 +73,11 @@ public interface DataReencryption {
    */
   default boolean proceeds() {
     return false;
+  }
+
+  /** Whether a re-encryption {@link #proceeds}, and has not been left without a worker. */
+  default boolean advances() {
+    return proceeds();
   }
 
   /** Lists the problems of the re-encryption. Does not access the store. */
@@ -101,6 +131,26 @@ public interface DataReencryption {
 
     /** Whether there are such indexes, and all unique indexes reject duplicates during a run. */
     default boolean rejectsDuplicates() {
+      return false;
+    }
+
+    /**
+     * The unique columns that no next column guards, by their names in a run. Empty unless an older
+     * key may have rows. Sends no query.
+     */
+    default Map<String, OlderRows> uniqueColumns() {
+      return Map.of();
+    }
+
+    /**
+     * Whether a search compares only ciphertexts of the active key, and older keys may have rows.
+     */
+    default boolean searchesMissOlderRows() {
+      return false;
+    }
+
+    /** Whether a key is compromised, and no count has shown that it has no data. */
+    default boolean mayUseCompromisedKey() {
       return false;
     }
 

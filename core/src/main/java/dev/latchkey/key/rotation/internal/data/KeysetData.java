@@ -9,6 +9,7 @@ import dev.latchkey.internal.problem.ProblemKind;
 import dev.latchkey.internal.problem.Remedy;
 import dev.latchkey.internal.problem.Request;
 import dev.latchkey.internal.problem.Text;
+import dev.latchkey.internal.problem.UnguardedRows;
 import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.KeysetId;
@@ -128,6 +129,21 @@ public final class KeysetData implements DataReencryption.Keyset {
   @Override
   public boolean rejectsDuplicates() {
     return rotatesInSteps() && obstacleToStep().isEmpty();
+  }
+
+  @Override
+  public Map<String, OlderRows> uniqueColumns() {
+    return uniqueness.columns(metadata());
+  }
+
+  @Override
+  public boolean searchesMissOlderRows() {
+    return uniqueness.searchesMissOlderRows(metadata());
+  }
+
+  @Override
+  public boolean mayUseCompromisedKey() {
+    return CompromisedKeys.mayBeUsedBy(this);
   }
 
   /** What the tables with a next column objected to a step when they were last asked. */
@@ -365,6 +381,23 @@ public final class KeysetData implements DataReencryption.Keyset {
     return job != null && job.proceeds();
   }
 
+  /** Whether a re-encryption proceeds, and has not been left without a worker. */
+  public boolean reencryptionAdvances() {
+    DataReencryption job = reencryption;
+    return job != null && job.advances();
+  }
+
+  /** Why the unfinished run ignores the rate of earlier runs. */
+  public Optional<String> reasonToIgnoreRate() {
+    return Optional.ofNullable(reencryption).flatMap(DataReencryption::reasonToIgnoreRate);
+  }
+
+  /** Stops an unfinished run on all instances, until it is requested again. */
+  public RunPause pause(String by) {
+    DataReencryption job = reencryption;
+    return job == null ? RunPause.NO_RUN : job.pause(by);
+  }
+
   public KeysetStatus.@Nullable Reencryption reencryptionStatus() {
     DataReencryption job = reencryption;
     return job == null ? null : job.status();
@@ -372,6 +405,11 @@ public final class KeysetData implements DataReencryption.Keyset {
 
   /** Starts the re-encryption, or refuses if there is nothing to re-encrypt. */
   public void reencrypt(String by) {
+    reencrypt(by, null);
+  }
+
+  /** The same with a {@linkplain DataReencryption#start(String, Long) rate}. */
+  public void reencrypt(String by, @Nullable Long rate) {
     DataReencryption job = reencryption;
     if (job == null) {
       throw new Block(
@@ -380,7 +418,7 @@ public final class KeysetData implements DataReencryption.Keyset {
                   + " column that is encrypted with the keyset.")
           .refusal(keyset);
     }
-    job.start(by);
+    job.start(by, rate);
   }
 
   /**
@@ -389,6 +427,11 @@ public final class KeysetData implements DataReencryption.Keyset {
    * @return the risk of doing so
    */
   public String decrypt(boolean force, String by) {
+    return decrypt(force, by, null);
+  }
+
+  /** The same with a {@linkplain DataReencryption#start(String, Long) rate}. */
+  public String decrypt(boolean force, String by, @Nullable Long rate) {
     DataReencryption job = reencryption;
     String names = String.join(", ", writtenAsPlaintext());
     if (job == null || names.isEmpty()) {
@@ -403,7 +446,7 @@ public final class KeysetData implements DataReencryption.Keyset {
               Remedy.act(Text.of("If all instances run with Plaintext.WRITE, add %s.", Text.FORCE)))
           .refusal(keyset);
     }
-    job.decrypt(by);
+    job.decrypt(by, rate);
     return ("Keyset %s: the database, its logs and its backups get the %s as plaintext. An"
             + " instance without Plaintext.WRITE still encrypts the rows that it saves")
         .formatted(keyset.name(), names);
@@ -456,7 +499,8 @@ public final class KeysetData implements DataReencryption.Keyset {
     registered.attention().ifPresent(problems::add);
     registered.sharing().ifPresent(problems::add);
     uniqueness.attention().ifPresent(problems::add);
-    uniqueness.lostRotation(metadata(), reencryptionStatus()).ifPresent(problems::add);
+    Optional<Problem> lost = uniqueness.lostRotation(metadata(), reencryptionStatus());
+    lost.ifPresent(problems::add);
     List<String> plain = writtenAsPlaintext();
     if (!plain.isEmpty()) {
       problems.add(
@@ -481,7 +525,9 @@ public final class KeysetData implements DataReencryption.Keyset {
         .forEach(problems::add);
     DataReencryption job = reencryption;
     if (job != null) {
-      problems.addAll(job.attention());
+      job.attention().stream()
+          .filter(it -> lost.isEmpty() || !UnguardedRows.areReportedBy(it))
+          .forEach(problems::add);
     }
     return problems;
   }

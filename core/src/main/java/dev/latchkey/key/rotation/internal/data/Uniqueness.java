@@ -10,6 +10,7 @@ import dev.latchkey.key.KeyMetadata;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.PrimitiveFamily;
 import dev.latchkey.key.document.internal.ReferenceNames.Kind;
+import dev.latchkey.key.internal.KeyLife;
 import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.internal.column.ColumnPair;
 import dev.latchkey.key.rotation.internal.plan.Step.Block;
@@ -17,8 +18,10 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -60,6 +63,9 @@ final class Uniqueness {
 
   /** The names of the columns that are unique, and have no next column. */
   private final Set<String> unpaired = ConcurrentHashMap.newKeySet();
+
+  /** Whether each column was unique when it was last asked, by its name. */
+  private final Map<String, Boolean> constraints = new ConcurrentHashMap<>();
 
   private record Answer(@Nullable Block block, Validity validity) {}
 
@@ -113,6 +119,7 @@ final class Uniqueness {
         if (database != null) {
           boolean isUnique = database.getAsBoolean();
           registered.isUnique(each.getKey(), isUnique);
+          constraints.put(each.getKey(), isUnique);
           boolean isPaired = each.getValue().pair().get().isPresent();
           if (isUnique && !isPaired) {
             unique = unique(each.getKey());
@@ -250,6 +257,68 @@ final class Uniqueness {
             it ->
                 it.act("Pause writes to the indexed columns, and re-encrypt.")
                     .send(Request.reencrypt()));
+  }
+
+  /** The unique columns that no next column guards, unless no older key was ever active. */
+  Map<String, OlderRows> columns(KeysetMetadata keys) {
+    Map<String, OlderRows> columns = new TreeMap<>();
+    if (!formerKeys(keys).isEmpty()) {
+      references
+          .listed()
+          .forEach(
+              (name, source) -> {
+                if (unpaired.contains(name)
+                    || (constraints.getOrDefault(name, false) && lacksTwin(source))) {
+                  columns.merge(
+                      source.counter().what(),
+                      olderRows(source, keys),
+                      (one, other) -> one == OlderRows.SEEN ? one : other);
+                }
+              });
+    }
+    return columns;
+  }
+
+  private boolean lacksTwin(ReferenceSource column) {
+    return references.listed().entrySet().stream()
+        .filter(it -> it.getValue().pair().get().equals(column.pair().get()))
+        .anyMatch(it -> !constraints.getOrDefault(it.getKey(), true));
+  }
+
+  /** A blind index is searched with all of its keys, but a deterministic ciphertext is not. */
+  boolean searchesMissOlderRows(KeysetMetadata keys) {
+    return matters()
+        && family != PrimitiveFamily.PRF
+        && references.listed().values().stream()
+            .anyMatch(it -> olderRows(it, keys) != OlderRows.NONE);
+  }
+
+  private OlderRows olderRows(ReferenceSource column, KeysetMetadata keys) {
+    if (references.seenWithOlderKeys(Stream.of(column), keys) > 0) {
+      return OlderRows.SEEN;
+    }
+    Instant rotated = Objects.requireNonNullElse(keys.active().since(), Instant.MIN);
+    List<Long> former = formerKeys(keys);
+    Map<Long, KeysetStatus.References> counts = references.counts(former);
+    if (former.stream()
+        .map(counts::get)
+        .allMatch(
+            it ->
+                it != null
+                    && !it.countedAt().isBefore(rotated)
+                    && it.byData().getOrDefault(column.name(), -1L) == 0)) {
+      return OlderRows.NONE;
+    }
+    return references.seen(column, keys.active().id()) > 0
+        ? OlderRows.NONE_SO_FAR
+        : OlderRows.UNCOUNTED;
+  }
+
+  private static List<Long> formerKeys(KeysetMetadata keys) {
+    return References.olderKeys(keys)
+        .filter(key -> !KeyLife.wasOnlySpare(key))
+        .map(KeyMetadata::id)
+        .toList();
   }
 
   /** A rotation adds the spare in the same write, and a merge publishes it again. */

@@ -82,6 +82,7 @@ final class IndexCoverage {
   private final Map<Optional<String>, Gap> gaps = new ConcurrentHashMap<>();
   private final Map<Optional<String>, ProbeAttempts> probes = new ConcurrentHashMap<>();
   private final Set<Optional<String>> answered = ConcurrentHashMap.newKeySet();
+  private final Set<Optional<String>> withPlaintext = ConcurrentHashMap.newKeySet();
   private final AtomicLong runs = new AtomicLong();
   private final AllTenants tenants;
 
@@ -109,6 +110,11 @@ final class IndexCoverage {
   /** The key of one value that a search would miss, or {@link KeyIds#NONE}. */
   long keyOfMissedValue() {
     return gaps.isEmpty() ? KeyIds.NONE : keyOfMissedValue;
+  }
+
+  /** Whether a probe or a count has found plaintext rows without an index since the last run. */
+  boolean lacksPlaintextRows() {
+    return !withPlaintext.isEmpty();
   }
 
   List<Gap> gaps() {
@@ -334,6 +340,11 @@ final class IndexCoverage {
       gaps.compute(tenant(place), (tenant, last) -> gap.equals(NONE) ? null : gap);
       answered.add(tenant(place));
       tenants.found(place, seen);
+      if (seen.plaintexts() > 0) {
+        withPlaintext.add(tenant(place));
+      } else if (seen.isWhole()) {
+        withPlaintext.remove(tenant(place));
+      }
     }
   }
 
@@ -351,6 +362,7 @@ final class IndexCoverage {
     runs.incrementAndGet();
     answered.removeIf(tenant -> tenant.isPresent() && gaps.containsKey(tenant));
     probes.clear();
+    withPlaintext.clear();
     gaps.values().removeIf(gap -> gap.effect != Effect.REFUSED_FOR_PLAINTEXT);
     tenants.rewritten();
     if (together == Effect.REFUSED) {

@@ -13,6 +13,7 @@ import dev.latchkey.internal.Inspectable;
 import dev.latchkey.internal.problem.MissingKeys;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemSource;
+import dev.latchkey.internal.problem.UnguardedRows;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.live.internal.KeysetRegistry;
 import dev.latchkey.key.rotation.internal.column.ColumnPair;
@@ -249,8 +250,7 @@ public final class KnownRows
                     each ->
                         afterKeys(
                             each.column().direct(),
-                            RowProblems.of(
-                                each, plainTenants(each), admitsDuplicates(each.column())))),
+                            RowProblems.of(each, plainTenants(each), admitsDuplicates(each)))),
             columns.stream().filter(this::probeMissesKey).map(RowProblems::keyMissing),
             indexes.stream().flatMap(this::problemsOf),
             unregistered.values().stream()
@@ -266,7 +266,10 @@ public final class KnownRows
   }
 
   private Stream<Problem> problemsOf(IndexCoverage coverage) {
-    return afterKeys(coverage.index().direct(), RowProblems.of(coverage));
+    return afterKeys(
+        coverage.index().direct(),
+        RowProblems.of(coverage)
+            .map(it -> admitsDuplicates(coverage) ? it.risking(UnguardedRows.RISK) : it));
   }
 
   private Stream<Problem> afterKeys(Column<?> column, Stream<Problem> problems) {
@@ -321,12 +324,37 @@ public final class KnownRows
         .toList();
   }
 
-  /** Whether a column is unique by an index that its plaintext rows may lack. */
-  private boolean admitsDuplicates(RegisteredColumn values) {
-    WatchedColumn index = indexOf(values.direct());
-    Pass.Result known = index == null ? null : index.known();
-    return pairing.tables().isUnique(values)
-        && (known == null || known.tally().plaintext().exist());
+  /** Whether a column in its first encryption is unique by an index that plaintext rows lack. */
+  private boolean admitsDuplicates(WatchedColumn values) {
+    ValueCipher<?> cipher = values.cipher();
+    return cipher != null
+        && cipher.acceptsPlaintext()
+        && !cipher.writesPlaintext()
+        && pairing.tables().isUnique(values.column())
+        && indexes.stream()
+            .filter(each -> haveSameSource(each.index().direct(), values.column().direct()))
+            .anyMatch(IndexCoverage::lacksPlaintextRows);
+  }
+
+  /** Whether an index is unique, and lacks more encrypted rows than strays. */
+  private boolean admitsDuplicates(IndexCoverage index) {
+    return index.gaps().stream().anyMatch(gap -> gap.effect() != SearchRule.Effect.MISSES_FEW)
+        && columnsOf(index).anyMatch(each -> pairing.tables().isUnique(each.column()));
+  }
+
+  private Stream<WatchedColumn> columnsOf(IndexCoverage index) {
+    return columns.stream()
+        .filter(each -> haveSameSource(each.column().direct(), index.index().direct()));
+  }
+
+  @Override
+  public boolean isUnguarded(String name) {
+    return indexes.stream()
+            .filter(each -> each.index().direct().what().equals(name))
+            .anyMatch(
+                each -> admitsDuplicates(each) || columnsOf(each).anyMatch(this::admitsDuplicates))
+        || pairs.keySet().stream()
+            .anyMatch(each -> each.what().equals(name) && each.unguarded().isPresent());
   }
 
   private Stream<FailedReads.Failure> unexplainedReads() {

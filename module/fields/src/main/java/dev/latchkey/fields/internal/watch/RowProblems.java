@@ -15,6 +15,7 @@ import dev.latchkey.internal.problem.Remedy;
 import dev.latchkey.internal.problem.Request;
 import dev.latchkey.internal.problem.Subject;
 import dev.latchkey.internal.problem.Text;
+import dev.latchkey.internal.problem.UnguardedRows;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -48,7 +49,7 @@ final class RowProblems {
   private static final ProblemKind INDEX_STALE = ProblemKind.warning("index-stale");
 
   private static final ProblemKind NEXT_INDEX_MISSING = ProblemKind.warning("next-index-missing");
-  private static final ProblemKind INDEX_UNGUARDED = ProblemKind.critical("index-unguarded");
+
   private static final ProblemKind INDEX_KEY_UNKNOWN = ProblemKind.critical("index-key-unknown");
 
   private RowProblems() {}
@@ -61,7 +62,7 @@ final class RowProblems {
    * The problems of a column.
    *
    * @param plainTenants the tenants in which a probe has found mostly plaintext
-   * @param admitsDuplicates whether a unique key may miss the plaintext rows
+   * @param admitsDuplicates whether a unique key misses the plaintext rows
    */
   static Stream<Problem> of(
       WatchedColumn count, List<String> plainTenants, boolean admitsDuplicates) {
@@ -70,13 +71,16 @@ final class RowProblems {
     String what = count.column().what();
     ValueCipher<?> cipher = count.cipher();
     List<Problem> problems = new ArrayList<>();
+    if (admitsDuplicates) {
+      problems.add(UnguardedRows.of(what + " that have no blind index yet"));
+    }
     if (cipher != null && !plainTenants.isEmpty()) {
       problems.add(plaintextOf(plainTenants, tally.plaintext(), what, cipher));
     } else if (known != null
         && cipher != null
         && tally.plaintext().exist()
         && !cipher.writesPlaintext()) {
-      problems.add(plaintext(known, what, cipher, admitsDuplicates));
+      problems.add(plaintext(known, what, cipher));
     }
     if (known != null && tally.keyMissing().exist()) {
       problems.add(keyMissing(atLeast(known) + tally.keyMissing().among(what)));
@@ -103,8 +107,7 @@ final class RowProblems {
   }
 
   /** No run encrypts plaintext unasked: a user who can write the table could forge values. */
-  private static Problem plaintext(
-      Pass.Result known, String what, ValueCipher<?> cipher, boolean admitsDuplicates) {
+  private static Problem plaintext(Pass.Result known, String what, ValueCipher<?> cipher) {
     SomeRows rows = known.tally().plaintext();
     long sound = known.tally().sound();
     if (cipher.acceptsPlaintext()) {
@@ -117,11 +120,7 @@ final class RowProblems {
               rows.count(),
               what)
           .send(Request.reencrypt())
-          .risking(
-              (admitsDuplicates
-                      ? "Until the run is complete, the unique key accepts duplicates of rows without a blind index, so keep writes paused. "
-                      : "")
-                  + "The run must be repeated if an instance still writes plaintext.");
+          .risking("The run must be repeated if an instance still writes plaintext.");
     }
     ProblemKind.Finding found =
         (SomeRows.areStrays(rows.count(), sound) ? PLAINTEXT_STRAY : PLAINTEXT_REFUSED)
@@ -252,7 +251,7 @@ final class RowProblems {
   private static Problem unguarded(IndexPair.Unguarded found, IndexPair pair) {
     String what = pair.what();
     if (!found.unknown().exist()) {
-      return INDEX_UNGUARDED
+      return UnguardedRows.UNGUARDED
           .of(
               "at least %s have a current key in neither column, so a unique index accepts their values again",
               found.rows().among(what))

@@ -17,6 +17,9 @@ public interface ColumnCounter {
   /** Asks the database whether a column is an index that too many rows lack for a search. */
   boolean needsFilling(String name);
 
+  /** Whether a unique index is known to lack rows of an index column. Sends no query. */
+  boolean isUnguarded(String name);
+
   /**
    * Called when a run on any instance has ended.
    *

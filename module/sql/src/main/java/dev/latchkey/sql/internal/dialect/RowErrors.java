@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
 /** Distinguishes errors that one row causes from outages. Messages of drivers contain values. */
 public final class RowErrors {
 
+  /** Why a row is refused if another row has its value. A run stores this text with the row. */
+  public static final String DUPLICATE = "a unique index already has the value";
+
   private static final int MYSQL_TIMEOUT = 3_024;
 
   private RowErrors() {}
@@ -71,7 +74,7 @@ public final class RowErrors {
       return "value too long for the column or its index";
     }
     if (state.equals("23505")) {
-      return "a unique index already has the value";
+      return DUPLICATE;
     }
     if (state.startsWith("23") || state.startsWith("44")) {
       return "a constraint refuses the value";

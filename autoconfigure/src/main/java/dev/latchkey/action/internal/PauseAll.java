@@ -1,0 +1,72 @@
+package dev.latchkey.action.internal;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.actuate.RotationDescriptor.Performed;
+import dev.latchkey.actuate.RotationOperations;
+import dev.latchkey.actuate.internal.text.ActionRequest;
+import dev.latchkey.actuate.internal.text.JarCommands;
+import dev.latchkey.internal.problem.Remedy;
+import dev.latchkey.internal.problem.Request;
+import dev.latchkey.key.rotation.KeyAction;
+import dev.latchkey.key.rotation.KeysetStatus;
+import dev.latchkey.key.rotation.internal.KeysetOwner;
+import dev.latchkey.key.rotation.internal.data.RunPause;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Pauses the unfinished run of each keyset. A failure does not keep the other runs going. */
+record PauseAll(List<KeysetOwner> keysets, RotationOperations operations, JarCommands commands) {
+
+  private static final Logger logger = LoggerFactory.getLogger(PauseAll.class);
+
+  Report perform(ActionRequest all) {
+    Map<String, Performed> paused = new TreeMap<>();
+    Map<String, String> left = new TreeMap<>();
+    List<String> lines = new ArrayList<>();
+    List<String> names =
+        keysets.stream()
+            .filter(it -> it.data().isReencrypted())
+            .map(KeysetOwner::name)
+            .sorted()
+            .toList();
+    for (String name : names) {
+      logger.info("Performing pause on {} (requested by {})", name, all.by());
+      try {
+        Performed result = (Performed) Objects.requireNonNull(operations.perform(all.on(name)));
+        KeysetStatus.Reencryption run = result.keyset().reencryption();
+        if (run != null && RunPause.holds(run)) {
+          paused.put(name, result);
+          lines.add(String.valueOf(result.message()));
+          if (result.risk() != null) {
+            lines.add("Risk: " + result.risk());
+          }
+          boolean decrypts = run.action().equals(KeyAction.DECRYPT.text());
+          lines.add(
+              "To resume: "
+                  + commands.request(name, decrypts ? Request.decrypt() : Request.reencrypt()));
+        }
+      } catch (LatchkeyException ex) {
+        left.put(name, String.valueOf(ex.getMessage()));
+        lines.add(
+            "Left: keyset %s is not paused: %s. %s"
+                .formatted(name, ex.getMessage(), commands.advice(name, Remedy.of(ex))));
+      }
+    }
+    if (lines.isEmpty()) {
+      lines.add(
+          names.isEmpty()
+              ? "There is nothing to pause: with these profiles, no keyset has data to re-encrypt."
+              : "There is nothing to pause. These keysets have no unfinished run: %s."
+                  .formatted(String.join(", ", names)));
+    }
+    return new Report(
+        left.isEmpty() ? ExitCode.DONE : ExitCode.FAILED,
+        String.join("\n", lines),
+        Map.of("keysets", paused, "left", left));
+  }
+}
