@@ -251,7 +251,7 @@ public final class RotatingKeyPostProcessor
     if (Modifier.isStatic(member.getModifiers())) {
       throw onStatic(member);
     }
-    if (member instanceof Method method) {
+    if (member instanceof Method method && !Accessors.isGetter(method)) {
       checkMethod(method, key);
     }
   }
@@ -300,7 +300,7 @@ public final class RotatingKeyPostProcessor
       return false;
     }
     boolean isSetter = method.getParameterCount() == 1 && method.getName().startsWith("set");
-    if (!isSetter && (createsOwnType(method) || isTest(type))) {
+    if (!isSetter && (createsOwnType(method) || Accessors.isFluentSetter(method) || isTest(type))) {
       return false;
     }
     if (Modifier.isStatic(method.getModifiers())) {
