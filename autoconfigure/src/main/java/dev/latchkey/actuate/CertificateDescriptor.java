@@ -2,6 +2,8 @@ package dev.latchkey.actuate;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import com.google.gson.annotations.JsonAdapter;
+import dev.latchkey.actuate.internal.text.GsonForm;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @since 0.1
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
+@JsonAdapter(GsonForm.class)
 public record CertificateDescriptor(
     @Nullable String subject,
     @Nullable String serial,
@@ -64,6 +67,7 @@ public record CertificateDescriptor(
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   @JsonPropertyOrder({"message", "action", "certificate"})
+  @JsonAdapter(GsonForm.class)
   public record Performed(
       String action, CertificateDescriptor certificate, @Nullable String message) {
 

@@ -3,6 +3,8 @@ package dev.latchkey.actuate;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import com.google.gson.annotations.JsonAdapter;
+import dev.latchkey.actuate.internal.text.GsonForm;
 import dev.latchkey.internal.DurationText;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.key.KeyDestruction;
@@ -55,6 +57,7 @@ import org.jspecify.annotations.Nullable;
  * @since 0.1
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
+@JsonAdapter(GsonForm.class)
 public record RotationDescriptor(
     String status,
     List<String> attention,
@@ -271,6 +274,7 @@ public record RotationDescriptor(
    *     {@code stale} if the age exceeds {@code latchkey.rotation.max-staleness}
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
+  @JsonAdapter(GsonForm.class)
   public record Freshness(@Nullable Instant lastProvedRead, String age, String state) {
 
     public static Freshness of(dev.latchkey.key.rotation.KeysetStatus.Freshness freshness) {
@@ -294,6 +298,7 @@ public record RotationDescriptor(
    * @param signing where each private key is; null if the keyset has only local keys
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
+  @JsonAdapter(GsonForm.class)
   public record Keyset(
       String owner,
       String access,
@@ -649,6 +654,7 @@ public record RotationDescriptor(
    */
   @JsonPropertyOrder({"message", "risk", "action", "keyset"})
   @JsonInclude(JsonInclude.Include.NON_NULL)
+  @JsonAdapter(GsonForm.class)
   public record Performed(
       String action, Keyset keyset, @Nullable String risk, @Nullable String message) {
 

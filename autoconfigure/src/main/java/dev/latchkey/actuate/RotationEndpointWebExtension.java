@@ -1,11 +1,13 @@
 package dev.latchkey.actuate;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.google.gson.annotations.JsonAdapter;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
 import dev.latchkey.ValueTooLargeException;
 import dev.latchkey.WriteConflictException;
 import dev.latchkey.actuate.internal.text.ActionRequest;
+import dev.latchkey.actuate.internal.text.GsonForm;
 import dev.latchkey.key.rotation.RotationRefusedException;
 import java.security.Principal;
 import java.time.Clock;
@@ -178,6 +180,7 @@ public class RotationEndpointWebExtension {
    * @param allowedFrom time from which the action is allowed, by the store's clock
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
+  @JsonAdapter(GsonForm.class)
   public record Refusal(
       @Nullable String error, @Nullable String fix, @Nullable Instant allowedFrom) {}
 }

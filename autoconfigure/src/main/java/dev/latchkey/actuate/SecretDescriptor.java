@@ -3,6 +3,8 @@ package dev.latchkey.actuate;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import com.google.gson.annotations.JsonAdapter;
+import dev.latchkey.actuate.internal.text.GsonForm;
 import dev.latchkey.internal.DurationText;
 import dev.latchkey.secret.SecretStatus;
 import java.time.Instant;
@@ -27,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @since 0.1
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
+@JsonAdapter(GsonForm.class)
 public record SecretDescriptor(
     String reference,
     String kind,
@@ -112,6 +115,7 @@ public record SecretDescriptor(
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   @JsonPropertyOrder({"message", "action", "secret"})
+  @JsonAdapter(GsonForm.class)
   public record Performed(String action, SecretDescriptor secret, @Nullable String message) {
 
     /** A result without a message. */

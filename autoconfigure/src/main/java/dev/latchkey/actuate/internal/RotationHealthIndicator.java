@@ -85,7 +85,7 @@ public final class RotationHealthIndicator extends AbstractHealthIndicator {
   private static Map<String, Object> detail(SecretStatus status) {
     Map<String, Object> detail = new LinkedHashMap<>();
     detail.put("version", status.version());
-    detail.put("confirmed", status.confirmedAt());
+    detail.put("confirmed", status.confirmedAt().toString()); // Gson cannot write an Instant
     if (status.stale()) {
       detail.put("stale", true);
       detail.put("withheld", true);
