@@ -2,6 +2,7 @@ package dev.latchkey.autoconfigure;
 
 import dev.latchkey.autoconfigure.internal.BackendHolder;
 import dev.latchkey.env.internal.PropertyLookups;
+import dev.latchkey.store.internal.disk.ApplicationClass;
 import java.util.Objects;
 import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;
@@ -31,6 +32,11 @@ final class LatchkeyEnvironmentPostProcessor implements EnvironmentPostProcessor
       // Spring Cloud refreshes the application, and will copy the property sources into it
       Objects.requireNonNull(bootstrapContext.get(PropertyLookups.class)).answerIn(environment);
       return;
+    }
+    Class<?> main = application.getMainApplicationClass();
+    if (main != null) {
+      bootstrapContext.registerIfAbsent(
+          ApplicationClass.class, InstanceSupplier.of(new ApplicationClass(main)));
     }
     BackendHolder backend = new BackendHolder(environment, bootstrapContext);
     PropertyLookups lookups = backend.resolveReferences();

@@ -8,6 +8,7 @@ import dev.latchkey.file.internal.Host;
 import dev.latchkey.file.internal.StoreInUseException;
 import dev.latchkey.internal.Purpose;
 import dev.latchkey.key.document.KeysetStore;
+import dev.latchkey.property.internal.InMemory;
 import dev.latchkey.property.internal.ProcessPurpose;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.store.StoreContext;
@@ -52,8 +53,29 @@ final class FileStoreProvider implements StoreProvider {
 
   @Override
   public boolean isDefault(StoreContext context) {
-    byDefault(context).check(() -> disks(context).filter(it -> it.discard(directory(context))));
+    boolean isAction =
+        !context.readOnly() && ProcessPurpose.in(context.environment()) != Purpose.SERVICE;
+    try {
+      byDefault(context).check(() -> disks(context).filter(it -> it.discard(directory(context))));
+    } catch (LatchkeyException ex) {
+      throw isAction ? noStoreForAction("") : ex;
+    }
+    if (isAction && !DirectoryChoice.isConfigured(context)) {
+      Path directory =
+          host.workingDirectory()
+              .resolve(DirectoryChoice.of(context, host.workingDirectory()).used());
+      if (!FileStore.existsIn(directory)) {
+        throw noStoreForAction(", and there is no embedded store at " + directory);
+      }
+    }
     return true;
+  }
+
+  /** The deployed application has a store, so an operator must not be advised to add one. */
+  private static LatchkeyException noStoreForAction(String detail) {
+    return new LatchkeyException(
+        "No store is configured for this process" + detail,
+        "Run the action with the profiles, the environment variables and the working directory of the deployed application. Check --spring.profiles.active first.");
   }
 
   /** The command is packaged, but only opens the store that an application has created. */
@@ -110,15 +132,15 @@ final class FileStoreProvider implements StoreProvider {
   private FileStore connect(StoreContext context) {
     FileStoreProperties properties =
         context.bind(FileStoreProperties.PREFIX, FileStoreProperties.class);
+    DirectoryChoice directory = DirectoryChoice.of(context, host.workingDirectory());
     if (context.readOnly()) {
-      return FileStore.openExisting(
-          properties.directoryPath(), properties.keyPath(), host, context.clock());
+      return FileStore.openExisting(directory.used(), properties.keyPath(), host, context.clock());
     }
+    directory.warnOfHiddenStore();
     if (ProcessPurpose.in(context.environment()) != Purpose.SERVICE) {
-      return openForAction(properties, context);
+      return openForAction(directory.used(), properties.keyPath(), context);
     }
-    FileStore store =
-        FileStore.open(properties.directoryPath(), properties.keyPath(), host, context.clock());
+    FileStore store = openForService(directory.used(), properties.keyPath(), context);
     if (!context.environment().containsProperty("latchkey.store.type")
         && byDefault(context).isDevelopment()) {
       store.announceForDevelopment();
@@ -126,10 +148,22 @@ final class FileStoreProvider implements StoreProvider {
     return store;
   }
 
-  private FileStore openForAction(FileStoreProperties properties, StoreContext context) {
+  private FileStore openForService(Path directory, @Nullable Path key, StoreContext context) {
     try {
-      return FileStore.openExisting(
-          properties.directoryPath(), properties.keyPath(), host, context.clock());
+      return FileStore.open(directory, key, host, context.clock());
+    } catch (StoreInUseException ex) {
+      if (!InMemory.isTestWithAnyStore(context.environment())) {
+        throw ex;
+      }
+      throw new LatchkeyException(
+          String.valueOf(ex.getMessage()),
+          "Give the test its own keys and secrets in memory: annotate it with @LatchkeyTest, or set latchkey.store.type=memory for your tests. If the test needs the embedded store, stop that process.");
+    }
+  }
+
+  private FileStore openForAction(Path directory, @Nullable Path key, StoreContext context) {
+    try {
+      return FileStore.openExisting(directory, key, host, context.clock());
     } catch (StoreInUseException ex) {
       throw new LatchkeyException(
           String.valueOf(ex.getMessage()),

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -38,12 +39,30 @@ public final class BuildDirectory {
     return has(TESTS, application);
   }
 
+  /**
+   * The module that has compiled a main class; empty if the class is packaged. A test counts only
+   * if it runs in its module or above it, since a build can isolate tests in another directory.
+   */
+  public static Optional<Path> moduleOf(ApplicationClass main, Path workingDirectory) {
+    return main.location()
+        .flatMap(
+            classes ->
+                projectOf(CLASSES, classes)
+                    .or(
+                        () ->
+                            projectOf(TESTS, classes)
+                                .filter(
+                                    it ->
+                                        Disks.realPath(it)
+                                            .startsWith(Disks.realPath(workingDirectory)))));
+  }
+
   /** Asks the class loader, since an IDE may hide a long class path in the manifest of a jar. */
   private static boolean has(Pattern classes, ClassLoader application) {
     try {
       for (URL root : Collections.list(application.getResources(""))) {
         if (root.getProtocol().equals("file")
-            && hasCompiledClasses(classes, Path.of(root.toURI()))) {
+            && projectOf(classes, Path.of(root.toURI())).isPresent()) {
           return true;
         }
       }
@@ -53,12 +72,13 @@ public final class BuildDirectory {
     }
   }
 
-  private static boolean hasCompiledClasses(Pattern classes, Path directory) {
+  private static Optional<Path> projectOf(Pattern classes, Path directory) {
     for (Path project = directory.getParent(); project != null; project = project.getParent()) {
       if (classes.matcher(project.relativize(directory).toString().replace('\\', '/')).matches()) {
-        return PROJECT.stream().map(project::resolve).anyMatch(Files::exists);
+        return Optional.of(project)
+            .filter(it -> PROJECT.stream().map(it::resolve).anyMatch(Files::exists));
       }
     }
-    return false;
+    return Optional.empty();
   }
 }

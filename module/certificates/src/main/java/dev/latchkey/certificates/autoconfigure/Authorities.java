@@ -6,9 +6,9 @@ import dev.latchkey.certificates.internal.issuing.DevelopmentCa;
 import dev.latchkey.certificates.internal.issuing.PkiEngine;
 import dev.latchkey.internal.Purpose;
 import dev.latchkey.internal.Shell;
-import dev.latchkey.internal.UserPaths;
 import dev.latchkey.property.internal.ProcessPurpose;
 import dev.latchkey.store.Backend;
+import dev.latchkey.store.internal.disk.StoreOnDisk;
 import dev.latchkey.vault.internal.client.VaultConnection;
 import dev.latchkey.vault.internal.client.VaultServer;
 import java.io.IOException;
@@ -18,9 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.ConfigurableEnvironment;
-import org.springframework.core.env.Environment;
 
 /** Chooses who signs: Vault if the application uses it, or else a development CA. */
 final class Authorities {
@@ -49,7 +47,7 @@ final class Authorities {
     logger.warn(
         "Certificates are signed by a development CA, because Vault is not in use. {}",
         backend.type().equals(EMBEDDED)
-            ? "To trust it: " + Shell.command("curl --cacert %s", export(ca, environment))
+            ? "To trust it: " + Shell.command("curl --cacert %s", export(ca, backend))
             : "The CA exists only until this process stops.");
     return ca;
   }
@@ -71,12 +69,14 @@ final class Authorities {
   }
 
   /** Writes the public certificate next to the store's file. */
-  private static Path export(DevelopmentCa ca, Environment environment) {
-    String directory =
-        Binder.get(environment)
-            .bind("latchkey.store.file.directory", String.class)
-            .orElse(".latchkey");
-    Path file = UserPaths.of(directory).resolve("development-ca.pem").toAbsolutePath().normalize();
+  private static Path export(DevelopmentCa ca, Backend backend) {
+    Path file =
+        backend.connections().all().stream()
+            .filter(StoreOnDisk.class::isInstance)
+            .map(store -> ((StoreOnDisk) store).directory())
+            .findFirst()
+            .orElseThrow()
+            .resolve("development-ca.pem");
     try {
       Files.deleteIfExists(file); // does not write through a link
       return Files.writeString(file, ca.pem());

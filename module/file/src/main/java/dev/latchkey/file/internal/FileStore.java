@@ -6,6 +6,7 @@ import dev.latchkey.key.document.KeyEncryptionKeys;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.store.Connection;
+import dev.latchkey.store.internal.disk.StoreOnDisk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * An encrypted directory that stores keysets and secrets on one machine, for one process, without a
  * server. Its key is stored elsewhere: a copy of the directory alone cannot be decrypted.
  */
-public final class FileStore implements Connection {
+public final class FileStore implements Connection, StoreOnDisk {
 
   private static final Logger logger = LoggerFactory.getLogger(FileStore.class);
 
@@ -112,7 +113,7 @@ public final class FileStore implements Connection {
   public static FileStore openExisting(
       Path directory, @Nullable Path keyFile, Host host, Clock clock) {
     Path path = host.workingDirectory().resolve(directory).normalize();
-    if (!new StoreDirectory(path).holdsStore()) {
+    if (!existsIn(path)) {
       throw new LatchkeyException(
           "There is no embedded store at %s".formatted(path),
           "Name the directory that latchkey.store.file.directory was set to, or '.latchkey' in the"
@@ -120,6 +121,15 @@ public final class FileStore implements Connection {
               + " With a master key, set latchkey.sealed-file for secrets, and latchkey.store.type=jdbc for keysets.");
     }
     return open(directory, keyFile, host, clock);
+  }
+
+  public static boolean existsIn(Path directory) {
+    return new StoreDirectory(directory).holdsStore();
+  }
+
+  @Override
+  public Path directory() {
+    return location().directory();
   }
 
   public StoreLocation location() {

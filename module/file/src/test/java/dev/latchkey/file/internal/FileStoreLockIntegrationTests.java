@@ -2,8 +2,12 @@ package dev.latchkey.file.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.store.Backend;
+import dev.latchkey.store.StoreContext;
+import dev.latchkey.test.internal.process.JavaProcess;
 import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
@@ -19,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.mock.env.MockEnvironment;
 
 class FileStoreLockIntegrationTests {
 
@@ -44,6 +50,30 @@ class FileStoreLockIntegrationTests {
               "The embedded store at %s is in use by process %d since 20"
                   .formatted(fixture.directory(), other.pid()));
     }
+  }
+
+  @Test
+  void advisesTheMemoryStoreOnlyToATest() throws Exception {
+    MockEnvironment environment =
+        new MockEnvironment()
+            .withProperty("latchkey.store.file.directory", fixture.directory().toString());
+    Process other =
+        JavaProcess.of(StoreProgram.class.getName(), "hold", fixture.root().toString()).start();
+    try {
+      assertThat(other.inputReader().readLine()).isEqualTo("open");
+      assertThat(adviceFor(environment)).contains("Stop that process").doesNotContain("memory");
+
+      environment.getPropertySources().addLast(new MapPropertySource(StoreContext.TEST, Map.of()));
+
+      assertThat(adviceFor(environment)).contains("@LatchkeyTest", "latchkey.store.type=memory");
+    } finally {
+      other.destroyForcibly().waitFor();
+    }
+  }
+
+  private static String adviceFor(MockEnvironment environment) {
+    return catchThrowableOfType(LatchkeyException.class, () -> Backend.create(environment))
+        .action();
   }
 
   @Test
