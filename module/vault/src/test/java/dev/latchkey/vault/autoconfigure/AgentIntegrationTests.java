@@ -13,6 +13,9 @@ import dev.latchkey.test.BaoServer;
 import dev.latchkey.test.internal.database.DatabaseSecrets;
 import dev.latchkey.test.internal.database.PostgresServer;
 import dev.latchkey.test.internal.process.ServerProcess;
+import dev.latchkey.vault.internal.client.VaultConnection;
+import dev.latchkey.vault.internal.client.VaultSettings;
+import dev.latchkey.vault.internal.client.VaultTestConnection;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -26,14 +29,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** An application behind Vault Agent and Vault Proxy, which log in for it. */
 class AgentIntegrationTests {
@@ -136,6 +145,63 @@ class AgentIntegrationTests {
     } finally {
       agent.close();
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      approle | {"token_ttl": "1h"}                                    | 1
+      approle | {"token_period": "1h", "token_explicit_max_ttl": "2h"} | 1
+      approle | {"token_period": "1h"}                                 | 0
+      token   | {"token_period": "1h"}                                 | 0
+      """)
+  @ExtendWith(OutputCaptureExtension.class)
+  void warnsOnceIfLeasesWillExpireWithTheTokenOfTheProxy(
+      String method, String settings, int warnings, @TempDir Path directory, CapturedOutput log)
+      throws Exception {
+    String role =
+        DatabaseSecrets.mount(server, PostgresServer.shared())
+            .role(Duration.ofHours(1), Duration.ofHours(1));
+    int port = BaoServer.freePort();
+    ServerProcess agent = start("proxy", port, tokenOfRole(method, settings), directory);
+    try (VaultConnection vault =
+        VaultConnection.withToken(
+            VaultTestConnection.settings(URI.create("http://127.0.0.1:" + port)),
+            () -> () -> VaultSettings.TOKEN_OF_AGENT,
+            System::nanoTime)) {
+      awaitLogin(port);
+      vault.examineToken();
+      assertThat(log).as("without a lease").doesNotContain("periodic");
+
+      assertThat(vault.get(role).isSuccess()).isTrue();
+      vault.examineToken();
+      assertThat(vault.get("auth/token/lookup-self").isSuccess()).isTrue();
+
+      assertThat(log.getAll().lines()).filteredOn(it -> it.contains("periodic")).hasSize(warnings);
+      assertThat(vault.problem()).isEmpty();
+    } finally {
+      agent.close();
+    }
+  }
+
+  private String tokenOfRole(String method, String settings) {
+    String name = server.newName(method);
+    String policy = server.policy("path \"*\" { capabilities = [\"read\"] }");
+    ObjectNode role = JsonMapper.shared().readValue(settings, ObjectNode.class);
+    if (method.equals("token")) {
+      server.post("auth/token/roles/" + name, role.put("allowed_policies", policy));
+      return server.post("auth/token/create/" + name, Map.of()).at("/auth/client_token").asString();
+    }
+    String path = "auth/%s/role/proxy".formatted(name);
+    server.post("sys/auth/" + name, Map.of("type", method));
+    server.post(path, role.put("token_policies", policy).put("role_id", name));
+    String secret = server.post(path + "/secret-id", Map.of()).at("/data/secret_id").asString();
+    return server
+        .post("auth/%s/login".formatted(name), Map.of("role_id", name, "secret_id", secret))
+        .at("/auth/client_token")
+        .asString();
   }
 
   private ServerProcess start(String command, int port, String token, Path directory)

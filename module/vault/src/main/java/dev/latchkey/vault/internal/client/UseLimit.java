@@ -57,6 +57,10 @@ final class UseLimit {
     return !answer.body().path("lease_id").asString("").isEmpty() && !hasLeases.getAndSet(true);
   }
 
+  boolean hasLeases() {
+    return hasLeases.get();
+  }
+
   /** Whether the limit matters, and neither a login nor a lookup has shown it. */
   boolean needsLookup() {
     return hasLeases.get() && !wasAsked;

@@ -45,6 +45,7 @@ public final class VaultConnection implements AutoCloseable {
   private final VaultSession session;
   private final ReadProofs proofs;
   private final StartupRetry startupRetry;
+  private final AgentToken agentToken = new AgentToken();
   private final MissingPermissions permissions =
       new MissingPermissions(paths -> post("sys/capabilities-self", Map.of("paths", paths)));
   private final DeniedRequests denied = new DeniedRequests(this::post, this::login);
@@ -288,6 +289,11 @@ public final class VaultConnection implements AutoCloseable {
     }
     if (answer.isBehind() && index != null) {
       proofs.notReached(index);
+    }
+    if (token == VaultSettings.TOKEN_OF_AGENT
+        && path.equals(UseLimit.LOOKUP)
+        && http.useLimit().hasLeases()) {
+      agentToken.notice(answer);
     }
     if (http.useLimit().noticeFirstLease(answer)) {
       session.afterLookup(this::examineToken);
