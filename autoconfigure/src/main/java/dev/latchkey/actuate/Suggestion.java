@@ -82,7 +82,7 @@ record Suggestion(Request request, String title, String effect) {
   }
 
   private static Optional<Suggestion> reencryption(Keyset keyset) {
-    if (keyset.data().stream().noneMatch(Data::reencryptable)) {
+    if (keyset.data().stream().noneMatch(Data::reencryptable) || isOnTheWayBack(keyset)) {
       return Optional.empty();
     }
     if (older(keyset).anyMatch(key -> mayHaveRowsToMove(key, keyset))) {
@@ -148,6 +148,15 @@ record Suggestion(Request request, String title, String effect) {
     return (counted == null || (!counted.complete() && counted.count() == 0))
         ? isReencrypted(keyset) && keyset.data().stream().allMatch(Data::reencryptable)
         : counted.count() == 0;
+  }
+
+  /** A re-encryption would cancel the decryption, or has no column left to work on. */
+  private static boolean isOnTheWayBack(Keyset keyset) {
+    Reencryption run = keyset.reencryption();
+    return run != null
+        && run.action().equals(KeyAction.DECRYPT.text())
+        && !run.outdated()
+        && (!run.complete() || keyset.data().stream().allMatch(Data::writesPlaintext));
   }
 
   private static boolean isReencrypted(Keyset keyset) {
