@@ -31,6 +31,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Lays out the status for a terminal. Its findings and its advice are those of the page. */
@@ -66,9 +67,12 @@ final class StatusText {
             + ": "
             + ProblemText.summary(problems)
             + (missing.isEmpty() ? "" : ", with an incomplete policy"));
+    List<String> hidden =
+        only == null ? new HiddenSecrets(status.hiddenReferences()).lines() : List.of();
+    List<String> top = Stream.concat(hidden.stream(), facts.stream()).toList();
     boolean isCritical = problems.stream().anyMatch(it -> it.severity() == Severity.CRITICAL);
     if (!isCritical) {
-      facts(facts);
+      facts(top);
     }
     if (!missing.isEmpty()) {
       paragraph();
@@ -77,7 +81,7 @@ final class StatusText {
     }
     entries(problems, keysets);
     if (isCritical) {
-      facts(facts);
+      facts(top);
     }
     table(keysets);
     keysets.forEach(only == null ? this::progress : this::details);
@@ -87,6 +91,13 @@ final class StatusText {
     status.lookups().stream()
         .filter(it -> isShown.test(it.property()))
         .forEach(it -> line("Lookup " + StartupSummary.describe(it)));
+    status.hiddenReferences().stream()
+        .filter(it -> isShown.test(it.property()))
+        .forEach(
+            it ->
+                line(
+                    "Lookup %s does not use %s, because %s takes precedence"
+                        .formatted(it.property(), it.reference(), it.hiddenBy())));
     return text.toString();
   }
 
