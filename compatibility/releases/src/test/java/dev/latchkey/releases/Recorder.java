@@ -12,6 +12,7 @@ import dev.latchkey.releases.keysets.ShiftedVault;
 import dev.latchkey.releases.members.DatabaseNameRecording;
 import dev.latchkey.releases.members.FillRecording;
 import dev.latchkey.releases.members.MemberRecording;
+import dev.latchkey.releases.payees.PayeeRecording;
 import dev.latchkey.releases.stores.AwsStore;
 import dev.latchkey.releases.stores.Store;
 import dev.latchkey.releases.tenants.TenantRecording;
@@ -45,7 +46,7 @@ class Recorder {
       "embedded,vault,jdbc,jdbc-aws,jdbc-pkcs11,jdbc-tink,jdbc-restored,fields,tenants,"
           + "unfinished-tables,development-ca,members,next-columns,"
           + "tokens-embedded,tokens-vault,tokens-aws,fills,database-names,no-next-key,"
-          + "jdbc-master-key,table-keys,pins,contacts";
+          + "jdbc-master-key,table-keys,pins,contacts,payees";
 
   private final String release = Objects.requireNonNull(System.getProperty("release"), "-Drelease");
 
@@ -91,6 +92,7 @@ class Recorder {
         case "tokens-embedded", "tokens-vault", "tokens-aws" ->
             run(TokenKeysRecording.class, "all", recording, store, Map.of());
         case "contacts" -> run(ContactRecording.class, "all", recording, store, Map.of());
+        case "payees" -> run(PayeeRecording.class, "all", recording, store, Map.of());
         case "fills" -> run(FillRecording.class, "all", recording, store, Map.of());
         case "database-names" ->
             run(DatabaseNameRecording.class, "all", recording, store, Map.of());

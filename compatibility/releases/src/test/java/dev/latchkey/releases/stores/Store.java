@@ -27,6 +27,7 @@ public interface Store extends AutoCloseable {
           "unfinished-tables",
           "members",
           "fills",
+          "payees",
           "table-keys",
           "next-columns" ->
           new DatabaseStore(work);
