@@ -320,6 +320,16 @@ record ArchitectureRules(String root) {
                 .or(resideInAnyPackage(root + ".sql..", "org.springframework.jdbc.core..")));
   }
 
+  /** What several subcommands need belongs below {@code command.internal}. */
+  ArchRule onlyMigrateUsesItsInternals() {
+    return noClasses()
+        .that()
+        .resideOutsideOfPackage(root + ".command.migrate..")
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage(root + ".command.migrate.internal..");
+  }
+
   /** The adapters also use the vocabulary of fields: its codec, values, mappings and guards. */
   ArchRule adaptersReachChecksThroughOneClass() {
     String fields = root + ".fields.internal.";

@@ -87,6 +87,7 @@ class ArchitectureTests {
           rules.coreNamesNoProperty(),
           rules.coreReferencesAndEndpointWireNothing(),
           rules.commandSendsNoSql(),
+          rules.onlyMigrateUsesItsInternals(),
           rules.adaptersReachChecksThroughOneClass(),
           rules.springVaultStaysInItsModule(),
           rules.unsupportedHibernateStaysInOnePackage(),
@@ -116,6 +117,7 @@ class ArchitectureTests {
           Arguments.of(rules.coreNamesNoProperty(), "secret.SecretWithProperty"),
           Arguments.of(rules.coreReferencesAndEndpointWireNothing(), "actuate.StrayProperties"),
           Arguments.of(rules.commandSendsNoSql(), "command.CommandWithSql"),
+          Arguments.of(rules.onlyMigrateUsesItsInternals(), "command.CommandWithPlan"),
           Arguments.of(rules.adaptersReachChecksThroughOneClass(), "jpa.AdapterWithCheck"),
           Arguments.of(rules.springVaultStaysInItsModule(), "file.FileWithSpringVault"),
           Arguments.of(

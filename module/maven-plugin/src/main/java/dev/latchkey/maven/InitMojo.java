@@ -1,6 +1,6 @@
 package dev.latchkey.maven;
 
-import dev.latchkey.command.internal.file.BuildModules;
+import dev.latchkey.command.internal.build.Build;
 import dev.latchkey.command.internal.file.MainClass;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -30,7 +30,7 @@ final class InitMojo extends CommandMojo {
   @Override
   boolean isPartOf(Path application, Path module) {
     try {
-      return BuildModules.of(application).contains(module) && !MainClass.isIn(module);
+      return Build.in(application).modules().contains(module) && !MainClass.isIn(module);
     } catch (IOException ex) {
       throw new UncheckedIOException(ex);
     }

@@ -19,6 +19,9 @@ public record Selection(List<String> profiles, @Nullable CloudPlatform platform)
 
   public static final Selection DEFAULT = new Selection(List.of(), null);
 
+  /** The profiles for development. In a project that has both, {@code dev} is often a server. */
+  public static final List<String> DEVELOPMENT = List.of("local", "dev", "development");
+
   /** The platform with a name in any spelling; empty if there is none. */
   public static Optional<CloudPlatform> platform(String name) {
     return Stream.of(CloudPlatform.values())

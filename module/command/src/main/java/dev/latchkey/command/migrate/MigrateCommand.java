@@ -9,12 +9,13 @@ import dev.latchkey.command.internal.OperatorStore;
 import dev.latchkey.command.internal.Progress;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.SecretStore;
+import dev.latchkey.command.internal.StoreName;
+import dev.latchkey.command.internal.build.Build;
 import dev.latchkey.command.internal.rule.PropertyMetadata;
 import dev.latchkey.command.internal.rule.SecretRules;
 import dev.latchkey.command.internal.scan.GitHistory;
 import dev.latchkey.command.internal.scan.Hit;
 import dev.latchkey.command.internal.scan.Scan;
-import dev.latchkey.command.migrate.internal.BootVersions;
 import dev.latchkey.command.migrate.internal.Deployments;
 import dev.latchkey.command.migrate.internal.EnvFile;
 import dev.latchkey.command.migrate.internal.Jasypt;
@@ -22,7 +23,6 @@ import dev.latchkey.command.migrate.internal.Migration;
 import dev.latchkey.command.migrate.internal.NewPolicies;
 import dev.latchkey.command.migrate.internal.Plan;
 import dev.latchkey.command.migrate.internal.ReplacedProfiles;
-import dev.latchkey.command.migrate.internal.StoreName;
 import dev.latchkey.internal.TextFiles;
 import dev.latchkey.secret.SecretReference;
 import java.io.IOException;
@@ -102,7 +102,7 @@ public final class MigrateCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     Path directory = project.directory();
     EnvFile variables = variables();
-    Optional<LibraryVersion> boot = BootVersions.of(directory, classPath);
+    Optional<LibraryVersion> boot = Build.in(directory).bootVersion(classPath);
     boolean canApply = canUseStarter(boot);
     ConfigurableEnvironment environment = project.environment();
     SecretRules rules = new SecretRules(PropertyMetadata.on(directory, classPath));
@@ -119,7 +119,7 @@ public final class MigrateCommand implements Callable<Integer> {
     String nextStep = "";
     if (!plan.isEmpty()) {
       nextStep = apply ? apply(plan, environment, manual) : show(plan, environment, canApply);
-      if (boot.isEmpty() && BootVersions.hasBuild(directory)) {
+      if (boot.isEmpty() && Build.in(directory).file().isPresent()) {
         manual.add("check that Spring Boot is 4.1 or later: the build files do not say");
       }
     } else if (plan.modules().isEmpty()) {

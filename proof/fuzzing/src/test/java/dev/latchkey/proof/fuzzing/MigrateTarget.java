@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.check.internal.LibraryVersion;
 import dev.latchkey.command.internal.Project;
+import dev.latchkey.command.internal.build.Build;
 import dev.latchkey.command.internal.rule.PropertyMetadata;
 import dev.latchkey.command.internal.rule.SecretRules;
 import dev.latchkey.command.internal.scan.Scan;
-import dev.latchkey.command.migrate.internal.BootVersions;
 import dev.latchkey.command.migrate.internal.Migration;
 import dev.latchkey.command.migrate.internal.Plan;
 import dev.latchkey.memory.internal.MemorySecretSource;
@@ -188,7 +188,8 @@ final class MigrateTarget implements Target {
       throws IOException {
     Path file = Files.write(directory.resolve(name), content);
     try {
-      BootVersions.of(directory, "")
+      Build.in(directory)
+          .bootVersion("")
           .ifPresent(boot -> output.add("older: " + boot.isBefore(new LibraryVersion("4.0"))));
       project.environment();
       Scan scan = Scan.of(directory, false, new SecretRules(new PropertyMetadata()));

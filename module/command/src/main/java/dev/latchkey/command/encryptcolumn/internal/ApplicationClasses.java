@@ -3,7 +3,7 @@ package dev.latchkey.command.encryptcolumn.internal;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.Launcher;
-import dev.latchkey.command.internal.file.BuildModules;
+import dev.latchkey.command.internal.build.Build;
 import dev.latchkey.fields.internal.mapping.AttributeDescription;
 import dev.latchkey.internal.UserPaths;
 import java.io.IOException;
@@ -81,7 +81,7 @@ record ApplicationClasses(Path project, List<String> named, Reach reach, Console
 
   private List<Path> ofBuild() throws IOException {
     List<Path> directories = new ArrayList<>(EncryptedAttributes.buildOutput(project));
-    for (Path module : BuildModules.of(project)) {
+    for (Path module : Build.in(project).modules()) {
       List<Path> output = EncryptedAttributes.buildOutput(module);
       directories.addAll(output);
       if (output.isEmpty()

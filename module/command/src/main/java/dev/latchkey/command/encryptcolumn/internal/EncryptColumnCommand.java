@@ -4,7 +4,7 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.OperatorStore;
 import dev.latchkey.command.internal.Project;
-import dev.latchkey.command.migrate.internal.DeclaredLibraries;
+import dev.latchkey.command.internal.build.Build;
 import dev.latchkey.env.internal.ConfiguredReferences;
 import dev.latchkey.env.internal.PropertyLookups;
 import dev.latchkey.fields.internal.mapping.AttributeDescription;
@@ -205,7 +205,7 @@ public final class EncryptColumnCommand implements Callable<Integer> {
   }
 
   private boolean hasH2Too(ConfigurableEnvironment environment) throws IOException {
-    return DeclaredLibraries.in(project.directory()).include("h2")
+    return Build.in(project.directory()).hasInAnyScope("h2")
         && !environment.getProperty("spring.datasource.url", "").startsWith("jdbc:h2:");
   }
 

@@ -7,7 +7,7 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.encryptcolumn.internal.FlywayLocations.Layout;
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.Project;
-import dev.latchkey.command.migrate.internal.DeclaredLibraries;
+import dev.latchkey.command.internal.build.Build;
 import dev.latchkey.fields.internal.rollout.MigrationFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,9 +40,9 @@ record H2Migration(
 
   /** Saves the files, and says where they are. */
   void save(MigrationFile migration, Path file) throws IOException {
-    DeclaredLibraries libraries = DeclaredLibraries.in(project.directory());
-    boolean hasLiquibase = libraries.include("liquibase");
-    if (isForFlyway(file, libraries.include("flyway"), hasLiquibase)) {
+    Build libraries = Build.in(project.directory());
+    boolean hasLiquibase = libraries.hasInAnyScope("liquibase");
+    if (isForFlyway(file, libraries.hasInAnyScope("flyway"), hasLiquibase)) {
       saveForFlyway(migration, file, vendor(libraries));
     } else if (hasLiquibase || shown(file).contains("changelog")) {
       migration.saveForBoth(file);
@@ -103,7 +103,7 @@ record H2Migration(
   }
 
   /** The name that Spring Boot gives the application's database, which follows from its driver. */
-  private String vendor(DeclaredLibraries libraries) {
+  private String vendor(Build libraries) throws IOException {
     String vendor =
         environment
             .getProperty("spring.datasource.url", "")
@@ -115,8 +115,8 @@ record H2Migration(
     }
     // the command may have been given another URL, since it lacks MySQL's driver
     return vendor.equals("mariadb")
-            && libraries.include("mysql-connector")
-            && !libraries.include("mariadb-java-client")
+            && libraries.hasInAnyScope("mysql-connector")
+            && !libraries.hasInAnyScope("mariadb-java-client")
         ? "mysql"
         : vendor;
   }

@@ -3,16 +3,15 @@ package dev.latchkey.command.encryptcolumn.internal;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
+import dev.latchkey.command.internal.edit.ListProperty;
 import dev.latchkey.command.internal.file.ProjectFiles;
 import dev.latchkey.command.internal.file.Setting;
 import dev.latchkey.command.internal.file.TextFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.yaml.snakeyaml.error.YAMLException;
@@ -82,59 +81,11 @@ record LocationsSetting(TextFile file, List<Setting> elements, boolean isConditi
    * @return false if the value is written in a way that this cannot continue
    */
   boolean append(String location) throws IOException {
-    TextFile now = TextFile.read(file.path(), file.name());
-    Optional<String> text =
-        candidates(now.text(), location)
-            .filter(each -> addsOnly(location, now, now.withText(each)))
-            .findFirst();
-    if (text.isPresent()) {
-      Files.writeString(file.path(), text.get(), now.charset());
-    }
-    return text.isPresent();
-  }
-
-  private Stream<String> candidates(String text, String location) {
-    Setting last = elements.get(elements.size() - 1);
-    String lineBreak = text.contains("\r\n") ? "\r\n" : "\n";
-    String indent = text.substring(text.lastIndexOf('\n', last.start()) + 1, last.start());
-    int endOfLine = (text + lineBreak).indexOf(lineBreak, last.end());
-    return Stream.of(
-        inserted(text, last.end(), "," + location),
-        inserted(text, last.end() - 1, "," + location), // before a closing quote
-        inserted(text, last.end(), ", \"" + location + "\""),
-        inserted(
-            text,
-            endOfLine,
-            lineBreak
-                + indent.replace("[" + (elements.size() - 1) + "]", "[" + elements.size() + "]")
-                + location));
-  }
-
-  private static String inserted(String text, int offset, String more) {
-    return text.substring(0, offset) + more + text.substring(offset);
-  }
-
-  private boolean addsOnly(String location, TextFile before, TextFile after) {
-    List<String> wanted = new ArrayList<>(locations());
-    wanted.add(location);
-    return others(before).equals(others(after))
-        && in(after).stream()
-            .anyMatch(each -> each.document() == document() && each.locations().equals(wanted));
-  }
-
-  private List<String> others(TextFile version) {
-    return settings(version).stream()
-        .filter(each -> each.document() != document() || !isLocation(each))
-        .map(each -> each.name() + "=" + each.value())
-        .toList();
+    return new ListProperty(file, PROPERTY, elements).append(location);
   }
 
   private boolean isList() {
     return !elements.get(0).name().equals(PROPERTY);
-  }
-
-  private int document() {
-    return elements.get(0).document();
   }
 
   @Override

@@ -4,7 +4,7 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.Environments;
 import dev.latchkey.command.internal.OperatorStore;
-import dev.latchkey.command.internal.file.BuildModules;
+import dev.latchkey.command.internal.build.Build;
 import dev.latchkey.command.internal.file.ProjectFiles;
 import dev.latchkey.command.internal.file.TextFile;
 import dev.latchkey.store.internal.DatabaseConnection;
@@ -70,7 +70,7 @@ record StoreTable(Path project, ConfigurableEnvironment environment, Console con
 
   private Optional<String> fileWith(Pattern text) throws IOException {
     List<Path> directories = new ArrayList<>(List.of(project));
-    directories.addAll(BuildModules.of(project));
+    directories.addAll(Build.in(project).modules());
     Binder.get(environment)
         .bind("spring.flyway.locations", Bindable.listOf(String.class))
         .orElseGet(List::of)

@@ -6,7 +6,7 @@ import dev.latchkey.command.internal.InvalidArgumentException;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.ProjectLayout;
 import dev.latchkey.command.internal.Questions;
-import dev.latchkey.command.migrate.internal.BootVersions;
+import dev.latchkey.command.internal.build.Build;
 import dev.latchkey.internal.Printable;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -84,7 +84,7 @@ public final class InitCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     checkOptions();
     project.requireModule();
-    if (!BootVersions.hasBuild(project.directory())
+    if (Build.in(project.directory()).file().isEmpty()
         && !new ProjectLayout(project.configurationNames()).hasConfiguration(project.directory())) {
       throw new InvalidArgumentException(
           "There is no application in " + project.directory(),

@@ -9,13 +9,12 @@ import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.ProjectLayout;
 import dev.latchkey.command.internal.SecretStore;
 import dev.latchkey.command.internal.Selection;
-import dev.latchkey.command.internal.file.BuildModules;
+import dev.latchkey.command.internal.build.Build;
+import dev.latchkey.command.internal.edit.NewProperties;
 import dev.latchkey.command.internal.file.FileKind;
 import dev.latchkey.command.internal.file.ProjectFiles;
 import dev.latchkey.command.internal.file.Setting;
 import dev.latchkey.command.internal.file.TextFile;
-import dev.latchkey.command.migrate.internal.Deployments;
-import dev.latchkey.command.migrate.internal.NewProperties;
 import dev.latchkey.property.internal.EffectiveProperty;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -105,7 +104,7 @@ record LocalStores(Project project, Profile deployed) {
 
   private Set<String> allProfiles() throws IOException {
     Set<String> names = new TreeSet<>(Profile.namesIn(project));
-    for (Path module : BuildModules.of(project.directory())) {
+    for (Path module : Build.in(project.directory()).modules()) {
       names.addAll(new ProjectLayout(project.configurationNames()).profiles(module));
     }
     names.addAll(activeByDefault());
@@ -130,7 +129,7 @@ record LocalStores(Project project, Profile deployed) {
 
   private Optional<Profile> development() {
     return Stream.concat(
-            Deployments.DEVELOPMENT.stream().filter(this::exists), Stream.of("dev", "local"))
+            Selection.DEVELOPMENT.stream().filter(this::exists), Stream.of("dev", "local"))
         .filter(each -> !deployed.activates(each))
         .findFirst()
         .flatMap(each -> Profile.ifReadable(project, each));

@@ -2,8 +2,8 @@ package dev.latchkey.command.init.internal;
 
 import dev.latchkey.check.internal.LibraryVersion;
 import dev.latchkey.command.internal.Project;
-import dev.latchkey.command.migrate.internal.BootVersions;
-import dev.latchkey.command.migrate.internal.MissingDependencies;
+import dev.latchkey.command.internal.build.Build;
+import dev.latchkey.command.internal.build.MissingDependencies;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -22,7 +22,8 @@ record NextSteps(Project project, Profile profile, Setup setup) {
       missing.requireForEntities();
     }
     List<String> steps = new ArrayList<>(missing.steps());
-    BootVersions.of(project.directory(), "")
+    Build.in(project.directory())
+        .bootVersion("")
         .filter(each -> each.isBefore(new LibraryVersion("4.1")))
         .ifPresent(
             each ->

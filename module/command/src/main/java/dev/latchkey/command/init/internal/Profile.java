@@ -2,10 +2,10 @@ package dev.latchkey.command.init.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.internal.Environments;
+import dev.latchkey.command.internal.PolicyName;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.ProjectLayout;
 import dev.latchkey.command.internal.Selection;
-import dev.latchkey.command.migrate.internal.PolicyName;
 import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.sealed.internal.SealedSettings;
 import java.nio.file.Path;

@@ -7,11 +7,11 @@ import static dev.latchkey.command.init.internal.Profile.STORE;
 import static dev.latchkey.command.init.internal.Profile.VAULT;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.command.internal.PolicyName;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.Selection;
+import dev.latchkey.command.internal.edit.NewProperties;
 import dev.latchkey.command.internal.scan.GitHistory;
-import dev.latchkey.command.migrate.internal.NewProperties;
-import dev.latchkey.command.migrate.internal.PolicyName;
 import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.sealed.internal.SealedSettings;
 import java.io.IOException;

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
  * Extracts the comments of a text. Everything else becomes spaces, so that a reader finds what is
  * commented out at its original offset and line.
  */
-final class Comments {
+public final class Comments {
 
   /** The marks of properties, YAML, shell scripts, INI files, JSON and batch files. */
   static final Pattern MARK = Pattern.compile("[ \\t]*+(?:[#!;][#!; \\t]*+|// |::|(?i:@?rem) )");
@@ -78,6 +78,19 @@ final class Comments {
       }
     }
     return new String(comments.kept);
+  }
+
+  /** Returns a source file or a script of Gradle without its comments. */
+  public static String removeFromSource(String text) {
+    Comments code = new Comments(text);
+    SourceTokens tokens = new SourceTokens(text);
+    while (tokens.hasNext()) {
+      int start = tokens.position();
+      if (tokens.next().type() != SourceTokens.Type.COMMENT) {
+        code.keep(start, tokens.position());
+      }
+    }
+    return new String(code.kept);
   }
 
   private void keep(int start, int end) {

@@ -45,6 +45,10 @@ final class SourceTokens {
     return position < text.length();
   }
 
+  int position() {
+    return Math.min(position, text.length());
+  }
+
   Token next() {
     char first = text.charAt(position);
     if (text.startsWith("//", position) || first == '#') {

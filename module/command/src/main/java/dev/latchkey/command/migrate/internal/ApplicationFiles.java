@@ -1,5 +1,6 @@
 package dev.latchkey.command.migrate.internal;
 
+import dev.latchkey.command.internal.StoreName;
 import dev.latchkey.command.internal.file.Setting;
 import dev.latchkey.command.internal.file.TextFile;
 import dev.latchkey.command.internal.scan.Scan;

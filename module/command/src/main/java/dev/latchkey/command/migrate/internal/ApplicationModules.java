@@ -1,6 +1,6 @@
 package dev.latchkey.command.migrate.internal;
 
-import dev.latchkey.command.internal.file.BuildModules;
+import dev.latchkey.command.internal.build.Build;
 import dev.latchkey.command.internal.file.MainClass;
 import dev.latchkey.command.internal.file.TextFile;
 import dev.latchkey.command.internal.scan.Hit;
@@ -53,7 +53,7 @@ record ApplicationModules(Set<String> directories, Set<String> files) {
       }
     }
     candidates.addAll(startable);
-    Map<Path, List<Path>> applications = BuildModules.ofEach(candidates);
+    Map<Path, List<Path>> applications = Build.modulesOfEach(candidates);
     applications.values().stream()
         .flatMap(List::stream)
         .filter(each -> !startable.contains(each))

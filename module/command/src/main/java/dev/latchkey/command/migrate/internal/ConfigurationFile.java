@@ -1,5 +1,6 @@
 package dev.latchkey.command.migrate.internal;
 
+import dev.latchkey.command.internal.Activation;
 import dev.latchkey.command.internal.Advice;
 import dev.latchkey.command.internal.file.Setting;
 import dev.latchkey.command.internal.file.TextFile;

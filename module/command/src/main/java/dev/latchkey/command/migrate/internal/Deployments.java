@@ -1,5 +1,6 @@
 package dev.latchkey.command.migrate.internal;
 
+import dev.latchkey.command.internal.Activation;
 import dev.latchkey.command.internal.Environments;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.SecretStore;
@@ -25,9 +26,6 @@ import org.springframework.core.env.ConfigurableEnvironment;
  * reference works only with the store to which the migration writes.
  */
 public final class Deployments {
-
-  /** The profiles for development. In a project that has both, {@code dev} is often a server. */
-  public static final List<String> DEVELOPMENT = List.of("local", "dev", "development");
 
   private static final Pattern GROUP =
       Pattern.compile("spring\\.profiles\\.group\\.([\\w.-]+)(?:\\[\\d+])?");
@@ -266,7 +264,7 @@ public final class Deployments {
     /** The members of a development profile's group count too. */
     boolean isForDevelopment() {
       return !selection.profiles().isEmpty()
-          && selection.profiles().stream().allMatch(DEVELOPMENT::contains);
+          && selection.profiles().stream().allMatch(Selection.DEVELOPMENT::contains);
     }
 
     boolean isServer() {

@@ -2,6 +2,9 @@ package dev.latchkey.command.migrate.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.internal.Project;
+import dev.latchkey.command.internal.build.BuildFile;
+import dev.latchkey.command.internal.edit.ChangedFile;
+import dev.latchkey.command.internal.edit.NewProperties;
 import dev.latchkey.command.internal.file.FileKind;
 import dev.latchkey.command.internal.file.Setting;
 import dev.latchkey.command.internal.file.TextFile;

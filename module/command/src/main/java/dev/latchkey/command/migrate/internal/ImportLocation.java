@@ -1,6 +1,7 @@
 package dev.latchkey.command.migrate.internal;
 
 import dev.latchkey.command.internal.Advice;
+import dev.latchkey.command.internal.build.BuildFile;
 import dev.latchkey.command.internal.file.Setting;
 import java.util.List;
 import java.util.Objects;

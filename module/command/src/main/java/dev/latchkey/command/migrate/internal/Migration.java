@@ -1,6 +1,7 @@
 package dev.latchkey.command.migrate.internal;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.command.internal.edit.ChangedFile;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.secret.SecretValue;
 import java.io.IOException;

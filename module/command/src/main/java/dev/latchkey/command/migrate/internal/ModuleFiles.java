@@ -3,7 +3,7 @@ package dev.latchkey.command.migrate.internal;
 import static dev.latchkey.command.migrate.internal.ImportLocation.RESOURCES;
 
 import dev.latchkey.command.internal.Project;
-import dev.latchkey.command.internal.file.BuildModules;
+import dev.latchkey.command.internal.build.Build;
 import dev.latchkey.command.internal.file.Setting;
 import dev.latchkey.command.internal.file.Setting.Form;
 import dev.latchkey.command.internal.file.TextFile;
@@ -56,7 +56,7 @@ final class ModuleFiles {
     SortedMap<String, Path> files = new TreeMap<>(own.files());
     List<Hit> hits = new ArrayList<>(own.hits());
     Map<String, String> notes = new TreeMap<>(own.notes());
-    for (Path module : BuildModules.of(project.directory())) {
+    for (Path module : Build.in(project.directory()).modules()) {
       if (Files.isDirectory(module.resolve(MAIN))) {
         Scan scan = Scan.of(module, false, ModuleFiles::isNotPackaged, own.rules(), step -> {});
         modules.put(module, scan);
@@ -85,7 +85,7 @@ final class ModuleFiles {
 
   /** The modules' sources, and their resources that the application has no copy of. */
   List<TextFile> sources() throws IOException {
-    return BuildModules.sources(directory).stream()
+    return Build.in(directory).sourcesOfModules().stream()
         .filter(
             each -> {
               int start = each.name().indexOf(RESOURCES);

@@ -3,6 +3,7 @@ package dev.latchkey.command.migrate.internal;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.Selection;
+import dev.latchkey.command.internal.StoreName;
 import dev.latchkey.command.internal.file.Setting;
 import dev.latchkey.command.internal.rule.SecretRules;
 import dev.latchkey.command.migrate.internal.EnvFile.Variable;

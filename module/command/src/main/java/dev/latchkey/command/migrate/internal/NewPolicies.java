@@ -3,6 +3,7 @@ package dev.latchkey.command.migrate.internal;
 import dev.latchkey.check.internal.ConfiguredPolicies;
 import dev.latchkey.command.internal.Advice;
 import dev.latchkey.command.internal.Environments;
+import dev.latchkey.command.internal.PolicyName;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.Selection;
 import dev.latchkey.env.internal.ConfiguredReferences;

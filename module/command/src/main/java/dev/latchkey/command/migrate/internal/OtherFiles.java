@@ -1,6 +1,7 @@
 package dev.latchkey.command.migrate.internal;
 
 import dev.latchkey.command.internal.Advice;
+import dev.latchkey.command.internal.StoreName;
 import dev.latchkey.command.internal.file.Setting;
 import dev.latchkey.command.internal.file.Setting.Form;
 import dev.latchkey.command.internal.scan.Hit;

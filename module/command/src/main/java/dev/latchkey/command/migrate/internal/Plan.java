@@ -1,9 +1,15 @@
 package dev.latchkey.command.migrate.internal;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.command.internal.Activation;
 import dev.latchkey.command.internal.Advice;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.SecretStore;
+import dev.latchkey.command.internal.StoreName;
+import dev.latchkey.command.internal.build.Build;
+import dev.latchkey.command.internal.build.BuildFile;
+import dev.latchkey.command.internal.edit.ChangedFile;
+import dev.latchkey.command.internal.edit.Edit;
 import dev.latchkey.command.internal.file.Setting;
 import dev.latchkey.command.internal.file.Setting.Form;
 import dev.latchkey.command.internal.file.TextFile;
@@ -115,7 +121,7 @@ public final class Plan {
       }
     }
     advised.addAll(defaults.kept());
-    Optional<BuildFile> build = BuildFile.in(project.directory());
+    Optional<BuildFile> build = Build.in(project.directory()).file();
     if (jasypt != null || build.filter(each -> each.has(BuildFile.JASYPT)).isPresent()) {
       needsJasypt |=
           manual.addAll(
@@ -125,7 +131,7 @@ public final class Plan {
       // With a bootstrap file, Spring Cloud Vault reads its paths without an import.
       add(
           build.get(),
-          !new MissingDependencies(project.directory()).lacks("latchkey-spring-boot-starter"),
+          Build.in(project.directory()).has("latchkey-spring-boot-starter"),
           !cloud.byHand().isEmpty() || (imported.isEmpty() && OtherFiles.hasBootstrap(scan)));
     }
     FollowProperty follow = FollowProperty.of(configuration, scan.files());
@@ -307,7 +313,7 @@ public final class Plan {
       }
     }
     if (!edits.isEmpty()) {
-      files.add(ChangedFile.of(file, edits, early));
+      files.add(ChangedFile.of(file, edits, early::contains));
     }
   }
 
@@ -417,13 +423,18 @@ public final class Plan {
     removesVaultStarter = unnecessary.contains(BuildFile.SPRING_CLOUD_VAULT);
     replacesSpringCloudVault |= removesVaultStarter;
     boolean hasLatchkey = build.has(BuildFile.LATCHKEY);
-    if (!hasLatchkey && !unnecessary.isEmpty()) {
-      files.add(build.withLatchkeyFor(unnecessary.get(0)));
-    } else if (!hasLatchkey && !hasStarter && !secrets.isEmpty()) {
+    Optional<BuildFile.Replaced> replaced =
+        unnecessary.stream()
+            .findFirst()
+            .filter(each -> !hasLatchkey)
+            .flatMap(build::withLatchkeyFor);
+    if (replaced.isPresent()) {
+      files.add(new ChangedFile(build.file(), replaced.get().text(), replaced.get().diff()));
+    } else if (!hasLatchkey && !hasStarter && (!secrets.isEmpty() || !unnecessary.isEmpty())) {
       manual.add("%s: add %s".formatted(build.file(), BuildFile.withVersion(BuildFile.LATCHKEY)));
     }
     unnecessary.stream()
-        .skip(hasLatchkey ? 0 : 1)
+        .skip(replaced.isPresent() ? 1 : 0)
         .forEach(each -> manual.add("%s: remove %s".formatted(build.file(), each)));
   }
 

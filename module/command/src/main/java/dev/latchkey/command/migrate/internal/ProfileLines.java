@@ -1,11 +1,15 @@
 package dev.latchkey.command.migrate.internal;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.command.internal.Activation;
 import dev.latchkey.command.internal.Environments;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.Selection;
+import dev.latchkey.command.internal.edit.ChangedFile;
+import dev.latchkey.command.internal.edit.Edit;
+import dev.latchkey.command.internal.edit.NewProperties;
+import dev.latchkey.command.internal.edit.NewProperties.Place;
 import dev.latchkey.command.internal.file.Setting;
-import dev.latchkey.command.migrate.internal.NewProperties.Place;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

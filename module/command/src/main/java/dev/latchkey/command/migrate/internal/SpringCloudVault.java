@@ -1,5 +1,6 @@
 package dev.latchkey.command.migrate.internal;
 
+import dev.latchkey.command.internal.edit.Edit;
 import dev.latchkey.command.internal.file.Setting;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;

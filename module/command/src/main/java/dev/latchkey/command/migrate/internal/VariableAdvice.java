@@ -1,11 +1,14 @@
 package dev.latchkey.command.migrate.internal;
 
+import dev.latchkey.command.internal.Activation;
 import dev.latchkey.command.internal.Advice;
 import dev.latchkey.command.internal.Project;
+import dev.latchkey.command.internal.StoreName;
+import dev.latchkey.command.internal.edit.NewProperties;
+import dev.latchkey.command.internal.edit.NewProperties.Place;
 import dev.latchkey.command.internal.file.Setting;
 import dev.latchkey.command.internal.rule.SecretRules;
 import dev.latchkey.command.migrate.internal.Deployments.Deployment;
-import dev.latchkey.command.migrate.internal.NewProperties.Place;
 import dev.latchkey.command.migrate.internal.VariableUses.Use;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -2,6 +2,7 @@ package dev.latchkey.command.migrate.internal;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.latchkey.command.internal.Activation;
 import dev.latchkey.command.internal.file.FileKind;
 import dev.latchkey.command.internal.file.Setting;
 import java.util.ArrayList;

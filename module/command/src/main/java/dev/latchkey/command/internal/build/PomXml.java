@@ -1,5 +1,7 @@
-package dev.latchkey.command.internal.file;
+package dev.latchkey.command.internal.build;
 
+import dev.latchkey.command.internal.file.TextFile;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,23 +13,24 @@ import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
+import org.xml.sax.InputSource;
 import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
 
 /** Reads the elements of a POM. */
-public final class PomXml {
+final class PomXml {
 
   private PomXml() {}
 
-  public static Optional<String> text(Element parent, String name) {
+  static Optional<String> text(Element parent, String name) {
     return children(parent, name).map(each -> each.getTextContent().strip()).findFirst();
   }
 
-  public static Stream<Element> children(Element parent, String name) {
+  static Stream<Element> children(Element parent, String name) {
     return all(parent.getChildNodes()).filter(each -> each.getTagName().equals(name));
   }
 
-  public static Stream<Element> all(NodeList nodes) {
+  static Stream<Element> all(NodeList nodes) {
     return IntStream.range(0, nodes.getLength())
         .mapToObj(nodes::item)
         .filter(Element.class::isInstance)
@@ -35,10 +38,17 @@ public final class PomXml {
   }
 
   /** The root element; empty if the file is missing or cannot be read. */
-  public static Optional<Element> read(Path file) {
-    if (!Files.isRegularFile(file)) {
-      return Optional.empty();
-    }
+  static Optional<Element> read(Path file) {
+    return Files.isRegularFile(file)
+        ? read(new InputSource(file.toFile().toURI().toASCIIString()))
+        : Optional.empty();
+  }
+
+  static Optional<Element> read(TextFile file) {
+    return read(new InputSource(new ByteArrayInputStream(file.text().getBytes(file.charset()))));
+  }
+
+  private static Optional<Element> read(InputSource source) {
     try {
       DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultInstance();
       factory.setFeature("http://xml.org/sax/features/external-general-entities", false);
@@ -46,7 +56,7 @@ public final class PomXml {
       factory.setFeature("http://apache.org/xml/features/nonvalidating/load-external-dtd", false);
       DocumentBuilder builder = factory.newDocumentBuilder();
       builder.setErrorHandler(new DefaultHandler()); // the default one prints
-      return Optional.of(builder.parse(file.toFile()).getDocumentElement());
+      return Optional.of(builder.parse(source).getDocumentElement());
     } catch (IOException | SAXException | ParserConfigurationException ex) {
       return Optional.empty();
     }

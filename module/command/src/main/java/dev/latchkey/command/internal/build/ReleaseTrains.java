@@ -1,4 +1,4 @@
-package dev.latchkey.command.migrate.internal;
+package dev.latchkey.command.internal.build;
 
 import java.util.Map;
 import java.util.Optional;

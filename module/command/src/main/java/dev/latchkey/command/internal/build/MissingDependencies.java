@@ -1,10 +1,6 @@
-package dev.latchkey.command.migrate.internal;
-
-import static dev.latchkey.command.internal.file.PomXml.children;
-import static dev.latchkey.command.internal.file.PomXml.text;
+package dev.latchkey.command.internal.build;
 
 import dev.latchkey.command.internal.Version;
-import dev.latchkey.command.internal.file.BuildModules;
 import dev.latchkey.command.internal.file.FileKind;
 import dev.latchkey.command.internal.file.ProjectFiles;
 import java.io.IOException;
@@ -59,16 +55,8 @@ public final class MissingDependencies {
     }
   }
 
-  boolean lacks(String artifact) throws IOException {
-    return lacks(artifact, application);
-  }
-
-  private static boolean lacks(String artifact, Path module) throws IOException {
-    return withDependencies(module).stream().noneMatch(each -> declares(each, artifact));
-  }
-
   private void require(String artifact, Path module) throws IOException {
-    if (lacks(artifact, module)) {
+    if (!Build.in(module).has(artifact)) {
       missing.computeIfAbsent(module, each -> new ArrayList<>()).add(artifact);
     }
   }
@@ -80,7 +68,8 @@ public final class MissingDependencies {
       Path module = each.getKey();
       String gradle = GradleBuild.in(module).text();
       String file =
-          BuildFile.in(module)
+          Build.in(module)
+              .file()
               .map(it -> it.file().name())
               .orElse(gradle.isBlank() ? "pom.xml" : "build.gradle");
       boolean isMaven = file.equals("pom.xml");
@@ -108,19 +97,7 @@ public final class MissingDependencies {
         : "implementation(\"%s\")".formatted(BuildFile.withVersion("dev.latchkey:" + artifact));
   }
 
-  private static boolean declares(Path module, String artifact) {
-    return GradleBuild.in(module)
-            .text()
-            .lines()
-            .anyMatch(line -> line.contains(artifact) && !line.strip().startsWith("test"))
-        || MavenBuild.in(module).poms().stream()
-            .flatMap(pom -> children(pom, "dependencies"))
-            .flatMap(each -> children(each, "dependency"))
-            .filter(each -> !text(each, "scope").orElse("").equals("test"))
-            .anyMatch(each -> text(each, "artifactId").orElse("").equals(artifact));
-  }
-
   private static List<Path> withDependencies(Path module) throws IOException {
-    return Stream.concat(Stream.of(module), BuildModules.of(module).stream()).toList();
+    return Stream.concat(Stream.of(module), Build.in(module).modules().stream()).toList();
   }
 }

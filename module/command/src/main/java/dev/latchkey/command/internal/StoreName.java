@@ -1,4 +1,4 @@
-package dev.latchkey.command.migrate.internal;
+package dev.latchkey.command.internal;
 
 /** Turns a text into the name of a path, a field or a policy in the store. */
 public final class StoreName {

@@ -1,4 +1,4 @@
-package dev.latchkey.command.migrate.internal;
+package dev.latchkey.command.internal.edit;
 
 import static java.util.stream.Collectors.joining;
 
@@ -11,10 +11,10 @@ import java.util.regex.Pattern;
  *
  * @param value the value as the application sees it, with references
  */
-record Edit(Setting setting, String name, String value) {
+public record Edit(Setting setting, String name, String value) {
 
   /** The property that lists the moved names. Its value is not secret. */
-  static final String NOT_EMPTY = "latchkey.lookups.not-empty";
+  public static final String NOT_EMPTY = "latchkey.lookups.not-empty";
 
   private static final Pattern REFERENCE =
       Pattern.compile("\\$\\{vault@[^{}]*}|(?:optional:)?latchkey:[^,]*");
@@ -64,12 +64,12 @@ record Edit(Setting setting, String name, String value) {
         : '"' + value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + '"';
   }
 
-  boolean isEmpty() {
+  public boolean isEmpty() {
     return name.equals(setting.name()) && value.equals(setting.value());
   }
 
   /** Whether the name, or the last part of it, is on the line of the value, and no other name. */
-  boolean canRename(String text) {
+  public boolean canRename(String text) {
     String key = text.substring(lineStart(text), setting.start()).strip();
     boolean isNested =
         setting.form() == Setting.Form.YAML

@@ -1,7 +1,5 @@
-package dev.latchkey.command.migrate.internal;
+package dev.latchkey.command.internal;
 
-import dev.latchkey.command.internal.Environments;
-import dev.latchkey.command.internal.Selection;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

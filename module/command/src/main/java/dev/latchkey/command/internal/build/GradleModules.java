@@ -1,9 +1,6 @@
-package dev.latchkey.command.internal.file;
-
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
+package dev.latchkey.command.internal.build;
 
 import java.io.File;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -32,11 +29,10 @@ record GradleModules(Path root, String settings) {
   private static final Pattern DIRECTORY =
       Pattern.compile(PROJECT + "\\.projectDir\\s*=[^\"'\\n]*[\"'](?:\\$[\\w.{}]+/)?([\\w. /-]+)");
 
-  private static final Pattern COMMENT_OR_TEST =
-      Pattern.compile("(?m)(?<!:)//.*|^\\s*(?:\\w*[tT]est[^{}\\n]*|/\\*(?s:.*?)\\*/)");
+  private static final Pattern TEST = Pattern.compile("(?m)^ *+\\w*[tT]est[^{}\\n]*");
 
   /** The directories of a module's direct dependencies. */
-  static Stream<Path> dependenciesOf(Path module) throws IOException {
+  static Stream<Path> dependenciesOf(Path module) {
     for (Path root = module; root != null; root = root.getParent()) {
       Optional<String> settings = script(root, "settings");
       if (settings.isPresent()) {
@@ -51,7 +47,7 @@ record GradleModules(Path root, String settings) {
     return Stream.empty();
   }
 
-  private String inRootScript(Path module) throws IOException {
+  private String inRootScript(Path module) {
     return partsFor(module, script(root, "build").orElse(""), module.equals(root));
   }
 
@@ -105,11 +101,11 @@ record GradleModules(Path root, String settings) {
     return directory;
   }
 
-  private static Optional<String> script(Path directory, String name) throws IOException {
+  private static Optional<String> script(Path directory, String name) {
     Path groovy = directory.resolve(name + ".gradle");
     Path file = Files.isRegularFile(groovy) ? groovy : directory.resolve(name + ".gradle.kts");
     return Files.isRegularFile(file)
-        ? Optional.of(COMMENT_OR_TEST.matcher(Files.readString(file, ISO_8859_1)).replaceAll(""))
+        ? Optional.of(TEST.matcher(GradleBuild.withoutComments(file)).replaceAll(""))
         : Optional.empty();
   }
 }

@@ -1,4 +1,4 @@
-package dev.latchkey.command.migrate.internal;
+package dev.latchkey.command.internal.edit;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.internal.file.FileKind;
@@ -19,6 +19,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -28,9 +29,9 @@ import java.util.stream.Collectors;
  * @param diff shows every edit, without a secret
  * @param isNew whether the file does not exist yet
  */
-record ChangedFile(TextFile file, String text, List<String> diff, boolean isNew) {
+public record ChangedFile(TextFile file, String text, List<String> diff, boolean isNew) {
 
-  ChangedFile(TextFile file, String text, List<String> diff) {
+  public ChangedFile(TextFile file, String text, List<String> diff) {
     this(file, text, diff, false);
   }
 
@@ -40,9 +41,10 @@ record ChangedFile(TextFile file, String text, List<String> diff, boolean isNew)
   }
 
   /**
+   * @param early whether a setting is read before references can be resolved
    * @throws LatchkeyException if the application would see another configuration than intended
    */
-  static ChangedFile of(TextFile file, List<Edit> edits, EarlyProperties early) {
+  public static ChangedFile of(TextFile file, List<Edit> edits, Predicate<Setting> early) {
     LoadedProperties before =
         LoadedProperties.of(file, file.text())
             .orElseThrow(
@@ -68,7 +70,7 @@ record ChangedFile(TextFile file, String text, List<String> diff, boolean isNew)
   }
 
   private static boolean isSafe(
-      TextFile file, LoadedProperties before, List<Edit> edits, EarlyProperties early) {
+      TextFile file, LoadedProperties before, List<Edit> edits, Predicate<Setting> early) {
     String text = text(file, edits);
     return LoadedProperties.of(file, text)
             .filter(after -> before.become(after, edits, early))
@@ -107,7 +109,7 @@ record ChangedFile(TextFile file, String text, List<String> diff, boolean isNew)
   }
 
   /** Fails if the file was changed since it was read, or may not be changed. */
-  void check() throws IOException {
+  public void check() throws IOException {
     if (isNew) {
       return;
     }
@@ -129,7 +131,7 @@ record ChangedFile(TextFile file, String text, List<String> diff, boolean isNew)
   }
 
   /** Replaces the file in one step. The next run removes what a crash in between leaves. */
-  void write() throws IOException {
+  public void write() throws IOException {
     if (isNew) {
       Files.createDirectories(file.path().resolveSibling(""));
       Files.createFile(file.path());
@@ -137,7 +139,7 @@ record ChangedFile(TextFile file, String text, List<String> diff, boolean isNew)
     write(text);
   }
 
-  void restore() throws IOException {
+  public void restore() throws IOException {
     if (isNew) {
       Files.delete(file.path());
     } else {

@@ -1,9 +1,9 @@
-package dev.latchkey.command.migrate.internal;
+package dev.latchkey.command.internal.build;
 
-import static dev.latchkey.command.internal.file.PomXml.all;
-import static dev.latchkey.command.internal.file.PomXml.children;
-import static dev.latchkey.command.internal.file.PomXml.read;
-import static dev.latchkey.command.internal.file.PomXml.text;
+import static dev.latchkey.command.internal.build.PomXml.all;
+import static dev.latchkey.command.internal.build.PomXml.children;
+import static dev.latchkey.command.internal.build.PomXml.read;
+import static dev.latchkey.command.internal.build.PomXml.text;
 
 import java.nio.file.Files;
 import java.nio.file.Path;

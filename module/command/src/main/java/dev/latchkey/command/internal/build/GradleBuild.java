@@ -1,8 +1,9 @@
-package dev.latchkey.command.migrate.internal;
+package dev.latchkey.command.internal.build;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.stream.Collectors.joining;
 
+import dev.latchkey.command.internal.file.Comments;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,7 +68,7 @@ record GradleBuild(String text) {
         withParents(directory)
             .takeWhile(each -> each.startsWith(root))
             .flatMap(each -> FILES.stream().map(each::resolve))
-            .map(each -> COMMENT.matcher(read(each)).replaceAll(""))
+            .map(GradleBuild::withoutComments)
             .collect(joining("\n")));
   }
 
@@ -116,6 +117,12 @@ record GradleBuild(String text) {
 
   private static Stream<Path> withParents(Path directory) {
     return Stream.iterate(directory, Objects::nonNull, Path::getParent);
+  }
+
+  static String withoutComments(Path file) {
+    return file.toString().matches(".*\\.(?:gradle|kts)")
+        ? Comments.removeFromSource(read(file))
+        : COMMENT.matcher(read(file)).replaceAll("");
   }
 
   private static String read(Path file) {

@@ -1,4 +1,4 @@
-package dev.latchkey.command.migrate.internal;
+package dev.latchkey.command.internal.edit;
 
 import dev.latchkey.command.internal.file.FileKind;
 import dev.latchkey.command.internal.file.Setting;
@@ -10,6 +10,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.springframework.boot.env.PropertiesPropertySourceLoader;
 import org.springframework.boot.env.PropertySourceLoader;
@@ -17,6 +18,7 @@ import org.springframework.boot.env.YamlPropertySourceLoader;
 import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.io.ByteArrayResource;
+import org.springframework.util.StringUtils;
 
 /**
  * The properties of a file as Spring Boot's own loader reads them. The reader that finds the
@@ -78,6 +80,34 @@ final class LoadedProperties {
     return Optional.empty();
   }
 
+  /** Whether the only difference is one more element at the end of a list. */
+  boolean gainOnly(String list, String element, LoadedProperties after) {
+    if (documents.size() != after.documents.size() || documents.equals(after.documents)) {
+      return false;
+    }
+    for (int i = 0; i < documents.size(); i++) {
+      Map<String, String> old = new HashMap<>(documents.get(i));
+      Map<String, String> now = new HashMap<>(after.documents.get(i));
+      if (!old.equals(now)) {
+        List<String> wanted = removeList(list, old);
+        wanted.add(element);
+        if (!removeList(list, now).equals(wanted) || !old.equals(now)) {
+          return false;
+        }
+      }
+    }
+    return true;
+  }
+
+  private static List<String> removeList(String name, Map<String, String> document) {
+    List<String> elements =
+        new ArrayList<>(List.of(StringUtils.tokenizeToStringArray(document.remove(name), ",")));
+    for (int i = 0; document.containsKey(name + "[" + i + "]"); i++) {
+      elements.add(document.remove(name + "[" + i + "]"));
+    }
+    return elements;
+  }
+
   /**
    * Whether Spring Boot has an edited setting in the same document. The document decides the
    * profile, and so the path of a secret.
@@ -101,7 +131,7 @@ final class LoadedProperties {
   /**
    * Whether the edits explain every difference between these properties and the edited properties.
    */
-  boolean become(LoadedProperties after, List<Edit> edits, EarlyProperties early) {
+  boolean become(LoadedProperties after, List<Edit> edits, Predicate<Setting> early) {
     return documents.size() == after.documents.size()
         && IntStream.range(0, documents.size())
             .allMatch(i -> become(documents.get(i), after.documents.get(i), edits, early));
@@ -111,7 +141,7 @@ final class LoadedProperties {
       Map<String, String> before,
       Map<String, String> after,
       List<Edit> edits,
-      EarlyProperties early) {
+      Predicate<Setting> early) {
     return before.size() == after.size()
         && before.entrySet().stream()
             .filter(each -> !each.getValue().equals(after.get(each.getKey())))
@@ -124,12 +154,12 @@ final class LoadedProperties {
 
   /** An alias in YAML may follow its anchor to the store, if it can be a reference. */
   private static boolean explains(
-      Edit edit, String name, Map<String, String> after, EarlyProperties early) {
+      Edit edit, String name, Map<String, String> after, Predicate<Setting> early) {
     if (name.equals(edit.setting().name())) {
       return edit.value().equals(after.get(edit.name()));
     }
     return edit.name().equals(edit.setting().name())
-        && !early.contains(edit.setting().withName(name))
+        && !early.test(edit.setting().withName(name))
         && edit.value().equals(after.get(name));
   }
 }

@@ -1,10 +1,13 @@
-package dev.latchkey.command.internal.file;
+package dev.latchkey.command.internal.build;
 
-import static dev.latchkey.command.internal.file.PomXml.all;
-import static dev.latchkey.command.internal.file.PomXml.children;
-import static dev.latchkey.command.internal.file.PomXml.read;
-import static dev.latchkey.command.internal.file.PomXml.text;
+import static dev.latchkey.command.internal.build.PomXml.all;
+import static dev.latchkey.command.internal.build.PomXml.children;
+import static dev.latchkey.command.internal.build.PomXml.read;
+import static dev.latchkey.command.internal.build.PomXml.text;
 
+import dev.latchkey.command.internal.file.FileKind;
+import dev.latchkey.command.internal.file.ProjectFiles;
+import dev.latchkey.command.internal.file.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,19 +21,19 @@ import java.util.stream.Stream;
 import org.w3c.dom.Element;
 
 /** Finds the modules of a Maven or Gradle build on which an application depends at run time. */
-public final class BuildModules {
+final class BuildModules {
 
   private final Map<Path, Element> poms = new LinkedHashMap<>();
 
   private BuildModules() {}
 
   /** The directories of its direct and transitive dependencies. */
-  public static List<Path> of(Path application) throws IOException {
+  static List<Path> of(Path application) throws IOException {
     return new BuildModules().dependencies(application);
   }
 
   /** The same for several applications. Reads each POM once. */
-  public static Map<Path, List<Path>> ofEach(Set<Path> applications) throws IOException {
+  static Map<Path, List<Path>> ofEach(Set<Path> applications) throws IOException {
     BuildModules build = new BuildModules();
     Map<Path, List<Path>> all = new LinkedHashMap<>();
     for (Path each : applications) {
@@ -52,7 +55,7 @@ public final class BuildModules {
   }
 
   /** The main sources and resources of those modules, named relative to the application. */
-  public static List<TextFile> sources(Path application) throws IOException {
+  static List<TextFile> sources(Path application) throws IOException {
     List<TextFile> files = new ArrayList<>();
     for (Path module : of(application)) {
       Path main = module.resolve("src/main");

@@ -1,6 +1,7 @@
-package dev.latchkey.command.migrate.internal;
+package dev.latchkey.command.internal.build;
 
 import dev.latchkey.command.internal.Version;
+import dev.latchkey.command.internal.file.Comments;
 import dev.latchkey.command.internal.file.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,16 +11,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The dependencies of a project, for Maven or Gradle. */
-record BuildFile(TextFile file) {
+public record BuildFile(TextFile file) {
 
-  static final String SPRING_CLOUD_VAULT =
+  public static final String SPRING_CLOUD_VAULT =
       "org.springframework.cloud:spring-cloud-starter-vault-config";
 
-  static final String JASYPT = "com.github.ulisesbocchio:jasypt-spring-boot-starter";
+  public static final String JASYPT = "com.github.ulisesbocchio:jasypt-spring-boot-starter";
 
-  static final String LATCHKEY = "dev.latchkey:latchkey-spring-boot-starter";
+  public static final String LATCHKEY = "dev.latchkey:latchkey-spring-boot-starter";
 
   private static final List<String> NAMES = List.of("pom.xml", "build.gradle", "build.gradle.kts");
 
@@ -34,20 +36,38 @@ record BuildFile(TextFile file) {
   }
 
   /** A module of Latchkey, in the version of this command. */
-  static String withVersion(String dependency) {
+  public static String withVersion(String dependency) {
     return dependency + Version.current().map(":"::concat).orElse("");
   }
 
-  boolean has(String dependency) {
-    return find(dependency).find();
+  /** Whether this file itself gives the application a dependency. */
+  public boolean has(String dependency) {
+    Stream<Dependency> all =
+        isMaven()
+            ? PomXml.read(file).stream().flatMap(Dependency::inPom)
+            : Dependency.inScript(Comments.removeFromSource(file.text()));
+    return all.anyMatch(it -> it.scope() != Dependency.Scope.OTHER && it.is(dependency));
   }
 
-  /** The file with Latchkey's starter where the given dependency was. */
-  ChangedFile withLatchkeyFor(String dependency) {
+  /** The text of the file after an edit, and the lines that show the edit. */
+  public record Replaced(String text, List<String> diff) {}
+
+  /**
+   * The file with Latchkey's starter where the given dependency was. The name can also occur in a
+   * comment or an exclusion, so each result is read again. Empty if no result has the starter.
+   */
+  public Optional<Replaced> withLatchkeyFor(String dependency) {
     Matcher found = find(dependency);
-    if (!found.find()) {
-      throw new IllegalArgumentException("%s has no %s".formatted(file, dependency));
+    while (found.find()) {
+      Replaced replaced = replace(dependency, found);
+      if (new BuildFile(file.withText(replaced.text())).has(LATCHKEY)) {
+        return Optional.of(replaced);
+      }
     }
+    return Optional.empty();
+  }
+
+  private Replaced replace(String dependency, Matcher found) {
     String text = file.text();
     String replacement =
         isMaven()
@@ -59,8 +79,7 @@ record BuildFile(TextFile file) {
                     .orElse("")
             : withVersion(LATCHKEY);
     long line = text.substring(0, found.start()).lines().count();
-    return new ChangedFile(
-        file,
+    return new Replaced(
         text.substring(0, found.start()) + replacement + text.substring(found.end()),
         List.of(
             file.name(),

@@ -1,11 +1,12 @@
-package dev.latchkey.command.migrate.internal;
+package dev.latchkey.command.internal.edit;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.command.internal.Activation;
 import dev.latchkey.command.internal.Project;
-import dev.latchkey.command.internal.file.BuildModules;
+import dev.latchkey.command.internal.build.Build;
 import dev.latchkey.command.internal.file.FileKind;
 import dev.latchkey.command.internal.file.TextFile;
 import java.io.IOException;
@@ -42,7 +43,7 @@ public final class NewProperties {
   }
 
   /** Continues with the changes of a migration. */
-  NewProperties(Project project, List<ChangedFile> changed) {
+  public NewProperties(Project project, List<ChangedFile> changed) {
     this(project);
     changed.forEach(each -> files.put(each.file().name(), each));
   }
@@ -61,7 +62,7 @@ public final class NewProperties {
     }
 
     /** A file in the jar is certainly deployed, but files outside of the jar outrank it. */
-    boolean isPackaged() {
+    public boolean isPackaged() {
       return file.startsWith(MAIN);
     }
 
@@ -81,7 +82,7 @@ public final class NewProperties {
    */
   public Place place(@Nullable String profile) throws IOException {
     Optional<String> main = existing(MAIN_FOLDERS, null);
-    List<Path> modules = List.copyOf(BuildModules.of(project.directory()));
+    List<Path> modules = List.copyOf(Build.in(project.directory()).modules());
     boolean hasFile =
         existing(MAIN_FOLDERS, profile).isPresent()
             || names(List.of(MAIN, MAIN + "config/"), profile)
@@ -92,7 +93,7 @@ public final class NewProperties {
   }
 
   /** Returns the profile's own file, which outranks every document of the main file. */
-  Place ownFile(@Nullable String profile) throws IOException {
+  public Place ownFile(@Nullable String profile) throws IOException {
     Optional<String> own = existing(MAIN_FOLDERS, profile);
     String folder =
         existing(MAIN_FOLDERS, null).map(each -> each.replaceFirst("[^/]*$", "")).orElse(MAIN);
@@ -108,12 +109,12 @@ public final class NewProperties {
     addTo(place(profile), name, value);
   }
 
-  void addTo(Place place, String name, String value) throws IOException {
+  public void addTo(Place place, String name, String value) throws IOException {
     insert(place.file(), place.condition(), name, value);
   }
 
   /** The changed files, in the order of their first change. */
-  List<ChangedFile> files() {
+  public List<ChangedFile> files() {
     return List.copyOf(files.values());
   }
 
@@ -245,7 +246,7 @@ public final class NewProperties {
 
   /** A class path has only one resource of a name, so a new file must not hide another one. */
   private String unused(String folder, @Nullable String profile) throws IOException {
-    List<Path> modules = new ArrayList<>(BuildModules.of(project.directory()));
+    List<Path> modules = new ArrayList<>(Build.in(project.directory()).modules());
     modules.add(project.directory());
     String extension = existing(MAIN_FOLDERS, null).orElse("").replaceFirst(".*\\.", ".");
     return names(folder.equals(MAIN) ? List.of(MAIN, MAIN + "config/") : List.of(folder), profile)

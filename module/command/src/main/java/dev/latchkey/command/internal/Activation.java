@@ -1,8 +1,7 @@
-package dev.latchkey.command.migrate.internal;
+package dev.latchkey.command.internal;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.latchkey.command.internal.Selection;
 import dev.latchkey.command.internal.file.Setting;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,14 +22,14 @@ import org.springframework.core.env.Profiles;
  * @param expressions those of {@code on-profile}, one of which has to match
  * @param platform that of {@code on-cloud-platform}; empty if there is none
  */
-record Activation(@Nullable String profile, List<String> expressions, String platform) {
+public record Activation(@Nullable String profile, List<String> expressions, String platform) {
 
   private static final Pattern PROFILE = Pattern.compile("[^\\s!&|()]++");
 
   /** Each combination of the profiles in an expression is tried. */
   private static final int MAX_PROFILES = 10;
 
-  static Activation of(@Nullable String profile, List<Setting> document) {
+  public static Activation of(@Nullable String profile, List<Setting> document) {
     return new Activation(
         profile,
         values("onprofile", document),
@@ -56,7 +55,7 @@ record Activation(@Nullable String profile, List<String> expressions, String pla
    * Returns the folder for the document's secrets, relative to the secrets of its file without a
    * profile.
    */
-  String folder() {
+  public String folder() {
     String condition =
         String.join("|", expressions)
             .replace("!", "not-")
@@ -69,7 +68,7 @@ record Activation(@Nullable String profile, List<String> expressions, String pla
   }
 
   /** The ways to activate the document with no more profiles than necessary. */
-  List<Selection> selections() {
+  public List<Selection> selections() {
     CloudPlatform required = Selection.platform(platform).orElse(null);
     return (expressions.isEmpty()
             ? Stream.of(List.<String>of())
@@ -103,11 +102,11 @@ record Activation(@Nullable String profile, List<String> expressions, String pla
     return matches;
   }
 
-  boolean isConditional() {
+  public boolean isConditional() {
     return profile != null || !expressions.isEmpty() || !platform.isEmpty();
   }
 
-  boolean holdsIn(Environment environment) {
+  public boolean holdsIn(Environment environment) {
     String[] named = environment.getActiveProfiles();
     List<String> active = List.of(named.length == 0 ? environment.getDefaultProfiles() : named);
     return (profile == null || active.contains(profile))

@@ -1,4 +1,4 @@
-package dev.latchkey.command.migrate.internal;
+package dev.latchkey.command.internal.edit;
 
 import dev.latchkey.command.internal.file.FileKind;
 import java.util.ArrayList;

@@ -1,0 +1,85 @@
+package dev.latchkey.command.internal.build;
+
+import dev.latchkey.check.internal.LibraryVersion;
+import dev.latchkey.command.internal.file.TextFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** What the files of Maven or Gradle say about the project in a directory. */
+public final class Build {
+
+  private static final Pattern JAR = Pattern.compile("[/\\\\]spring-boot-(\\d[\\w.-]*)\\.jar");
+
+  private final Path directory;
+
+  private Build(Path directory) {
+    this.directory = directory;
+  }
+
+  public static Build in(Path directory) {
+    return new Build(directory);
+  }
+
+  /** The project's own POM or script. */
+  public Optional<BuildFile> file() throws IOException {
+    return BuildFile.in(directory);
+  }
+
+  /** The directories of the modules on which the project depends at run time, also indirectly. */
+  public List<Path> modules() throws IOException {
+    return BuildModules.of(directory);
+  }
+
+  /** The modules of several applications. Reads each POM once. */
+  public static Map<Path, List<Path>> modulesOfEach(Set<Path> applications) throws IOException {
+    return BuildModules.ofEach(applications);
+  }
+
+  /** The main sources and resources of the modules, named relative to the project. */
+  public List<TextFile> sourcesOfModules() throws IOException {
+    return BuildModules.sources(directory);
+  }
+
+  /**
+   * Returns the project's version of Spring Boot; empty if the project does not name it, for
+   * example because a parent from a repository does.
+   *
+   * @param classPath what the build resolved, which takes precedence
+   */
+  public Optional<LibraryVersion> bootVersion(String classPath) {
+    return JAR.matcher(classPath)
+        .results()
+        .map(each -> each.group(1))
+        .findFirst()
+        .or(() -> MavenBuild.in(directory).bootVersion())
+        .or(() -> GradleBuild.in(directory).bootVersion())
+        .filter(each -> each.matches("\\d+\\.[\\w.+-]+"))
+        .map(LibraryVersion::new);
+  }
+
+  /** Whether the application has an artifact, if only through a parent or a module. */
+  public boolean has(String artifact) throws IOException {
+    return dependencies().anyMatch(it -> it.scope() == Dependency.Scope.MAIN && it.is(artifact));
+  }
+
+  /** Whether the name of any dependency has a word, such as {@code flyway}. */
+  public boolean hasInAnyScope(String word) throws IOException {
+    Pattern pattern = Pattern.compile("\\b" + Pattern.quote(word) + "\\b");
+    return dependencies().map(Dependency::text).anyMatch(pattern.asPredicate());
+  }
+
+  private Stream<Dependency> dependencies() throws IOException {
+    return Stream.concat(Stream.of(directory), modules().stream())
+        .flatMap(
+            each ->
+                Stream.concat(
+                    Dependency.inScript(GradleBuild.in(each).text()),
+                    MavenBuild.in(each).poms().stream().flatMap(Dependency::inPom)));
+  }
+}

@@ -1,0 +1,3 @@
+package dev.latchkey.architecture.violations.command.migrate.internal;
+
+public final class MigrationPlan {}
