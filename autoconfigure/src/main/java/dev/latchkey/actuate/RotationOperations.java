@@ -11,6 +11,7 @@ import dev.latchkey.actuate.internal.text.InvalidRequestException;
 import dev.latchkey.actuate.internal.text.KeysetNotes;
 import dev.latchkey.actuate.internal.text.Outcome;
 import dev.latchkey.actuate.internal.text.PageText;
+import dev.latchkey.actuate.internal.text.RunText;
 import dev.latchkey.internal.NearestName;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemList;
@@ -20,10 +21,12 @@ import dev.latchkey.internal.problem.Text;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus;
+import dev.latchkey.key.rotation.RotationRefusedException;
 import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.key.rotation.internal.Rotator;
 import dev.latchkey.key.rotation.internal.column.ColumnStatusSource;
+import dev.latchkey.key.rotation.internal.data.RunPause;
 import dev.latchkey.secret.LookupStatus;
 import dev.latchkey.secret.rotating.internal.RotatingSecrets;
 import java.util.List;
@@ -182,6 +185,7 @@ public final class RotationOperations {
     if (data != null && !action.equals(KeyAction.FORGET.text())) {
       throw new InvalidRequestException("Only \"forget\" accepts \"data\".");
     }
+    Long rate = request.rowsPerSecond();
     if (certificates.status().containsKey(name)) {
       return performOnCertificate(name, action, request.key());
     }
@@ -189,13 +193,23 @@ public final class RotationOperations {
     if (rotator == null) {
       return secrets.names().contains(name) ? performOnSecret(name, action, request.key()) : null;
     }
+    if (request.isPause()) {
+      return pause(rotator, request);
+    }
     KeyAction known = request.keyAction();
     Long keyId = request.keyId();
     KeysetMetadata before = rotator.status().metadata();
-    Optional<String> risk =
-        data != null && rotator instanceof KeysetOwner owner
-            ? forget(owner, data, request.by())
-            : rotator.perform(known, keyId, request.force(), request.by());
+    Optional<String> risk;
+    String limit = "";
+    if (rotator instanceof KeysetOwner owner) {
+      risk =
+          data != null
+              ? forget(owner, data, request.by())
+              : owner.perform(known, keyId, request.force(), request.by(), rate);
+      limit = request.startsRun() ? RunText.rate(owner.data()) : "";
+    } else {
+      risk = rotator.perform(known, keyId, request.force(), request.by());
+    }
     KeysetStatus status = rotator.status();
     if (known == KeyAction.COMPROMISE) {
       risk = CompromiseRisks.of(status, risk);
@@ -204,7 +218,26 @@ public final class RotationOperations {
         known.text(),
         RotationDescriptor.Keyset.of(status),
         risk.orElse(null),
-        Outcome.of(known, keyId != null ? keyId.toString() : data, before, status));
+        Outcome.of(known, keyId != null ? keyId.toString() : data, before, status) + limit);
+  }
+
+  private static RotationDescriptor.Performed pause(Rotator keyset, ActionRequest request) {
+    if (request.key() != null) {
+      throw new InvalidRequestException("\"pause\" does not accept \"key\".");
+    }
+    if (!(keyset instanceof KeysetOwner owner)) {
+      throw new RotationRefusedException(
+          "Keyset %s: this application does not own it".formatted(keyset.name()),
+          "Pause its run in %s, its owner.".formatted(keyset.status().id().owner()),
+          null);
+    }
+    RunPause pause = owner.data().pause(request.by());
+    KeysetStatus status = owner.status();
+    return new RotationDescriptor.Performed(
+        request.action(),
+        RotationDescriptor.Keyset.of(status),
+        pause.risk(),
+        RunText.paused(pause, status));
   }
 
   private static Optional<String> forget(KeysetOwner rotator, String data, String by) {

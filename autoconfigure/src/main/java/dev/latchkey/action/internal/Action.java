@@ -16,6 +16,7 @@ import dev.latchkey.actuate.internal.text.PageText;
 import dev.latchkey.backup.internal.BackupSummary;
 import dev.latchkey.backup.internal.BackupWriter;
 import dev.latchkey.backup.internal.Drill;
+import dev.latchkey.backup.internal.OtherKeysets;
 import dev.latchkey.internal.ApplicationTime;
 import dev.latchkey.internal.AttendedRun;
 import dev.latchkey.internal.Inspectable;
@@ -35,6 +36,7 @@ import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.key.rotation.internal.data.Databases;
+import dev.latchkey.key.rotation.internal.data.RunPause;
 import dev.latchkey.property.internal.ActionLifecycle;
 import dev.latchkey.secret.rotating.internal.RotatingSecrets;
 import dev.latchkey.store.Backend;
@@ -104,6 +106,10 @@ final class Action {
       }
       if (arguments.rewrapsAll()) {
         return new RewrapAll(rotation, operations, context).perform(arguments.request());
+      }
+      if (arguments.isPause() && arguments.name().isEmpty()) {
+        return new PauseAll(rotation.owners(), operations, commands, OtherKeysets.in(context))
+            .perform(arguments.request());
       }
       if (arguments.isBatch()) {
         return actOnEach(arguments.request());
@@ -329,6 +335,9 @@ final class Action {
     if (!(result instanceof Performed performed)) {
       return unknown(name);
     }
+    if (request.isPause()) {
+      return report(name, performed, ExitCode.DONE, String.valueOf(performed.message()));
+    }
     KeyAction action = request.keyAction();
     if (action == KeyAction.REENCRYPT || action == KeyAction.DECRYPT) {
       RunWatch.End end =
@@ -357,7 +366,11 @@ final class Action {
     }
     boolean runFollows =
         action == KeyAction.ROTATE
-            && owners().anyMatch(it -> it.definition().reencryptsAfterRotation());
+            && owners()
+                .anyMatch(
+                    it ->
+                        it.definition().reencryptsAfterRotation()
+                            && !RunPause.holds(it.data().reencryptionStatus()));
     boolean isOpen =
         RotationOperations.isOpen(performed, request.key())
             || (action == KeyAction.COUNT && isPartlyCounted(performed.keyset()))
@@ -372,8 +385,9 @@ final class Action {
   /** Whether the compromised key stays active until an operator replaces it. */
   static boolean keepsCompromisedKey(KeysetOwner keyset) {
     return keyset.data().metadata().active().compromised()
-        && !keyset.data().rotatesInSteps()
-        && !Outcome.isReplacedAutomatically(keyset.status());
+        && (keyset.data().rotatesInSteps()
+            ? RunPause.holds(keyset.data().reencryptionStatus())
+            : !Outcome.isReplacedAutomatically(keyset.status()));
   }
 
   private static boolean isPartlyCounted(Keyset keyset) {

@@ -29,7 +29,7 @@ final class Arguments {
       List.of(Option.KEYSET, Option.SECRET, Option.CERTIFICATE);
 
   private static final List<String> FOR_WHOLE_KEYSETS =
-      List.of("compromise", "reencrypt", "rewrap");
+      List.of("compromise", "reencrypt", "rewrap", ActionRequest.PAUSE);
 
   private static final List<String> FOR_COMPROMISED_KEYS =
       List.of("schedule-destroy", "cancel-destroy", "destroy");
@@ -107,7 +107,13 @@ final class Arguments {
     long subjects = SUBJECTS.stream().filter(options::containsKey).count();
     require(subjects < 2, "An action takes only one keyset, secret or certificate.");
     require(
-        subjects == 1 || isForAllKeysets() || isStatus() || isBackup() || isDrill() || rewrapsAll(),
+        subjects == 1
+            || isForAllKeysets()
+            || isStatus()
+            || isBackup()
+            || isDrill()
+            || rewrapsAll()
+            || isPause(),
         "\"%s\" requires %s.".formatted(action(), Option.KEYSET.example()));
   }
 
@@ -123,6 +129,7 @@ final class Arguments {
     }
     // before a count that may take long
     get(Option.PAGE).ifPresent(page -> requireWritable("page", page));
+    Long unused = request().rowsPerSecond();
     checkDrill();
     if (isBackup()) {
       SUBJECTS.forEach(this::refuse);
@@ -253,6 +260,10 @@ final class Arguments {
     return Option.COMPROMISED.equals(options.get(Option.KEY));
   }
 
+  boolean isPause() {
+    return action().equals(ActionRequest.PAUSE);
+  }
+
   boolean isDrill() {
     return action().equals(Option.DRILL);
   }
@@ -276,7 +287,7 @@ final class Arguments {
   }
 
   Purpose purpose() {
-    return KeyAction.find(action()).filter(it -> it != KeyAction.COUNT).isPresent()
+    return (isPause() || KeyAction.find(action()).filter(it -> it != KeyAction.COUNT).isPresent())
         ? Purpose.ACTION
         : Purpose.INSPECTION;
   }
@@ -305,6 +316,7 @@ final class Arguments {
         options.get(Option.KEY),
         options.get(Option.DATA),
         Boolean.parseBoolean(options.get(Option.FORCE)),
-        actor());
+        actor(),
+        options.get(Option.RATE));
   }
 }

@@ -145,7 +145,13 @@ final class Batch {
               Objects.requireNonNull(
                   operations.perform(
                       new ActionRequest(
-                          keyset, request.action(), key, null, /* force= */ false, request.by()))));
+                          keyset,
+                          request.action(),
+                          key,
+                          null,
+                          /* force= */ false,
+                          request.by(),
+                          request.rate()))));
     } catch (LatchkeyException ex) {
       logger.warn("Keyset {} is left: {}", keyset, ex.getMessage()); // others may take hours
       leave(
@@ -227,7 +233,9 @@ final class Batch {
 
   /** The command for one keyset, or for all keysets if the name is empty. */
   String command(String action, String keyset, @Nullable String key) {
-    return command(commands, action, keyset, key);
+    boolean hasRate = request.rate() != null && action.equals(request.action());
+    return command(commands, action, keyset, key)
+        + (hasRate ? " %s=%s".formatted(Option.RATE.flag(), request.rate()) : "");
   }
 
   static String command(JarCommands commands, String action, String keyset, @Nullable String key) {

@@ -1,5 +1,6 @@
 package dev.latchkey.action.internal;
 
+import dev.latchkey.actuate.internal.text.ActionRequest;
 import dev.latchkey.internal.NearestName;
 import dev.latchkey.key.rotation.KeyAction;
 import java.util.List;
@@ -19,6 +20,7 @@ enum Option {
   DATA("NAME", "the data to forget"),
   FORCE("true", "overrides a precaution"),
   ACCEPT_UNCHANGED("true", "with reencrypt, confirms plaintext that a converter passes on"),
+  RATE("ROWS_PER_SECOND", "with reencrypt or decrypt, limits this run and later runs"),
   ACTOR("NAME", "who acts, for receipts and the log"),
   FORMAT("json", "prints JSON instead of text"),
   PAGE("FILE", "with status, saves the page"),
@@ -69,7 +71,7 @@ enum Option {
   /** The values of {@link #ACTION}. */
   static List<String> actions() {
     return Stream.concat(
-            Stream.of(STATUS, BACKUP, DRILL, DESTRUCTION_STEPS, PUBLIC_KEYS),
+            Stream.of(STATUS, BACKUP, DRILL, DESTRUCTION_STEPS, PUBLIC_KEYS, ActionRequest.PAUSE),
             Stream.of(KeyAction.values()).map(KeyAction::text))
         .toList();
   }

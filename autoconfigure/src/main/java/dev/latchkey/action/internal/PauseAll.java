@@ -5,6 +5,7 @@ import dev.latchkey.actuate.RotationDescriptor.Performed;
 import dev.latchkey.actuate.RotationOperations;
 import dev.latchkey.actuate.internal.text.ActionRequest;
 import dev.latchkey.actuate.internal.text.JarCommands;
+import dev.latchkey.backup.internal.OtherKeysets;
 import dev.latchkey.internal.problem.Remedy;
 import dev.latchkey.internal.problem.Request;
 import dev.latchkey.key.rotation.KeyAction;
@@ -20,13 +21,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Pauses the unfinished run of each keyset. A failure does not keep the other runs going. */
-record PauseAll(List<KeysetOwner> keysets, RotationOperations operations, JarCommands commands) {
+record PauseAll(
+    List<KeysetOwner> keysets,
+    RotationOperations operations,
+    JarCommands commands,
+    OtherKeysets others) {
 
   private static final Logger logger = LoggerFactory.getLogger(PauseAll.class);
 
   Report perform(ActionRequest all) {
     Map<String, Performed> paused = new TreeMap<>();
-    Map<String, String> left = new TreeMap<>();
+    List<Batch.Left> left = new ArrayList<>();
     List<String> lines = new ArrayList<>();
     List<String> names =
         keysets.stream()
@@ -51,12 +56,12 @@ record PauseAll(List<KeysetOwner> keysets, RotationOperations operations, JarCom
                   + commands.request(name, decrypts ? Request.decrypt() : Request.reencrypt()));
         }
       } catch (LatchkeyException ex) {
-        left.put(name, String.valueOf(ex.getMessage()));
-        lines.add(
-            "Left: keyset %s is not paused: %s. %s"
-                .formatted(name, ex.getMessage(), commands.advice(name, Remedy.of(ex))));
+        String reason = "%s. %s".formatted(ex.getMessage(), commands.advice(name, Remedy.of(ex)));
+        left.add(
+            new Batch.Left(name, null, reason, Batch.command(commands, all.action(), name, null)));
       }
     }
+    left.forEach(each -> lines.add(each.text()));
     if (lines.isEmpty()) {
       lines.add(
           names.isEmpty()
@@ -64,9 +69,10 @@ record PauseAll(List<KeysetOwner> keysets, RotationOperations operations, JarCom
               : "There is nothing to pause. These keysets have no unfinished run: %s."
                   .formatted(String.join(", ", names)));
     }
+    lines.addAll(others.lines(all.action()));
     return new Report(
         left.isEmpty() ? ExitCode.DONE : ExitCode.FAILED,
         String.join("\n", lines),
-        Map.of("keysets", paused, "left", left));
+        Map.of("keysets", paused, "left", left, "leftOut", others.leftOut(all.action())));
   }
 }

@@ -7,6 +7,7 @@ import dev.latchkey.key.KeyState;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.key.rotation.internal.data.KeysetData;
+import dev.latchkey.key.rotation.internal.data.RunPause;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -33,9 +34,17 @@ record ReencryptAll(Batch batch, UncountedData uncounted, ActionProcess process)
     List<KeysetOwner> keysets = new ArrayList<>(batch.keysets());
     // writes may be paused until the run of an index is complete
     keysets.sort(Comparator.comparing(it -> !it.definition().template().family().outputsChange()));
+    boolean isPaused = false;
     for (KeysetOwner each : keysets) {
+      if (isPaused && each.data().isReencrypted()) { // the next run would bring the load back
+        batch.skip(
+            each.name(),
+            "Its run was not started, because an operator has paused the run before it.",
+            batch.command(KeyAction.REENCRYPT.text(), each.name(), null));
+        continue;
+      }
       each.refreshKeys(); // its key may have been replaced during an earlier run
-      reencrypt(each);
+      isPaused |= reencrypt(each) && RunPause.holds(each.data().reencryptionStatus());
     }
     if (keysets.stream().anyMatch(ReencryptAll::hasCompromisedKey)) {
       batch.next(
@@ -49,7 +58,8 @@ record ReencryptAll(Batch batch, UncountedData uncounted, ActionProcess process)
         .anyMatch(it -> it.state() == KeyState.COMPROMISED);
   }
 
-  private void reencrypt(KeysetOwner keyset) throws InterruptedException {
+  /** Returns whether it has requested a run. */
+  private boolean reencrypt(KeysetOwner keyset) throws InterruptedException {
     String name = keyset.name();
     KeysetData data = keyset.data();
     AttendedRun run = data.attendedRun().orElse(null);
@@ -72,7 +82,9 @@ record ReencryptAll(Batch batch, UncountedData uncounted, ActionProcess process)
       process.beforeExit(run::leave);
       batch.perform(name, null, started -> ended(keyset, new RunWatch(keyset, run).await(), alone));
       run.leave(); // after a failure, an instance can resume while this process continues
+      return true;
     }
+    return false;
   }
 
   private void ended(KeysetOwner keyset, RunWatch.End end, String again) {

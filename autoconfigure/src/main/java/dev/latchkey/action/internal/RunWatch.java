@@ -2,6 +2,7 @@ package dev.latchkey.action.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.StoreUnavailableException;
+import dev.latchkey.actuate.internal.text.RunText;
 import dev.latchkey.internal.AttendedRun;
 import dev.latchkey.internal.Printable;
 import dev.latchkey.key.KeyMetadata;
@@ -26,7 +27,12 @@ record RunWatch(KeysetOwner keyset, AttendedRun run) {
 
   End await() throws InterruptedException {
     String shown = "";
+    boolean ignoresRate = keyset.data().reasonToIgnoreRate().isPresent();
     int failures = 0;
+    String rate = RunText.rate(keyset.data());
+    if (!rate.isEmpty()) {
+      System.err.println(rate.strip());
+    }
     while (run.isUnderWay()) {
       KeysetStatus status = keyset.status();
       if (status.frozen()) {
@@ -49,7 +55,8 @@ record RunWatch(KeysetOwner keyset, AttendedRun run) {
       }
     }
     keyset.refreshKeys(); // a rotation in the last seconds outdates the run
-    return end(Objects.requireNonNull(keyset.status().reencryption()));
+    End end = end(Objects.requireNonNull(keyset.status().reencryption()));
+    return new End(end.code(), end.message() + (ignoresRate ? rate : RunText.rate(keyset.data())));
   }
 
   private End end(Reencryption last) {

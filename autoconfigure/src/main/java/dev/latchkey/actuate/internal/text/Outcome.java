@@ -3,6 +3,7 @@ package dev.latchkey.actuate.internal.text;
 import dev.latchkey.key.KeysetMetadata;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus;
+import dev.latchkey.key.rotation.internal.data.RunPause;
 import org.jspecify.annotations.Nullable;
 
 /** Says in one sentence what an action on a keyset has done. */
@@ -71,6 +72,9 @@ public final class Outcome {
   }
 
   private static String untilReplaced(KeysetStatus keyset) {
+    if (RunPause.holds(keyset.reencryption()) && keyset.template().family().outputsChange()) {
+      return "still active, while the re-encryption is paused: attention says how to replace it";
+    }
     return isReplacedAutomatically(keyset)
         ? "active until every instance knows its replacement"
         : "still active: attention says how to replace it";
