@@ -9,6 +9,7 @@ import dev.latchkey.key.rotation.internal.column.ColumnPair;
 import dev.latchkey.key.rotation.internal.column.OnePassCount;
 import dev.latchkey.key.rotation.internal.data.DataReencryption;
 import dev.latchkey.key.rotation.internal.data.ReferenceSource;
+import dev.latchkey.key.rotation.internal.data.StoredDataCheck;
 import dev.latchkey.reencryption.internal.jdbc.ColumnCounter;
 import dev.latchkey.reencryption.internal.jdbc.RegisteredColumn;
 import dev.latchkey.store.Backend;
@@ -29,7 +30,8 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.context.SmartLifecycle;
 
 /** Registers the application's data, and follows the re-encryption that is requested for it. */
-final class ReencryptionJobs implements SmartInitializingSingleton, SmartLifecycle {
+final class ReencryptionJobs
+    implements SmartInitializingSingleton, SmartLifecycle, StoredDataCheck {
 
   /** How long stopping waits for the current batches. */
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
@@ -46,6 +48,7 @@ final class ReencryptionJobs implements SmartInitializingSingleton, SmartLifecyc
 
   private final List<ReencryptionJob> jobs = new CopyOnWriteArrayList<>();
   private final Map<String, List<Reencryption<?>>> byKeyset = new HashMap<>();
+  private final List<Reencryption<?>> registered = new CopyOnWriteArrayList<>();
   private volatile boolean running;
 
   /**
@@ -119,6 +122,7 @@ final class ReencryptionJobs implements SmartInitializingSingleton, SmartLifecyc
   }
 
   private void count(Reencryption<?> data, @Nullable String bean) {
+    registered.add(data);
     Optional<RegisteredColumn> column =
         data.asColumn(
             ReferenceSource.name(data, bean),
@@ -184,6 +188,14 @@ final class ReencryptionJobs implements SmartInitializingSingleton, SmartLifecyc
     if (running) {
       job.follow(followers);
     }
+  }
+
+  @Override
+  public List<StoredDataCheck.Result> check(Set<String> unavailable) {
+    return registered.stream()
+        .filter(each -> !unavailable.contains(each.keyset()))
+        .map(each -> new KeyCheck(each, registered, rotation.registry(), unavailable).run())
+        .toList();
   }
 
   @Override
