@@ -1,6 +1,6 @@
 name: Release
 
-# A tag such as v1.2.3 publishes that version. RELEASING.md lists the variables and secrets.
+# A tag such as v1.2.3 becomes a release on GitHub. RELEASING.md lists what Maven Central needs in addition.
 on:
   push:
     tags: ["v[0-9]+.[0-9]+.[0-9]+*"]
@@ -19,7 +19,6 @@ jobs:
       RELEASE_SCM_URL: ${{ github.server_url }}/${{ github.repository }}
       RELEASE_DEVELOPERS: ${{ vars.RELEASE_DEVELOPERS }}
     steps:
-      - run: ': "${RELEASE_DEVELOPERS:?Set this variable of the repository, see RELEASING.md}"'
       - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
         with:
           persist-credentials: false
@@ -41,6 +40,7 @@ jobs:
   # Only this job has secrets, and it runs neither Maven nor a test.
   publish:
     needs: build
+    if: vars.RELEASE_DEVELOPERS != ''
     runs-on: ubuntu-latest
     timeout-minutes: 45
     name: Sign and publish
@@ -63,10 +63,10 @@ jobs:
           CENTRAL_PASSWORD: ${{ secrets.CENTRAL_PASSWORD }}
 
   announce:
-    needs: publish
+    needs: build
     runs-on: ubuntu-latest
     timeout-minutes: 10
-    name: Attach the command and the SBOMs to a release on GitHub
+    name: Attach the jars, the command and the SBOMs to a release on GitHub
     permissions:
       actions: read
       contents: write
