@@ -96,6 +96,8 @@
     <!-- A module that is not published sets it. The profile 'release' then adds nothing to that module. -->
     <maven.deploy.skip>false</maven.deploy.skip>
     <maven.install.skip>${maven.deploy.skip}</maven.install.skip>
+    <maven.source.skip>${maven.deploy.skip}</maven.source.skip>
+    <cyclonedx.skip>${maven.deploy.skip}</cyclonedx.skip>
     <!-- A module whose packages outside of 'internal' have no public type sets it. -->
     <maven.javadoc.skip>${maven.deploy.skip}</maven.javadoc.skip>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -1064,7 +1066,6 @@
                   <goal>jar-no-fork</goal>
                 </goals>
                 <configuration>
-                  <skipSource>${maven.deploy.skip}</skipSource>
                   <archive>
                     <manifestEntries>
                       <Automatic-Module-Name>${module.name}</Automatic-Module-Name>
@@ -1084,7 +1085,6 @@
                   <goal>makeBom</goal>
                 </goals>
                 <configuration>
-                  <skip>${maven.deploy.skip}</skip>
                   <outputFormat>json</outputFormat>
                   <includeProvidedScope>false</includeProvidedScope>
                 </configuration>

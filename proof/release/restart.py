@@ -1,6 +1,7 @@
 """Lets the application encrypt, rotate, restart and decrypt.
 
-Usage: restart.py JAR DIRECTORY. The store, its key and the log are in the directory.
+Usage: restart.py JAR DIRECTORY. The store, its key and the log are in the directory. A later run in the same
+directory also decrypts a value of the earlier run.
 """
 
 import json
@@ -46,8 +47,12 @@ def key_id(ciphertext: bytes) -> bytes:
 
 
 def main(jar: Path, directory: Path) -> None:
+    kept = directory / "ciphertext"
     with application(jar, directory) as url:
+        if kept.exists() and post(f"{url}/decrypt", kept.read_bytes()) != b"before":
+            sys.exit("The plaintext of the earlier run differs")
         before = post(f"{url}/encrypt", b"before")
+        kept.write_bytes(before)
         rotate = json.dumps({"action": "rotate", "force": True}).encode()
         post(f"{url}/actuator/rotation/orders", rotate, "application/json")
         after = post(f"{url}/encrypt", b"after")

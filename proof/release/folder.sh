@@ -1,0 +1,40 @@
+# shellcheck shell=bash
+# The small Maven repository that an application commits, for add-to and .ci/release.
+lines=$(dirname "${BASH_SOURCE[0]}")/lines
+
+# Usage: build_lines BUILD_FILE VERSION. Prints what to paste into a build file of that name.
+build_lines() {
+  case $1 in
+    pom.xml) cat "$lines/maven.md" ;;
+    build.gradle) cat "$lines/gradle.md" ;;
+    build.gradle.kts)
+      # shellcheck disable=SC2016
+      sed 's/build\.gradle/&.kts/; s/ def / val /; s/("latchkey", JavaExec)/<JavaExec>("latchkey")/; s/System\.in/System.`in`/' \
+        "$lines/gradle.md"
+      ;;
+  esac | sed "s/@latchkey@/$2/"
+}
+
+# Usage: fill_folder REPOSITORY VERSION FOLDER. Replaces Latchkey in the folder with each module's jar and POM.
+fill_folder() {
+  local staged=$3/dev/latchkey.new module artifact file
+  rm -rf "$staged"
+  for module in "$1"/dev/latchkey/*/"$2"; do
+    artifact=$(basename "${module%/*}")
+    mkdir -p "$staged/$artifact/$2"
+    cp "$module/$artifact-$2".* "$staged/$artifact/$2"
+  done
+  rm -rf "$3/dev/latchkey"
+  mv "$staged" "$3/dev/latchkey"
+  # Projects ignore *.jar, convert line ends, or send jars to Git LFS. Each would break the build of another clone.
+  echo '!*' >"$3/.gitignore"
+  echo '* -text -filter linguist-vendored' >"$3/.gitattributes"
+  {
+    printf '# Latchkey %s\n\n' "$2"
+    echo "This Maven repository belongs in .mvn/latchkey or gradle/latchkey. Latchkey's script add-to replaces it."
+    for file in pom.xml build.gradle build.gradle.kts; do
+      printf '\n## %s\n\n' $file
+      build_lines $file "$2"
+    done
+  } >"$3/README.md"
+}
