@@ -61,7 +61,9 @@ final class ImportedStore implements AutoCloseable {
                   new LatchkeyException(
                       "%s does not contain keyset %s".formatted(from, keyset),
                       "Name the store that the application used. The name of the keyset and"
-                          + " spring.application.name must not change."));
+                          + " spring.application.name must not change. A keyset of another owner"
+                          + " cannot be imported: to take over a table of another service, see"
+                          + " Latchkey's docs/start/workers.md."));
     } catch (LatchkeyException ex) {
       throw new LatchkeyException(
           from.named(String.valueOf(ex.getMessage())), from.named(ex.action()), ex);
