@@ -26,7 +26,7 @@ class GettingStartedIntegrationTests {
 
   private static final String PASSWORD = "Tq7vKp2mXw9zLr4d";
 
-  private static final String GOAL = "mvn -q dev.latchkey:latchkey-maven-plugin:";
+  private static final String GOAL = "mvn -q dev.latchkey:latchkey-maven-plugin:0.1.0-SNAPSHOT:";
 
   private static final String RUN = "mvn spring-boot:run \"-Dspring-boot.run.profiles=";
 
