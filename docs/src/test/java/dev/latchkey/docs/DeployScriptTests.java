@@ -1,9 +1,7 @@
 package dev.latchkey.docs;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.latchkey.test.internal.machine.Machine;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -62,11 +60,6 @@ class DeployScriptTests {
   }
 
   private String run(String script) throws Exception {
-    ProcessBuilder shell = Machine.sh("-c", script, Path.of("..").toAbsolutePath().toString());
-    shell.environment().keySet().removeIf(name -> name.startsWith("GIT_"));
-    shell.environment().put("GIT_CONFIG_GLOBAL", "/dev/null");
-    shell.environment().put("PATH", directory.resolve("bin") + ":" + System.getenv("PATH"));
-    Process process = shell.directory(directory.toFile()).redirectErrorStream(true).start();
-    return new String(process.getInputStream().readAllBytes(), UTF_8);
+    return ScriptShell.run(directory, script);
   }
 }

@@ -1,0 +1,161 @@
+package dev.latchkey.docs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Runs {@code add-to} with a script in place of Maven. {@code .ci/release} uses the real build. */
+@Tag("slow")
+class AddToScriptTests {
+
+  private static final String MAVEN =
+      """
+      #!/bin/sh
+      for each; do
+        case $each in
+          */pom.xml) version=$(sed 's/<[^>]*>//g' "$each") ;;
+          -DaltDeploymentRepository=*) repository=${each#*file://} ;;
+          --fail) exit 1 ;;
+        esac
+      done
+      for artifact in latchkey-bom latchkey-command; do
+        mkdir -p "$repository/dev/latchkey/$artifact/$version"
+        for ending in .pom .jar .jar.sha1 -exec.jar -bin.zip; do
+          echo "$ending" >"$repository/dev/latchkey/$artifact/$version/$artifact-$version$ending"
+        done
+      done
+      """;
+
+  private static final String MILESTONE =
+      Page.of("add-to").text().replaceFirst("(?s).*next_milestone=(\\d+).*", "$1");
+
+  private static final String ADD = "clone/add-to 'my shop'";
+
+  @TempDir private Path directory;
+
+  @BeforeEach
+  void createRepositories() throws IOException {
+    Files.writeString(Files.createDirectory(directory.resolve("bin")).resolve("mvn"), MAVEN);
+    assertThat(
+            run(
+                """
+                chmod +x bin/mvn
+                mkdir -p clone/proof 'my shop/apps/web'
+                cp -p "$0/add-to" clone
+                cp -R "$0/proof/release" clone/proof
+                echo '<version>1.0.0-SNAPSHOT</version>' >clone/pom.xml
+                echo target >clone/.gitignore
+                echo '<project/>' >'my shop/pom.xml'
+                printf '*.jar\\ndev/\\n' >'my shop/.gitignore'
+                """))
+        .isEmpty();
+    commit("clone");
+    commit("my shop");
+  }
+
+  @Test
+  void givesAnotherCloneTheSameJarsAndPoms() throws IOException {
+    String version = version();
+    String file = "latchkey-command-" + version;
+
+    assertThat(run(ADD))
+        .contains("<latchkey.version>" + version + "<", "COPY .mvn .mvn", "external:*")
+        .doesNotContain("Warning", "gradle");
+
+    assertThat(run("git -C clone status -s; git -C 'my shop' status -s")).isEqualTo("?? .mvn/\n");
+    assertThat(directory.resolve("clone/target/" + file + "-bin.zip")).exists();
+    commit("my shop");
+    assertThat(run("git clone -qc core.autocrlf=true 'my shop' b; diff -r 'my shop/.mvn' b/.mvn"))
+        .isEmpty();
+    assertThat(run("ls b/.mvn/latchkey/dev/latchkey/latchkey-command/*").lines())
+        .containsExactlyInAnyOrder(file + ".jar", file + ".jar.sha1", file + ".pom");
+  }
+
+  @Test
+  void replacesTheOldVersionAndNamesTheFilesThatHaveIt() throws IOException {
+    String old = version();
+    run(ADD + "; echo " + old + " >'my shop/pom.xml'");
+    commit("clone");
+
+    assertThat(run(ADD)).contains("replace " + old + " with " + version(), "is in pom.xml");
+    assertThat(run("find 'my shop/.mvn'")).contains(version()).doesNotContain(old);
+  }
+
+  @Test
+  void changesNothingWhenTheBuildFails() throws IOException {
+    run(ADD);
+    commit("my shop");
+    commit("clone");
+
+    assertThat(run(ADD + " --fail; echo exit $?")).contains("is unchanged", "exit 1");
+    assertThat(run("git -C 'my shop' status -s --ignored")).isEmpty();
+  }
+
+  @Test
+  void warnsOfAnIgnoredFolderAndOfUncommittedChanges() throws IOException {
+    assertThat(run("echo .mvn/ >'my shop/.gitignore'; echo >>clone/pom.xml; " + ADD))
+        .contains("Git ignores", ".gitignore:1:.mvn/", "uncommitted changes");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "pom.xml, pom.xml, .mvn, <latchkey.version>",
+    "settings.gradle, build.gradle, gradle, def latchkeyVersion",
+    "settings.gradle.kts, build.gradle.kts, gradle, val latchkeyVersion"
+  })
+  void usesTheRootOfTheBuildWhenGivenAModule(String root, String own, String folder, String line)
+      throws IOException {
+    Files.writeString(directory.resolve("my shop/" + root), "<module>apps/web</module>");
+    Files.createFile(directory.resolve("my shop/apps/web/" + own));
+
+    assertThat(run(ADD + "/apps/web")).contains(line);
+    assertThat(directory.resolve("my shop/" + folder + "/latchkey/dev")).isNotEmptyDirectory();
+    assertThat(run("ls -A 'my shop/apps/web'").lines()).containsExactly(own);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'', Usage",
+    "typo, not a directory",
+    "bin, has no pom.xml",
+    "clone, Latchkey itself"
+  })
+  void refusesBeforeTheBuild(String argument, String message) throws IOException {
+    assertThat(run("clone/add-to " + argument + "; echo exit $?"))
+        .contains(message, "exit 2")
+        .doesNotContain("Building");
+  }
+
+  @Test
+  void namesAMilestoneThatIsNotReleased() {
+    assertThat(Page.of("docs/reference/upgrade.md").text().lines())
+        .as("raise next_milestone in add-to")
+        .noneMatch(line -> line.startsWith("| Milestone " + MILESTONE + " |"));
+  }
+
+  private String version() throws IOException {
+    return "1.0.0-M%s-g%s".formatted(MILESTONE, run("git -C clone rev-parse HEAD").substring(0, 8));
+  }
+
+  private void commit(String repository) throws IOException {
+    String script =
+        """
+        cd '%s' && git init -q && git add . &&
+        git -c user.name=a -c user.email=a@example.org commit --allow-empty -qm next
+        """
+            .formatted(repository);
+    assertThat(run(script)).isEmpty();
+  }
+
+  private String run(String script) throws IOException {
+    return ScriptShell.run(directory, script);
+  }
+}
