@@ -21,6 +21,7 @@ import org.springframework.context.LifecycleProcessor;
 import org.springframework.context.support.AbstractApplicationContext;
 import org.springframework.core.env.CommandLinePropertySource;
 import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.Environment;
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.SimpleCommandLinePropertySource;
 import org.springframework.core.io.support.SpringFactoriesLoader;
@@ -42,6 +43,7 @@ final class ActionLaunch {
   private final Arguments arguments;
   private final ActionProcess process;
   private final RejectedCredentials rejected = new RejectedCredentials();
+  private @Nullable Environment prepared;
   private @Nullable DrillLaunch drill;
 
   private ActionLaunch(SpringApplication application, Arguments arguments, ActionProcess process) {
@@ -85,6 +87,7 @@ final class ActionLaunch {
 
   /** Marks the environment, and keeps the options from becoming properties. */
   void prepare(ConfigurableEnvironment environment, BootstrapRegistry bootstrap) {
+    prepared = environment;
     ProcessPurpose.set(arguments.purpose(), environment);
     arguments.traits().forEach(each -> ProcessPurpose.add(each, environment));
     application.setBannerMode(Banner.Mode.OFF);
@@ -180,21 +183,33 @@ final class ActionLaunch {
             .noneMatch(it -> it.reportException(failure))) {
       LoggerFactory.getLogger(ActionLaunch.class).error("The action failed", failure);
     }
-    boolean lacksProfile =
-        context != null && context.getEnvironment().getActiveProfiles().length == 0;
     throw process.exit(
         Causes.of(failure)
             .filter(LatchkeyException.class::isInstance)
             .findFirst()
             .map(it -> Report.of((LatchkeyException) it, UnaryOperator.identity()))
-            .map(it -> lacksProfile ? it.withNote(NO_PROFILE) : it)
             .or(rejected::report)
-            .orElseGet(
-                () ->
-                    Report.error(
-                        ExitCode.FAILED,
-                        "The application failed with " + failure.getClass().getName(),
-                        "See the log for the cause. An action needs the same configuration and servers as the deployed application.")));
+            .orElseGet(() -> FailureCause.of(failure))
+            .withHeading(profilesOf(context != null ? context.getEnvironment() : prepared)));
+  }
+
+  /** A wrong profile is the usual reason why only an action fails. */
+  private static String profilesOf(@Nullable Environment environment) {
+    String unknown = "The active profiles are unknown.";
+    if (environment == null) {
+      return unknown;
+    }
+    try {
+      String active = String.join(", ", environment.getActiveProfiles());
+      if (active.isEmpty()) { // Spring Boot activates them only after it has read all files
+        active =
+            environment.getProperty(
+                "spring.profiles.active", environment.getProperty("spring.profiles.default", ""));
+      }
+      return active.isEmpty() ? NO_PROFILE : "Active profiles: %s.".formatted(active);
+    } catch (RuntimeException ex) { // an invalid profile can be the failure itself
+      return unknown;
+    }
   }
 
   private final class InsteadOfStarting implements LifecycleProcessor {

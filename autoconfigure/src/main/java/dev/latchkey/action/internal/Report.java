@@ -66,6 +66,16 @@ record Report(ExitCode code, String text, Object body) {
         "A running instance resumes a re-encryption, and so does the same command. Before you repeat any other action, check with --latchkey.action=status whether it was performed.");
   }
 
+  /** This report below a first line. For a program, that line precedes the fix. */
+  Report withHeading(String line) {
+    return new Report(
+        code,
+        line + "\n" + text,
+        body instanceof Refusal refusal
+            ? new Refusal(refusal.error(), line + " " + refusal.fix(), refusal.allowedFrom())
+            : body);
+  }
+
   /** This report with a further paragraph for a person. */
   Report withNote(String note) {
     return new Report(code, text + "\n\n" + note, body);
