@@ -6,6 +6,8 @@ import dev.latchkey.internal.problem.Remedy;
 import dev.latchkey.internal.problem.Request;
 import dev.latchkey.internal.problem.Text;
 import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -89,9 +91,16 @@ public record JarCommands(String launcher) implements Commands {
     return command + (request.property() == null ? "" : Shell.command(" --%s", request.property()));
   }
 
-  /** The command that writes a backup into the working directory. */
+  /** The command that writes a backup on this machine. */
   public String backup() {
-    return launcher + " --latchkey.action=backup --latchkey.output=.";
+    return backup(Path.of("."));
+  }
+
+  /** A container with a read-only root file system can usually write only temporary files. */
+  public String backup(Path workingDirectory) {
+    Path output =
+        Path.of(Files.isWritable(workingDirectory) ? "." : System.getProperty("java.io.tmpdir"));
+    return launcher + Shell.command(" --latchkey.action=backup --latchkey.output=%s", output);
   }
 
   /** The command that rewraps every keyset of the application. */
