@@ -26,15 +26,13 @@ import org.springframework.util.StringUtils;
 /** Connects to the database that {@code spring.datasource} configures. */
 public record ApplicationDatabase(Project project, Console console) {
 
-  private static final String PASSWORD = "spring.datasource.password";
-
   /**
    * Returns the data source, which is not connected yet.
    *
    * @param username replaces that of the application, and is prompted for its password
    */
   public DataSource open(Environment environment, @Nullable String username) {
-    return open(environment, username, user -> environment.getProperty(PASSWORD, ""));
+    return open(environment, username, user -> PoolSetting.PASSWORD.in(environment).orElse(""));
   }
 
   /** The same for an operator, who may have the database's password instead of the master key. */
@@ -56,7 +54,7 @@ public record ApplicationDatabase(Project project, Console console) {
 
   private String passwordOf(String user, Environment environment) {
     try {
-      return environment.getProperty(PASSWORD, "");
+      return PoolSetting.PASSWORD.in(environment).orElse("");
     } catch (SecretLookupException ex) {
       if (Questions.terminal().isEmpty()) {
         throw ex;
@@ -67,10 +65,9 @@ public record ApplicationDatabase(Project project, Console console) {
 
   private DataSource open(
       Environment environment, @Nullable String username, UnaryOperator<String> passwords) {
-    String configured = environment.getProperty("spring.datasource.url", "");
+    String configured = PoolSetting.URL.in(environment).orElse("");
     JdbcUrl parsed = new JdbcUrl(configured);
-    String user =
-        username != null ? username : environment.getProperty("spring.datasource.username");
+    String user = username != null ? username : PoolSetting.USERNAME.in(environment).orElse(null);
     if (configured.isEmpty() || (user == null && !parsed.hasUser())) {
       throw new LatchkeyException(
           "spring.datasource.url or spring.datasource.username is not set",

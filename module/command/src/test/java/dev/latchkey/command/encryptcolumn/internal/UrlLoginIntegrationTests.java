@@ -45,6 +45,28 @@ class UrlLoginIntegrationTests extends ClubProject {
     assertThat(run(url + WRONG, null, null).err()).contains("password authentication failed");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "spring.datasource.url=",
+        "spring.datasource.username=nobody\nspring.datasource.password=wrong\nspring.datasource.hikari.jdbcUrl="
+      })
+  void prefersTheSettingsOfHikari(String start) throws IOException {
+    usePostgres();
+    createMembers();
+    jdbc.execute("create user %s superuser password '%s'".formatted(schema, PASSWORD));
+    Files.write(
+        project.resolve("application.properties"),
+        List.of(
+            start + PostgresServer.shared().url() + "?currentSchema=" + schema,
+            "spring.datasource.hikari.username=" + schema,
+            "spring.datasource.hikari.password=" + PASSWORD));
+
+    Run run = Run.in(project, "encrypt-column");
+
+    assertThat(run.out()).as(run.err()).contains("club_member.email: 0 plain");
+  }
+
   @Test
   void prefersTheUrlOnMariaDb() throws IOException {
     String url = "jdbc:mariadb://%s/%s?".formatted(createMariaDbUser(), schema);
