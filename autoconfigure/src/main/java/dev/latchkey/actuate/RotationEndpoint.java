@@ -173,7 +173,7 @@ public class RotationEndpoint implements EnvironmentAware {
    * Performs an action on a keyset. The action {@code rotate} on a secret reads it again, and
    * requests a new lease if it is leased. On a certificate, it renews it now.
    *
-   * @param action the name of a {@link KeyAction}
+   * @param action the name of a {@link KeyAction}, or {@code pause}
    * @param key the id of a key, for actions that require one
    * @param force whether to perform an action that is not allowed yet, unless data could be lost
    * @return a {@link RotationDescriptor.Performed}, a {@link SecretDescriptor.Performed} or a
@@ -186,7 +186,7 @@ public class RotationEndpoint implements EnvironmentAware {
   @WriteOperation
   public @Nullable Object perform(
       @Selector String name, String action, @Nullable String key, @Nullable Boolean force) {
-    return perform(name, action, key, null, force, OVER_JMX);
+    return perform(name, action, key, null, force, null, OVER_JMX);
   }
 
   /**
@@ -199,10 +199,11 @@ public class RotationEndpoint implements EnvironmentAware {
       @Nullable String key,
       @Nullable String data,
       @Nullable Boolean force,
+      @Nullable String rate,
       String by) {
     try {
       return operations.perform(
-          new ActionRequest(name, action, key, data, Boolean.TRUE.equals(force), by));
+          new ActionRequest(name, action, key, data, Boolean.TRUE.equals(force), by, rate));
     } catch (InvalidRequestException ex) {
       throw new InvalidEndpointRequestException(ex.reason(), ex.reason(), ex);
     }

@@ -32,6 +32,6 @@ public class RotationEndpointJmxExtension {
   @WriteOperation
   public @Nullable Object forget(@Selector String name, String data) {
     return endpoint.perform(
-        name, KeyAction.FORGET.text(), null, data, null, RotationEndpoint.OVER_JMX);
+        name, KeyAction.FORGET.text(), null, data, null, null, RotationEndpoint.OVER_JMX);
   }
 }

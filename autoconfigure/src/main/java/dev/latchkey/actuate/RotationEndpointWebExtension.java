@@ -128,12 +128,13 @@ public class RotationEndpointWebExtension {
       @Nullable String key,
       @Nullable String data,
       @Nullable Boolean force,
+      @Nullable String rate,
       SecurityContext security) {
     if (action == null) { // Spring Boot's response would not say what is missing
       return refusal(400, "\"action\" is missing: expected " + ActionRequest.ACTIONS, null, null);
     }
     try {
-      Object performed = endpoint.perform(name, action, key, data, force, user(security));
+      Object performed = endpoint.perform(name, action, key, data, force, rate, user(security));
       if (performed == null) {
         return unknown(name);
       }
@@ -150,6 +151,17 @@ public class RotationEndpointWebExtension {
     } catch (LatchkeyException ex) {
       return refusal(502, ex.getMessage(), ex.action(), null);
     }
+  }
+
+  /** Performs an action without a rate. */
+  public WebEndpointResponse<?> perform(
+      String name,
+      @Nullable String action,
+      @Nullable String key,
+      @Nullable String data,
+      @Nullable Boolean force,
+      SecurityContext security) {
+    return perform(name, action, key, data, force, null, security);
   }
 
   /** Performs an action that takes no name of data. */

@@ -301,6 +301,19 @@ class RotationEndpointWebTests {
   }
 
   @Test
+  void takesAPauseAndARate() throws Exception {
+    start(UNRESTRICTED);
+    String orders = "/actuator/rotation/orders";
+
+    assertThat(post(orders, "{\"action\":\"pause\"}", 200).at("/message").asString())
+        .contains("nothing to pause");
+    assertThat(post(orders, "{\"action\":\"reencrypt\",\"rate\":-5}", 400).at("/error").asString())
+        .startsWith("Invalid \"rate\"");
+    assertThat(post(orders, "{\"action\":\"reencrypt\",\"rate\":500}", 409).at("/error").asString())
+        .contains("no stored data");
+  }
+
+  @Test
   void saysThatNothingUsesASecretYet() throws Exception {
     start("latchkey.secrets.payments.reference=vault@secret/payments");
 

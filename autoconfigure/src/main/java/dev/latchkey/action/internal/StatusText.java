@@ -9,6 +9,7 @@ import dev.latchkey.actuate.internal.text.Commands;
 import dev.latchkey.actuate.internal.text.KeysetNotes;
 import dev.latchkey.actuate.internal.text.PageText;
 import dev.latchkey.actuate.internal.text.ProblemText;
+import dev.latchkey.actuate.internal.text.RunText;
 import dev.latchkey.internal.TimeText;
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.Remedy;
@@ -21,6 +22,7 @@ import dev.latchkey.key.rotation.KeysetStatus.Reencryption;
 import dev.latchkey.key.rotation.KeysetStatus.References;
 import dev.latchkey.key.rotation.internal.column.ColumnStatus;
 import dev.latchkey.key.rotation.internal.data.KeysetData;
+import dev.latchkey.key.rotation.internal.data.RunPause;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -295,20 +297,34 @@ final class StatusText {
     String figures =
         "%s rows read, %s changed, %s failed".formatted(rows.read(), rows.changed(), rows.failed());
     if (run.complete() || run.outdated()) {
-      return "%s %s: %s".formatted(kindOf(run), run.complete() ? "complete" : "outdated", figures);
+      return "%s %s: %s%s".formatted(kindOf(run), stateOf(run), figures, RunText.limit(run));
     }
     Long remaining = rows.remaining();
-    return "%s %s: %s%s%s%s"
+    return "%s %s: %s%s%s%s%s"
         .formatted(
             kindOf(run),
-            run.instance() == null ? "paused" : "on " + run.instance(),
+            stateOf(run),
             figures,
             remaining == null ? "" : ", %s remaining".formatted(remaining),
             remaining == null || rows.perSecond() == 0
                 ? ""
                 : ", about %s left"
                     .formatted(PageText.of(Duration.ofSeconds(1 + remaining / rows.perSecond()))),
-            run.problem() == null ? "" : "; " + run.problem());
+            RunText.limit(run),
+            run.problem() == null || RunPause.holds(run) ? "" : "; " + run.problem());
+  }
+
+  private static String stateOf(Reencryption run) {
+    if (run.complete()) {
+      return run.failed() > 0 ? "ended with failed rows" : "complete";
+    }
+    if (run.outdated()) {
+      return "outdated";
+    }
+    if (RunPause.holds(run)) {
+      return "paused";
+    }
+    return run.instance() == null ? "waiting for an instance" : "on " + run.instance();
   }
 
   static String kindOf(Reencryption run) {

@@ -47,7 +47,9 @@ record RunUrgency(
           && (column.failed() > 0 || (column.read() > 0 && planner.precedesRotation(run)));
     }
     Long total = column.total();
-    return column.changed() > 0 || (counted == OlderRows.UNCOUNTED && (total == null || total > 0));
+    return column.changed() > 0
+        || (column.read() > 0 && LateWriters.isBetweenPasses(run))
+        || (counted == OlderRows.UNCOUNTED && (total == null || total > 0));
   }
 
   /** Whether a unique column may have rows of an older key, since nothing has counted it yet. */

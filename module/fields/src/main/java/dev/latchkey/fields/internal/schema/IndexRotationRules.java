@@ -238,7 +238,11 @@ final class IndexRotationRules {
           ddl.requireNextIndexes(
               twin.table(), each.column().value().entry().storedName(), each.next()));
     }
-    add(twin, Weight.PROBLEM, text + fillFirst(concerned), changes);
+    String removal =
+        pairs.coversNext(model)
+            ? ""
+            : ". If you are removing this column, deploy without nextColumn";
+    add(twin, Weight.PROBLEM, text + fillFirst(concerned) + removal, changes);
   }
 
   /** An index column can be a blob, of which a key can have only the beginning. */
