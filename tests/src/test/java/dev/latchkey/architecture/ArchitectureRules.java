@@ -89,7 +89,17 @@ record ArchitectureRules(String root) {
             "property");
     house =
         room(
-            house, "action", "actuate", "backup", "key", "secret", "store", "internal", "property");
+            house,
+            "action",
+            "actuate",
+            "backup",
+            "client",
+            "env",
+            "key",
+            "secret",
+            "store",
+            "internal",
+            "property");
     house =
         room(
             house,
