@@ -43,6 +43,15 @@ public final class Club {
     String emailDomain;
   }
 
+  @Entity(name = "ClubLocker")
+  public static class Locker {
+    @Id Long id;
+
+    @Column(name = "\"key\"", unique = true)
+    @Encrypted(value = "customers", index = @BlindIndex(keyset = "index"))
+    String key;
+  }
+
   @Entity(name = "ClubGuest")
   public static class Guest {
     @Id Long id;

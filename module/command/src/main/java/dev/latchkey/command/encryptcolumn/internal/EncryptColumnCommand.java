@@ -206,7 +206,7 @@ public final class EncryptColumnCommand implements Callable<Integer> {
 
   private boolean hasH2Too(ConfigurableEnvironment environment) throws IOException {
     return Build.in(project.directory()).hasInAnyScope("h2")
-        && !environment.getProperty("spring.datasource.url", "").startsWith("jdbc:h2:");
+        && !PoolSetting.URL.in(environment).orElse("").startsWith("jdbc:h2:");
   }
 
   private void explainExitCode(List<AttributeDescription> attributes) {

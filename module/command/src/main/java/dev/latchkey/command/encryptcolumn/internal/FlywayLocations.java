@@ -75,9 +75,17 @@ record FlywayLocations(Path project, Path file, List<String> own, List<String> a
     return own.stream().map(each -> path(each, vendor));
   }
 
+  /** A Flyway outside of Spring Boot probably scans the directory that the user has named. */
   private Stream<String> fresh() {
     String prefix = resources().isPresent() ? "classpath:" : FILESYSTEM;
-    return Stream.of("db/vendor/", "db-vendor/").map(each -> prefix + each + VENDOR);
+    return Stream.of("db/vendor/", "db-vendor/")
+        .map(each -> prefix + each + VENDOR)
+        .sorted(Comparator.comparing(it -> path(it).startsWith(directory()) && hasMigrations()));
+  }
+
+  private boolean hasMigrations() {
+    String[] names = directory().toFile().list();
+    return names != null && Stream.of(names).anyMatch(it -> it.matches("V\\d.*__.*"));
   }
 
   private boolean isShared(Path directory) {
@@ -91,7 +99,7 @@ record FlywayLocations(Path project, Path file, List<String> own, List<String> a
   }
 
   /** A wildcard ends the path. A placeholder counts as its default, if it has one. */
-  private Path path(String location, String vendor) {
+  Path path(String location, String vendor) {
     String text =
         location
             .strip()

@@ -99,15 +99,18 @@ record H2Migration(
     String location = layout.location();
     if (location != null) {
       addLocation(location, settings, locations);
+      console.line(
+          "%nIf a build plugin, Flyway's command or your own code configures Flyway, it ignores Spring Boot's properties. Add the directory for its database to its locations:%n");
+      for (String each : List.of(vendor, "h2")) {
+        console.line("    filesystem:%s", shown(locations.path(location, each)).replace('\\', '/'));
+      }
     }
   }
 
   /** The name that Spring Boot gives the application's database, which follows from its driver. */
   private String vendor(Build libraries) throws IOException {
     String vendor =
-        environment
-            .getProperty("spring.datasource.url", "")
-            .replaceFirst("(?s)^jdbc:(\\w+):.*", "$1");
+        PoolSetting.URL.in(environment).orElse("").replaceFirst("(?s)^jdbc:(\\w+):.*", "$1");
     if (vendor.equals("h2")) {
       throw new LatchkeyException(
           "--with-h2 needs the database of a server, but spring.datasource.url names H2",

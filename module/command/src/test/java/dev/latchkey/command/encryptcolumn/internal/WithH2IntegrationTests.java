@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -93,6 +94,59 @@ class WithH2IntegrationTests extends ClubProject {
       assertThatThrownBy(() -> each.update(insert, 3, 1, "c"))
           .isInstanceOf(DuplicateKeyException.class);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "\"order\", \"room\", \"Floor\", position, "})
+  void movesAUniqueKeyWithQuotedColumns(String others) throws IOException {
+    usePostgres();
+    start(
+        Club.Locker.class,
+        "create table club_locker (id bigint primary key, \"key\" varchar(40), \"order\" int default 1, \"room\" int default 1, \"Floor\" int default 1, position int default 1, unique (%s\"key\"))"
+            .formatted(others));
+
+    saveAndMigrate(2, "--with-pause");
+
+    String insert = "insert into club_locker (id, \"key\", \"key_index\") values (?, ?, ?)";
+    for (JdbcTemplate each : List.of(jdbc, h2)) {
+      each.update(insert, 1, "a", new byte[] {1});
+      each.update(insert, 2, "b", new byte[] {2});
+      assertThatThrownBy(() -> each.update(insert, 3, "c", new byte[] {1}))
+          .isInstanceOf(DuplicateKeyException.class);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {MAIN + "db/migration", "db"})
+  void namesTheDirectoriesForAFlywayOutsideOfSpringBoot(String directory) throws IOException {
+    usePostgres();
+    write("build.gradle", "plugins { id 'org.flywaydb.flyway' }");
+    compile(Club.Member.class);
+    write(directory + "/V1__club.sql", MEMBERS);
+    migrateWithoutSpring(jdbc, directory);
+
+    List<String> named =
+        run("--with-pause", "--with-h2", "--migration", directory + "/V2__encrypt.sql")
+            .out()
+            .lines()
+            .filter(line -> line.startsWith("    filesystem:"))
+            .map(line -> line.substring(line.indexOf(':') + 1))
+            .toList();
+
+    migrateWithoutSpring(jdbc, directory, named.get(0));
+    migrateWithoutSpring(h2, directory, named.get(1));
+    assertRejectsOnlyEqualIndexes("email_index");
+  }
+
+  private void migrateWithoutSpring(JdbcTemplate database, String... directories) {
+    Flyway.configure()
+        .dataSource(database.getDataSource())
+        .locations(
+            Stream.of(directories)
+                .map(it -> "filesystem:" + project.resolve(it))
+                .toArray(String[]::new))
+        .load()
+        .migrate();
   }
 
   @Test

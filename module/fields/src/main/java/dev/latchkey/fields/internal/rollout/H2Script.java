@@ -111,12 +111,14 @@ interface H2Script {
   /** H2 has neither partial indexes nor indexes of expressions, so it has no such key to match. */
   private static List<String> keys(ColumnNeeds column, Verdict verdict) {
     ColumnNeeds.Index index = column.index();
+    List<String> mapped =
+        verdict.unique().stream().flatMap(it -> indexColumns(it).stream()).toList();
     return verdict.uniqueKeys().stream()
         .filter(key -> index != null && key.covers(SqlName.of(index.name()).name()))
         .filter(key -> KeyMeaning.of(key).filter().isEmpty())
         .filter(key -> key.parts().stream().allMatch(part -> part.column() != null))
         .flatMap(key -> withTwins(key, verdict.unique()).stream())
-        .map(table(column)::unique)
+        .map(key -> table(column).unique(key, mapped))
         .toList();
   }
 

@@ -7,6 +7,7 @@ import dev.latchkey.sql.internal.catalog.SqlText;
 import dev.latchkey.sql.internal.ddl.Ddl;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.UnaryOperator;
 
 /**
  * Writes H2's statements for a table whose catalog is not at hand, as in a migration for tests.
@@ -20,6 +21,9 @@ public record H2Table(SqlName table) {
       execute immediate coalesce((select min('alter table ' || quote_ident(t.TABLE_SCHEMA) || '.' || quote_ident(t.TABLE_NAME) || ' drop constraint ' || quote_ident(t.CONSTRAINT_NAME))
         from INFORMATION_SCHEMA.TABLE_CONSTRAINTS t join INFORMATION_SCHEMA.CONSTRAINT_COLUMN_USAGE c on c.CONSTRAINT_SCHEMA = t.CONSTRAINT_SCHEMA and c.CONSTRAINT_NAME = t.CONSTRAINT_NAME
         where t.CONSTRAINT_TYPE = %s and upper(c.TABLE_NAME) = %s and upper(c.COLUMN_NAME) in (%s)), 'set @latchkey = 0')""";
+
+  private static final String COLUMN =
+      "(select min(quote_ident(COLUMN_NAME)) from INFORMATION_SCHEMA.COLUMNS where upper(TABLE_SCHEMA) = %s and upper(TABLE_NAME) = %s and upper(COLUMN_NAME) = %s)";
 
   /** The kinds of constraints that a rollout drops. */
   public enum Constraint {
@@ -44,18 +48,40 @@ public record H2Table(SqlName table) {
   }
 
   /**
-   * Adds a unique constraint.
+   * Adds a unique constraint. Another database's catalog does not show whether a column was created
+   * in quotes, which decides its case in H2. So the statement looks up the names, unless all are
+   * mapped.
    *
-   * @param columns as another database's catalog has them. H2 folds names to upper case instead
+   * @param columns as that catalog has them
+   * @param mapped the columns whose spelling is known, as other statements have it
    */
-  public String unique(List<String> columns) {
-    return "alter table %s add constraint if not exists %s unique (%s)"
-        .formatted(
-            table,
-            name("uk", columns),
-            columns.stream()
-                .map(each -> each.replaceFirst("^\"([a-z_][a-z0-9_]*)\"$", "$1"))
-                .collect(joining(", ")));
+  public String unique(List<String> columns, List<String> mapped) {
+    String start =
+        "alter table %s add constraint if not exists %s unique ("
+            .formatted(table, name("uk", columns));
+    List<String> known =
+        columns.stream()
+            .flatMap(
+                column ->
+                    mapped.stream()
+                        .filter(
+                            it -> SqlName.of(it).name().equalsIgnoreCase(SqlName.of(column).name()))
+                        .limit(1))
+            .toList();
+    return known.size() == columns.size()
+        ? start + String.join(", ", known) + ")"
+        : "execute immediate %s\n  || %s || ')'"
+            .formatted(
+                SqlText.quoted(start, '\''),
+                columns.stream().map(this::lookUp).collect(joining(" || ', '\n  || ")));
+  }
+
+  private String lookUp(String column) {
+    String schema = table.schema(UnaryOperator.identity());
+    return COLUMN.formatted(
+        schema == null ? "upper(current_schema)" : literal(schema),
+        literal(table.name()),
+        literal(SqlName.of(column).name()));
   }
 
   public String dropDefault(String column) {
