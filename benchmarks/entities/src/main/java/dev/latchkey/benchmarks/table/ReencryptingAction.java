@@ -48,7 +48,10 @@ public final class ReencryptingAction {
     this.store = store;
   }
 
-  /** Runs with the arguments {@code rows} (default: 200,000) and {@code times} (default: 3). */
+  /**
+   * Runs with the arguments {@code rows} (default: 200,000) and {@code times} (default: 3). With a
+   * third argument, {@code rate}, it measures how well a run keeps that rate instead.
+   */
   public static void main(String[] args) throws Exception {
     LoggingSystem.get(ReencryptingAction.class.getClassLoader()).setLogLevel(null, LogLevel.ERROR);
     int rows = args.length > 0 ? Integer.parseInt(args[0]) : 200_000;
@@ -61,22 +64,40 @@ public final class ReencryptingAction {
             .setPGStartupWait(Duration.ofSeconds(60))
             .setServerConfig("autovacuum", "off")
             .start()) {
-      new ReencryptingAction(postgres, store).measure(rows, times);
+      ReencryptingAction benchmark = new ReencryptingAction(postgres, store);
+      benchmark.table.create();
+      benchmark.perform(true, "--spring.main.web-application-type=none"); // creates the keysets
+      if (args.length > 2) {
+        benchmark.measureRate(rows, times, Integer.parseInt(args[2]));
+      } else {
+        benchmark.measure(rows, times);
+      }
     } finally {
       FileSystemUtils.deleteRecursively(store);
     }
   }
 
+  private void measureRate(int rows, int times, int rate) throws Exception {
+    for (int i = 0; i < times; i++) {
+      double[] empty = actions(0, rate);
+      double[] actions = actions(rows, rate);
+      for (int run = 0; run < actions.length; run++) {
+        double reached = rows / (actions[run] - empty[run]);
+        print(
+            "%s, %,d rows: %.0f rows per second, %.2f of the rate",
+            run == 0 ? "First encryption" : "After a rotation", rows, reached, reached / rate);
+      }
+    }
+  }
+
   private void measure(int rows, int times) throws Exception {
-    table.create();
-    perform(true, "--spring.main.web-application-type=none"); // creates the keysets
     loops(rows / 10); // warms up
     List<Times> first = new ArrayList<>();
     List<Times> rotated = new ArrayList<>();
     for (int i = 0; i < times; i++) {
       double[] loops = loops(rows);
-      double[] empty = actions(0);
-      double[] actions = actions(rows);
+      double[] empty = actions(0, 0);
+      double[] actions = actions(rows, 0);
       first.add(new Times(loops[0], actions[0], empty[0]));
       rotated.add(new Times(loops[1], actions[1], empty[1]));
     }
@@ -121,12 +142,13 @@ public final class ReencryptingAction {
         index.getPrimitive(RegistryConfiguration.get(), PrfSet.class));
   }
 
-  private double[] actions(int rows) throws Exception {
+  private double[] actions(int rows, int rate) throws Exception {
+    String limit = "--latchkey.rate=" + rate;
     String keyset = "--latchkey.keyset=" + VALUES;
     table.fill(rows);
-    double first = seconds(() -> perform(true, keyset, "--latchkey.action=reencrypt"));
+    double first = seconds(() -> perform(true, keyset, limit, "--latchkey.action=reencrypt"));
     perform(false, keyset, "--latchkey.action=rotate", "--latchkey.force=true");
-    double rotated = seconds(() -> perform(false, keyset, "--latchkey.action=reencrypt"));
+    double rotated = seconds(() -> perform(false, keyset, limit, "--latchkey.action=reencrypt"));
     return new double[] {first, rotated};
   }
 
