@@ -7,6 +7,8 @@ create table invoice (id bigint primary key, holder text, iban bytea, note text)
 create table member (id bigint primary key, email text, email_index bytea, email_index_next bytea);
 create unique index on member (email_index) where email_index is not null;
 create unique index on member (email_index_next) where email_index_next is not null;
+create table guest (id bigint primary key, email text, email_index bytea);
+create unique index on guest (email_index) where email_index is not null;
 create table backup (number int, name text, generation bigint, document bytea, created_at timestamptz);
 
 -- The store reads the time with these functions. They hide PostgreSQL's own if pg_catalog comes last in the path.

@@ -71,9 +71,9 @@ record Application(Database database, Path key, boolean automatic, List<String> 
         name, tables, tables.stream().map(table -> table.entity.getName()).toArray(String[]::new));
   }
 
-  /** Starts an instance whose only entity is {@link Member}. */
-  Instance startWithMembers(String name) {
-    return startWith(name, List.of(), Member.class.getName());
+  /** Starts an instance with one entity. */
+  Instance startWithOnly(String name, Class<?> entity) {
+    return startWith(name, List.of(), entity.getName());
   }
 
   private Instance startWith(String name, List<Table> tables, String... entities) {

@@ -51,7 +51,7 @@ final class Database implements AutoCloseable {
   void reset() {
     jdbc.execute(
         """
-        truncate customer, invoice, member, backup;
+        truncate customer, invoice, member, guest, backup;
         delete from latchkey_keysets where name <> 'latchkey';
         update clock set ahead = '0'\
         """);

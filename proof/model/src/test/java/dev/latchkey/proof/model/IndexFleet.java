@@ -41,9 +41,9 @@ final class IndexFleet implements AutoCloseable {
         .toList();
   }
 
-  void start() {
-    instances.add(application.startWithMembers("A"));
-    instances.add(application.startWithMembers("B"));
+  void start(Class<?> entity) {
+    instances.add(application.startWithOnly("A", entity));
+    instances.add(application.startWithOnly("B", entity));
     instances.forEach(Instance::proceedOnlyOnRequest);
   }
 

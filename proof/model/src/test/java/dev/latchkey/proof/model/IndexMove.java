@@ -32,7 +32,10 @@ record IndexMove(Kind kind, int instance) {
     WAIT_AN_HOUR(3),
     WAIT_ELEVEN_HOURS(2),
     WAIT_A_DAY(3),
-    WAIT_HALF_A_PERIOD(1);
+    WAIT_HALF_A_PERIOD(1),
+    /** Starts a run unless one is unfinished, and pauses it. */
+    PAUSE(1),
+    RESUME(3);
 
     private final int share;
 
@@ -51,11 +54,15 @@ record IndexMove(Kind kind, int instance) {
 
   private static final int LENGTH = 120;
 
-  /** B writes most rows, but rarely does anything that makes it read the keyset. */
+  /**
+   * B writes most rows, but rarely does anything that makes it read the keyset. Odd seeds have
+   * pauses.
+   */
   static List<IndexMove> random(long seed) {
     Random random = new Random(seed);
     List<Kind> kinds =
         Stream.of(Kind.values())
+            .filter(kind -> seed % 2 == 1 || (kind != Kind.PAUSE && kind != Kind.RESUME))
             .flatMap(kind -> Collections.nCopies(kind.share, kind).stream())
             .toList();
     List<IndexMove> moves = new ArrayList<>();

@@ -21,6 +21,9 @@ final class IndexRun {
   private final Members members;
   private final List<String> history = new ArrayList<>();
 
+  /** The active key when a run was paused; null without a pause. */
+  private @Nullable Long pausedWith;
+
   IndexRun(Application application) {
     this.database = application.database();
     this.fleet = new IndexFleet(application);
@@ -30,7 +33,7 @@ final class IndexRun {
   void perform(String name, List<IndexMove> moves) {
     database.reset();
     try (fleet) {
-      fleet.start();
+      fleet.start(Member.class);
       fleet.all().forEach(members::insert);
       moves.forEach(this::take);
       assertStillRotates();
@@ -76,8 +79,30 @@ final class IndexRun {
       case WAIT_ELEVEN_HOURS -> fleet.advance(Duration.ofHours(11));
       case WAIT_A_DAY -> fleet.advance(Duration.ofDays(1));
       case WAIT_HALF_A_PERIOD -> fleet.advance(Duration.ofDays(45));
+      case PAUSE -> pause(instance);
+      case RESUME -> resume(instance);
+    }
+    if (pausedWith != null) {
+      assertThat(activeKey()).as("the active key during a pause").isEqualTo(pausedWith);
     }
     members.check(fleet.all());
+  }
+
+  private void pause(Instance instance) {
+    send(instance, KeyAction.REENCRYPT, null);
+    boolean isPaused = instance.pause(Column.INDEXES);
+    fleet.all().forEach(Instance::settle); // an instance may still act on the check before this run
+    pausedWith = isPaused ? activeKey() : null;
+  }
+
+  private void resume(Instance instance) {
+    if (pausedWith != null) {
+      assertThat(instance.attention(Column.INDEXES))
+          .contains("paused by operator")
+          .doesNotContain("writes paused");
+      pausedWith = null;
+      send(instance, KeyAction.REENCRYPT, null);
+    }
   }
 
   private void hurry(Instance instance) {
@@ -101,6 +126,7 @@ final class IndexRun {
    */
   private void assertStillRotates() {
     take(IndexMove.Kind.RELEASE_RUN.onA());
+    take(IndexMove.Kind.RESUME.onA());
     long before = activeKey();
     if (!fleet.newest().metadata(Column.INDEXES).active().compromised()) {
       take(IndexMove.Kind.ROTATE.onA());

@@ -147,6 +147,11 @@ record Instance(
     }
   }
 
+  /** Returns whether there was a run to pause. */
+  boolean pause(String keyset) {
+    return keyset(keyset).data().pause("operator").isNew();
+  }
+
   KeysetStatus status(String keyset) {
     return keyset(keyset).status();
   }

@@ -33,5 +33,7 @@ enum Outcome {
   /** The rows alone were restored, and a count started a run. */
   RESTORED_ROWS_MOVED,
   /** The rows alone were restored, and their key could not end although its run was complete. */
-  RESTORED_ROWS_KEPT_THEIR_KEY
+  RESTORED_ROWS_KEPT_THEIR_KEY,
+  /** A pause outlasted a restart, a rotation and a week, and its rows kept their keys. */
+  PAUSED_ROWS_KEPT_THEIR_KEYS
 }

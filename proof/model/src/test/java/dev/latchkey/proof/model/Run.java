@@ -215,5 +215,9 @@ final class Run {
     current = "a restore of the rows alone";
     RestoredRows rows = new RestoredRows(fleet, database, checks, reached::add);
     Column.KEYSETS.forEach(keyset -> rows.check(keyset, seed % 2 == 0));
+
+    current = "a paused run";
+    new PausedRun(fleet, ledger, checks).check(seed % 3 == 1 ? Column.INDEXES : Column.VALUES);
+    reached.add(Outcome.PAUSED_ROWS_KEPT_THEIR_KEYS);
   }
 }

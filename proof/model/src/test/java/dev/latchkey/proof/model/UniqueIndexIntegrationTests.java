@@ -57,6 +57,33 @@ class UniqueIndexIntegrationTests {
     newRun().perform("The fixed sequence", moves);
   }
 
+  @Test
+  void takesNoStepAndStoresNoDuplicateWhileARunIsPaused() {
+    List<IndexMove> moves = new ArrayList<>(List.of(Kind.HURRY.onA(), Kind.WAIT_A_DAY.onA()));
+    for (Kind request : List.of(Kind.ROTATE, Kind.COMPROMISE)) {
+      moves.addAll(
+          List.of(
+              request.onA(),
+              Kind.HOLD_RUN.onA(),
+              Kind.HURRY.onA(),
+              Kind.PAUSE.onB(),
+              Kind.RELEASE_RUN.onA(),
+              Kind.WAIT_HALF_A_PERIOD.onA(),
+              Kind.INSERT.onB(),
+              Kind.HURRY.onA(),
+              Kind.HURRY.onB(),
+              Kind.RESUME.onA(),
+              Kind.HURRY.onA()));
+    }
+    newRun().perform("The sequence with pauses", moves);
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void saysSoWheneverADuplicateCouldBeSaved(long seed) {
+    new ForcedRotations(new Application(database, directory.resolve("key"), false)).perform(seed);
+  }
+
   static LongStream seeds() {
     Long replayed = Long.getLong("model.seed");
     return replayed == null

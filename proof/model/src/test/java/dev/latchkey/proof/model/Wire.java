@@ -27,6 +27,7 @@ final class Wire extends AbstractDataSource {
 
   private volatile @Nullable Held held;
   private volatile boolean cut;
+  private volatile boolean isDiskFull;
   private volatile boolean reachesKeysets = true;
 
   Wire(DataSource pool) {
@@ -56,6 +57,11 @@ final class Wire extends AbstractDataSource {
 
   void reachKeysets(boolean reaches) {
     reachesKeysets = reaches;
+  }
+
+  /** Fails the updates of jobs. */
+  void fillDisk(boolean isFull) {
+    isDiskFull = isFull;
   }
 
   void cut() {
@@ -94,6 +100,9 @@ final class Wire extends AbstractDataSource {
   private void before(String statement, AtomicBoolean hasLocks) throws SQLException {
     if (!reachesKeysets && statement.contains("latchkey_keysets")) {
       throw new SQLException("The table of the keysets is not reachable", "08006");
+    }
+    if (isDiskFull && isJob() && statement.startsWith("update ")) {
+      throw new SQLException("No space left on device", "53100");
     }
     if (isJob()
         && statement.startsWith("update ")
