@@ -55,7 +55,8 @@ record Report(ExitCode code, String text, Object body) {
         request
             .reason()
             .replace("\"key\"", Option.KEY.flag())
-            .replace("\"data\"", Option.DATA.flag()),
+            .replace("\"data\"", Option.DATA.flag())
+            .replace("\"rate\"", Option.RATE.flag()),
         Option.usage());
   }
 

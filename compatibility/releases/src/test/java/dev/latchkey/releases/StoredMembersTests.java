@@ -17,11 +17,14 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** Opens the hidden index columns, failed rows and interrupted decryptions of each release. */
 class StoredMembersTests {
@@ -86,6 +89,44 @@ class StoredMembersTests {
               .until(() -> ids(factory, "phone", "" + FillRecording.MEMBERS), answer -> true);
 
       assertThat(firstAnswer).containsExactly(FillRecording.MEMBERS);
+    }
+  }
+
+  /** The document is that of the recorded run, with the fields of a pause and a rate. */
+  @Test
+  void keepsAStoredPauseUntilItIsResumedAtItsRate(@TempDir Path work) throws Exception {
+    try (Store store = new Recording("2573d18c", "fills").load(work)) {
+      JdbcTemplate database =
+          new JdbcTemplate(
+              new DriverManagerDataSource(store.properties().get("spring.datasource.url")));
+      database.update(
+          "update latchkey_keysets set document = ? where name = ?",
+          new ClassPathResource("paused-fill.json").getContentAsByteArray(),
+          "shop/phone-index.reencryption");
+      try (ConfigurableApplicationContext application =
+          MemberApplication.start(Recording.RESUME_JOBS_SOON, store.arguments())) {
+        RotationEndpoint endpoint = application.getBean(RotationEndpoint.class);
+        await()
+            .untilAsserted(
+                () ->
+                    assertThat(endpoint.rotation().attention())
+                        .anyMatch(
+                            it ->
+                                it.contains(
+                                    "paused by alice at 2 Jan 2027 00:20 UTC, with 20 rows left")));
+
+        endpoint.perform("phone-index", "reencrypt", null, null);
+
+        assertThat(
+                await()
+                    .until(
+                        () -> endpoint.rotation().keysets().get("phone-index").reencryption(),
+                        it -> it.complete())
+                    .rate())
+            .isEqualTo(500);
+        assertThat(database.queryForObject("select count(phone_hash) from member", Long.class))
+            .isEqualTo(FillRecording.MEMBERS);
+      }
     }
   }
 

@@ -164,8 +164,8 @@ record JobState(
   }
 
   /**
-   * The same request with a claim that never expires. Versions that know no pause obey it too: the
-   * claim stops their worker, and the problem lets an operator claim the run.
+   * The same request with a claim that never expires. Earlier releases obey it too: the claim stops
+   * their worker, and the problem lets an operator claim the run.
    */
   JobState paused(String actor, Instant now) {
     String note = "paused by %s at %s".formatted(actor, now.truncatedTo(ChronoUnit.SECONDS));

@@ -397,7 +397,7 @@ class ReencryptionJobTests {
         .containsExactly(new byte[] {1}, new byte[] {2}, new byte[] {3});
   }
 
-  private record Decrypting(RotatingKeyset keys) implements RoutedReencryptor {
+  record Decrypting(RotatingKeyset keys) implements RoutedReencryptor {
 
     @Override
     public byte[] reencrypt(byte[] stored, byte[] data) throws GeneralSecurityException {
@@ -450,7 +450,7 @@ class ReencryptionJobTests {
     }
   }
 
-  private record OneShelf(RotatingKeyset keyset, AtomicReference<Instant> until)
+  record OneShelf(RotatingKeyset keyset, AtomicReference<Instant> until)
       implements DataReencryption.Keyset {
 
     @Override

@@ -18,6 +18,9 @@ record Handover(DataSource database, List<String> arguments) {
   /** More than a batch. */
   private static final int ROWS = 600;
 
+  private static final String LOCK_IN_SECOND_BATCH =
+      "select 1 from customer where id = (select id from customer order by id offset 550 limit 1) for update";
+
   void fill(Instance instance) throws IOException {
     for (int i = 0; i < ROWS; i++) {
       instance.ask("insert", i + "@example.org");
@@ -32,8 +35,7 @@ record Handover(DataSource database, List<String> arguments) {
     try (Connection request = database.getConnection();
         Statement statement = request.createStatement()) {
       request.setAutoCommit(false);
-      statement.execute(
-          "select 1 from customer where id = (select id from customer order by id offset 550 limit 1) for update");
+      statement.execute(LOCK_IN_SECOND_BATCH);
       from.ask("perform", "customers", "reencrypt");
       begun = Fleet.SOON.until(() -> run(from), it -> it.get("read").asInt() > 0);
       from.close();
@@ -54,6 +56,40 @@ record Handover(DataSource database, List<String> arguments) {
     for (int i = 0; i < ROWS; i++) {
       assertThat(to.ask("find", i + "@example.org")).hasToString("[true]");
     }
+  }
+
+  /**
+   * This build pauses a run of the release, which stops, restarts without resuming, and resumes on
+   * request.
+   */
+  void pause(Instance release, Instance current) throws IOException, SQLException {
+    release.ask("perform", "customers", "rotate");
+    String key = "%08x".formatted(Long.parseLong(Fleet.key(release, "customers", "ACTIVE")));
+    try (Connection request = database.getConnection();
+        Statement statement = request.createStatement()) {
+      request.setAutoCommit(false);
+      statement.execute(LOCK_IN_SECOND_BATCH);
+      release.ask("perform", "customers", "reencrypt");
+      Fleet.SOON.until(() -> run(current), it -> it.path("read").asInt(0) > 0);
+      current.ask("perform", "customers", "pause");
+      awaitPause(release);
+      release.start(arguments);
+      release.ask("version"); // waits for its startup
+    }
+    awaitPause(release);
+    assertThat(keysOfValues()).contains(key).hasSize(2);
+    assertThat(current.ask("attention").toString()).contains("was paused by");
+
+    release.ask("perform", "customers", "reencrypt");
+    Fleet.SOON.until(() -> run(current), it -> it.path("complete").asBoolean(false));
+    assertThat(keysOfValues()).containsExactly(key);
+    assertThat(current.ask("attention").toString()).doesNotContain("paused");
+  }
+
+  /** An instance that is still working shows its own progress instead of the pause. */
+  private static void awaitPause(Instance instance) {
+    Fleet.SOON.until(
+        () -> run(instance), it -> it.path("problem").asString("").startsWith("paused by"));
   }
 
   private static JsonNode run(Instance instance) throws IOException {

@@ -128,6 +128,17 @@ class RollingUpgrade {
     run.pass(current, release);
   }
 
+  @Test
+  void pausesARunOfTheRelease(@TempDir Path work) throws Exception {
+    storeKeysInTheDatabase(work);
+    release.start(with("--spring.jpa.hibernate.ddl-auto=create"));
+    Handover run = new Handover(new DriverManagerDataSource(url, "postgres", ""), arguments);
+    run.fill(release);
+    current.start(arguments);
+    current.ask("version"); // waits for its startup
+    run.pause(release, current);
+  }
+
   private void storeKeysInTheDatabase(Path work) {
     Collections.addAll(
         arguments,

@@ -57,7 +57,7 @@ class RestoredRowsIntegrationTests {
           Login.saveFirst(3, running);
           schema.execute("create table dump as table login");
           running.rotate("index");
-          assertThat(isCritical(running)).as("during the rotation").isFalse();
+          assertAwaitsItsRun(running);
           reencryptIndex(running);
           assertThat(isCritical(running)).isEqualTo(acceptsDuplicate(running)).isFalse();
 
@@ -75,7 +75,7 @@ class RestoredRowsIntegrationTests {
   }
 
   @Test
-  void isCriticalAfterAMergeButNotDuringALaterRotation() {
+  void reportsALostRotationAfterAMergeButNotDuringALaterRotation() {
     KeysetRepository repository = new KeysetRepository(store, kms);
     KeysetId index = new KeysetId("shop", "index");
     run(
@@ -95,7 +95,7 @@ class RestoredRowsIntegrationTests {
           reencryptIndex(application);
           assertThat(isCritical(application)).isEqualTo(acceptsDuplicate(application)).isFalse();
           application.rotate("index");
-          assertThat(isCritical(application)).isFalse();
+          assertAwaitsItsRun(application);
         });
   }
 
@@ -200,6 +200,14 @@ class RestoredRowsIntegrationTests {
   private void reencryptIndex(Application application) {
     clock.advance(Duration.ofDays(1)); // all instances have followed
     assertThat(application.reencrypt("index").complete()).isTrue();
+  }
+
+  private void assertAwaitsItsRun(Application application) {
+    assertThat(isCritical(application)).isEqualTo(acceptsDuplicate(application)).isTrue();
+    assertThat(application.keyset("index").problems())
+        .map(it -> it.kind().name())
+        .contains("index-unguarded")
+        .doesNotContain("index-rotation-lost");
   }
 
   private static boolean isCritical(Application application) {

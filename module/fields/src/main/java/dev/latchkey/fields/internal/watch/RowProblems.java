@@ -80,7 +80,8 @@ final class RowProblems {
         && cipher != null
         && tally.plaintext().exist()
         && !cipher.writesPlaintext()) {
-      problems.add(plaintext(known, what, cipher));
+      Problem left = plaintext(known, what, cipher);
+      problems.add(admitsDuplicates ? left.risking(UnguardedRows.RISK) : left);
     }
     if (known != null && tally.keyMissing().exist()) {
       problems.add(keyMissing(atLeast(known) + tally.keyMissing().among(what)));
