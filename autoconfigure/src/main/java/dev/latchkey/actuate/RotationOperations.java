@@ -218,7 +218,9 @@ public final class RotationOperations {
         known.text(),
         RotationDescriptor.Keyset.of(status),
         risk.orElse(null),
-        Outcome.of(known, keyId != null ? keyId.toString() : data, before, status) + limit);
+        known == KeyAction.DECRYPT && rotator instanceof KeysetOwner owner
+            ? Outcome.decrypting(name, owner.data().plainForm())
+            : Outcome.of(known, keyId != null ? keyId.toString() : data, before, status) + limit);
   }
 
   private static RotationDescriptor.Performed pause(Rotator keyset, ActionRequest request) {

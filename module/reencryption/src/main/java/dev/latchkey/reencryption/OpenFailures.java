@@ -14,6 +14,7 @@ import dev.latchkey.internal.problem.Text;
 import dev.latchkey.sql.internal.dialect.RowErrors;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -112,7 +113,7 @@ final class OpenFailures {
     return column.failures().stream().filter(row -> ids.contains(row.id())).count();
   }
 
-  private static Problem attention(DataProgress column, long duplicates) {
+  private Problem attention(DataProgress column, long duplicates) {
     String listed =
         column.failures().stream()
             .collect(
@@ -132,10 +133,31 @@ final class OpenFailures {
             column.decrypts() ? "decrypted" : "re-encrypted",
             listed.isEmpty() ? "" : ": " + listed)
         .with(Remedy.act(advice(column, duplicates)))
-        .send(column.decrypts() ? Request.decrypt() : Request.reencrypt());
+        .send(request(column));
   }
 
-  private static Text advice(DataProgress column, long duplicates) {
+  private Request request(DataProgress column) {
+    if (!column.decrypts()) {
+      return hasUnchanged(column) ? Request.acceptUnchanged() : Request.reencrypt();
+    }
+    List<Optional<String>> converters =
+        data.stream()
+            .filter(Reencryption::writesPlaintext)
+            .map(Reencryption::converter)
+            .distinct()
+            .toList();
+    return converters.contains(Optional.<String>empty())
+        ? Request.decrypt()
+        : Request.decryptThrough(
+            converters.stream().flatMap(Optional::stream).collect(joining(" or ")));
+  }
+
+  private static boolean hasUnchanged(DataProgress column) {
+    return column.failures().stream()
+        .anyMatch(it -> it.reason().contains(Request.ACCEPT_UNCHANGED));
+  }
+
+  private Text advice(DataProgress column, long duplicates) {
     List<FailedRow> listed = column.failures();
     long withoutKey =
         listed.stream().filter(it -> it.reason().contains(MissingKeys.REASON)).count();
@@ -149,6 +171,18 @@ final class OpenFailures {
     String more = column.failed() > listed.size() ? "The log of the run names more. " : "";
     if (duplicates > 0) {
       return Text.of("%s%s%s Then repeat the run.", more, DUPLICATE, others);
+    }
+    if (hasUnchanged(column)) {
+      return Text.of(
+          "Look at the rows first: those whose text does not begin with lk:. If the readable texts are the real values, confirm them.");
+    }
+    if (!column.decrypts()
+        && sources(column)
+            .filter(Reencryption::acceptsPlaintext)
+            .flatMap(it -> it.converter().stream())
+            .anyMatch(name -> listed.stream().anyMatch(it -> it.reason().contains(name + " ")))) {
+      return Text.of(
+          "Repair all rows whose text does not begin with lk:, also those that seem to decrypt. If they have another old key, give that key to the converter in the process of the action. To set a value, use a JPQL update, since saving an unchanged entity writes nothing. Then repeat the run.");
     }
     return Text.of("%sRepair or delete these rows, then repeat the run.", more);
   }

@@ -162,10 +162,10 @@ public final class Reencryption<I> implements KeyReferences, KeyCensus {
     Progress<I> sum = new Progress<>(null, true, 0, 0, 0, 0, Map.of());
     LatchkeyException hidden = null;
     for (Rows<I> rows : rows()) {
-      new RunGates().require(rows, decrypts());
+      Rows<I> reviewed = new RunGates(() -> false).reviewed(rows, decrypts());
       Progress<I> before = sum;
       UnaryOperator<Progress<I>> total = more -> hasTenants ? before.plus(more) : more;
-      Run<I> run = new Run<>(reencryptor, rows, hasTenants ? null : position, failures);
+      Run<I> run = new Run<>(reencryptor, reviewed, hasTenants ? null : position, failures);
       hidden = hidden == null ? run.hidden() : hidden;
       sum = total.apply(run.toEnd(batch, more -> listener.accept(total.apply(more))));
       if (!sum.complete()) {
@@ -273,6 +273,13 @@ public final class Reencryption<I> implements KeyReferences, KeyCensus {
 
   boolean writesPlaintext() {
     return reencryptor instanceof RoutedReencryptor values && values.writesPlaintext();
+  }
+
+  /** The converter whose text the column has instead of plaintext, if there is one. */
+  Optional<String> converter() {
+    return reencryptor instanceof RoutedReencryptor values
+        ? values.foreignWriter()
+        : Optional.empty();
   }
 
   boolean decrypts() {

@@ -389,6 +389,14 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
   }
 
   @Override
+  public Optional<String> converterOf(String name) {
+    return data.all().stream()
+        .filter(it -> it.what().equals(name))
+        .findFirst()
+        .flatMap(Reencryption::converter);
+  }
+
+  @Override
   public boolean isAutomatic() {
     return triggers.isAutomatic();
   }

@@ -38,7 +38,7 @@ final class ReencryptionWork implements Runnable {
   private final Map<Part<?>, Long> writtenEarlier = new HashMap<>();
   private long doneBefore;
   private final long startedAt = System.nanoTime();
-  private final RunGates gates = new RunGates();
+  private final RunGates gates = new RunGates(this::isStopped);
   private final Throttle throttle = new Throttle(System::nanoTime);
   private FailedParts failed;
   private @Nullable LatchkeyException hidden;
@@ -202,7 +202,11 @@ final class ReencryptionWork implements Runnable {
       }
       // a pass also writes the other columns of its table
       shared.inTableOf(part).forEach(each -> gates.require(each.rows(), each.data().decrypts()));
-      return run(part, position, shared);
+      boolean isComplete = run(part, position, shared);
+      if (isComplete) {
+        gates.finish(part.rows(), part.data().decrypts());
+      }
+      return isComplete;
     } catch (RuntimeException ex) {
       failed.add(place, ex);
       return !stopped;
@@ -225,12 +229,13 @@ final class ReencryptionWork implements Runnable {
   }
 
   private <I> boolean run(Part<I> part, Position position, SharedRows shared) {
-    Rows<I> rows = part.data().ordered(part.rows(), position);
+    Rows<I> rows =
+        gates.reviewed(part.data().ordered(part.rows(), position), part.data().decrypts());
     int columns = Math.max(1, shared.inTableOf(part).size());
     if (failed.first() != null || !(rows instanceof Rows.OfColumn<I> column)) {
       return pass(part, rows, position, Map.of(), columns);
     }
-    Map<Part<?>, LaterColumn<I>> later = shared.after(part, column.column());
+    Map<Part<?>, LaterColumn<I>> later = shared.after(part, column.column(), gates);
     try {
       return pass(part, column.with(List.copyOf(later.values())), position, later, columns);
     } finally {
@@ -293,6 +298,10 @@ final class ReencryptionWork implements Runnable {
   /** Sets the most rows per second from now on. 0 means no limit. */
   void limit(long rate) {
     throttle.limit(rate);
+  }
+
+  private boolean isStopped() {
+    return stopped;
   }
 
   private JobProgress withRate(JobProgress reached) {

@@ -137,7 +137,9 @@ final class Run<I> {
     taken = row.id();
     reencryptor.keyId(row.bytes()).ifPresent(key -> found.merge(key, 1L, Long::sum));
     if (row.isObsolete()) {
-      pending.add(new Change<>(row, null));
+      if (row.stored() != null) {
+        pending.add(new Change<>(row, null));
+      }
     } else if (reencryptor.needsReencryption(row.bytes())) {
       reencrypt(row);
     }

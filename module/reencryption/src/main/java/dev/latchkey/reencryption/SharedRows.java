@@ -54,7 +54,7 @@ final class SharedRows {
    *
    * @param leader its column, with the key by which its pass finds rows
    */
-  <I> Map<Part<?>, LaterColumn<I>> after(Part<I> first, Column<I> leader) {
+  <I> Map<Part<?>, LaterColumn<I>> after(Part<I> first, Column<I> leader, RunGates gates) {
     Map<Part<?>, LaterColumn<I>> later = new LinkedHashMap<>();
     List<String> key = leader.sql().id().names().stream().map(JdbcColumnSql::label).toList();
     if (!leader.sql().hasKey() || key.contains(label(leader.sql().column()))) {
@@ -85,7 +85,7 @@ final class SharedRows {
                 leader,
                 rows.column(),
                 rows.routed(part.data().reencryptor()),
-                associatedData(rows, indexes),
+                gates.reviewed(rows, associatedData(rows, indexes), part.data().decrypts()),
                 ofAttributes.contains(part.data()),
                 indexes));
       }

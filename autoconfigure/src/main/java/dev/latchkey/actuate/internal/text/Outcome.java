@@ -46,9 +46,7 @@ public final class Outcome {
       case REENCRYPT ->
           "The data of keyset %s is being re-encrypted with key %s, in the background."
               .formatted(keyset, active);
-      case DECRYPT ->
-          "The columns of keyset %s that are written as plaintext are being decrypted, in the background."
-              .formatted(keyset);
+      case DECRYPT -> decrypting(keyset, "plaintext");
       case COUNT ->
           after.data().isEmpty()
               ? "Keyset %s has no data that this instance can count.".formatted(keyset)
@@ -58,6 +56,14 @@ public final class Outcome {
       case REWRAP -> rewrapped(keyset, after.wrapping());
       case RESTORE -> "The store holds the keys of keyset %s again.".formatted(keyset);
     };
+  }
+
+  /**
+   * The sentence for a decryption, after which the columns store plaintext or a converter's text.
+   */
+  public static String decrypting(String keyset, String plainForm) {
+    return "The columns of keyset %s that are written as %s are being decrypted, in the background."
+        .formatted(keyset, plainForm);
   }
 
   /**

@@ -146,7 +146,7 @@ record AssignedColumn(AttributeColumn column, boolean encrypts, boolean mayKeep)
     Map<String, @Nullable Object> changes = new LinkedHashMap<>();
     byte[] stored = column.stored(row);
     Object value = null;
-    if (stored != null) {
+    if (stored != null && !column.declared().cipher().standsForNull(stored)) {
       ValueCipher<Object> cipher = column.cipher(row);
       // a former converter reads only its own text, and never what SQL has assigned
       if (!mayKeep || cipher.former() == null || read(stored, cipher) == null) {

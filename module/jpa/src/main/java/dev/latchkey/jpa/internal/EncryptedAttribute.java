@@ -388,7 +388,9 @@ public final class EncryptedAttribute implements UserType<Object> {
     Object stored = isText() ? row.getString(position) : row.getBytes(position);
     SharedSessionContractImplementor session = options.getSession();
     beforeReading.accept(session.getFactory());
-    return stored == null ? null : new RowValue.Stored(stored, session);
+    return stored == null || (stored instanceof String text && cipher().standsForNull(text))
+        ? null
+        : new RowValue.Stored(stored, session);
   }
 
   /** Encrypts a value that is bound to its row. */
@@ -397,7 +399,12 @@ public final class EncryptedAttribute implements UserType<Object> {
       PreparedStatement statement, @Nullable Object value, int position, WrapperOptions options)
       throws SQLException {
     if (value == null) {
-      statement.setNull(position, column.code());
+      String text = cipher().textOfNull();
+      if (text == null) {
+        statement.setNull(position, column.code());
+      } else {
+        statement.setString(position, text);
+      }
       return;
     }
     RowValue.Open open = (RowValue.Open) value;

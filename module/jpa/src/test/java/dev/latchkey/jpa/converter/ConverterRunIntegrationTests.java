@@ -195,6 +195,12 @@ class ConverterRunIntegrationTests {
     assertThat(digest(schema)).isEqualTo(withEvidence);
 
     run(moving("write", RIGHT, Habit.THROWS), it -> resume(it, KeyAction.DECRYPT, null));
+    run(
+        moving("write", RIGHT, Habit.THROWS),
+        it ->
+            assertThatThrownBy(
+                    () -> it.keyset("customers").perform(KeyAction.DECRYPT, null, false, "unknown"))
+                .hasMessageContaining("as plaintext or the text of Cbc"));
     assertThat(CONVERTER.decrypt(schema.text("select iban from payee where id = 5")))
         .isEqualTo("secret 5");
   }

@@ -189,7 +189,7 @@ class ConverterTwinIntegrationTests {
     moveAndReturn(mySql("converter_moved"), mySql("converter_twin"), "varbinary(21)");
   }
 
-  private static Schema mySql(String name) {
+  static Schema mySql(String name) {
     String url = MySqlServer.shared().url();
     new Schema(url, "root").execute("create database " + name);
     return new Schema(url.replace("/shop", "/" + name), "root");
@@ -266,7 +266,7 @@ class ConverterTwinIntegrationTests {
     run(watched(Before.class), this::changeAndCompare);
   }
 
-  private static void assertComplete(KeysetStatus.Reencryption run) {
+  static void assertComplete(KeysetStatus.Reencryption run) {
     assertThat(run.problem()).isNull();
     assertThat(run.failures()).isEmpty();
     assertThat(run.complete()).isTrue();

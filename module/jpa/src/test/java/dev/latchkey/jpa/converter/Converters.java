@@ -19,6 +19,7 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 import org.jasypt.util.text.BasicTextEncryptor;
+import org.springframework.beans.factory.annotation.Value;
 
 /** Converters as applications write them, with their faults. */
 final class Converters {
@@ -233,6 +234,83 @@ final class Converters {
     @Override
     String decrypt(String stored) {
       return new String(decode(call("decrypt", "ciphertext", stored, "plaintext")), UTF_8);
+    }
+  }
+
+  /** Decrypts any text, with any key. */
+  public static class Ctr extends OfText {
+    private final OldKey key;
+
+    public Ctr(OldKey key) {
+      this.key = key;
+    }
+
+    private byte[] apply(byte[] vector, byte[] input) {
+      return key.apply(
+          Cipher.ENCRYPT_MODE, "AES/CTR/NoPadding", new IvParameterSpec(vector), input);
+    }
+
+    @Override
+    String encrypt(String value) {
+      byte[] vector = Arrays.copyOf(value.getBytes(UTF_8), 16); // keeps the tests repeatable
+      return encode(vector) + ":" + encode(apply(vector, value.getBytes(UTF_8)));
+    }
+
+    @Override
+    String decrypt(String stored) {
+      String[] parts = stored.split(":", 2);
+      return new String(apply(decode(parts[0]), decode(parts[1])), UTF_8);
+    }
+  }
+
+  /** Stores null as an empty text, and fails for NULL. */
+  public static class EmptyForNull extends Ecb {
+    public EmptyForNull(OldKey key) {
+      super(key);
+    }
+
+    @Override
+    public String convertToDatabaseColumn(String value) {
+      return value == null || value.isEmpty() ? "" : encrypt(value);
+    }
+
+    @Override
+    public String convertToEntityAttribute(String stored) {
+      return stored.isEmpty() ? null : decrypt(stored);
+    }
+  }
+
+  /** Reads NULL as an empty text. */
+  public static class NeverNull extends Ecb {
+    public NeverNull(OldKey key) {
+      super(key);
+    }
+
+    @Override
+    public String convertToEntityAttribute(String stored) {
+      return stored == null ? "" : super.convertToEntityAttribute(stored);
+    }
+  }
+
+  /** Gets its key from a property, and returns what it cannot decrypt. */
+  public static class Configured extends Cbc {
+    public Configured(@Value("${old.key}") String key) {
+      super(new OldKey(key), Habit.RETURNS_ITS_INPUT);
+    }
+  }
+
+  /** Uses the key of the thread's tenant. */
+  public static class OfTenant extends OfText {
+    static final ThreadLocal<OldKey> KEY = new ThreadLocal<>();
+
+    @Override
+    String encrypt(String value) {
+      return new Ecb(KEY.get()).encrypt(value);
+    }
+
+    @Override
+    String decrypt(String stored) {
+      return new Ecb(KEY.get()).decrypt(stored);
     }
   }
 

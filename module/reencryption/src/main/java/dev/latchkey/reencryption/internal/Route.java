@@ -6,6 +6,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -90,6 +91,37 @@ public record Route(
     return connected(connection -> inTransaction(connection, work));
   }
 
+  /** Runs the application's code as the tenant. The task must not use this route again. */
+  public void run(Runnable task) {
+    boolean unused =
+        call(
+            () -> {
+              task.run();
+              return true;
+            });
+  }
+
+  /**
+   * The same with a result. A failure reaches the caller, whatever {@link #runAs} would do with it.
+   */
+  public <T> T call(Supplier<T> task) {
+    AtomicReference<@Nullable T> result = new AtomicReference<>();
+    AtomicReference<@Nullable RuntimeException> failure = new AtomicReference<>();
+    runAs.accept(
+        () -> {
+          try {
+            result.set(task.get());
+          } catch (RuntimeException ex) {
+            failure.set(ex);
+          }
+        });
+    RuntimeException thrown = failure.get();
+    if (thrown != null) {
+      throw thrown;
+    }
+    return required(result.get());
+  }
+
   /** Selects the tenant for a transaction. Work that continues after a commit calls it again. */
   public void begin(Connection connection) throws SQLException {
     if (setup != null) {
@@ -147,7 +179,10 @@ public record Route(
     if (failure.get() instanceof RuntimeException ex) {
       throw ex;
     }
-    T done = result.get();
+    return required(result.get());
+  }
+
+  private <T> T required(@Nullable T done) {
     if (done == null) {
       throw new LatchkeyException(
           "The declared Tenants did not run a task as tenant " + tenant,

@@ -63,6 +63,11 @@ public interface DataReencryption {
   /** The progress, as far as this instance knows; null if it was never requested. */
   KeysetStatus.@Nullable Reencryption status();
 
+  /** The converter whose text some data has instead of plaintext, if there is one. */
+  default Optional<String> converterOf(String name) {
+    return Optional.empty();
+  }
+
   /** Whether a run follows each rotation without a request. */
   default boolean isAutomatic() {
     return false;

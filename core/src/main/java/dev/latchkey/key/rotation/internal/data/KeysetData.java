@@ -442,14 +442,24 @@ public final class KeysetData implements DataReencryption.Keyset {
     }
     if (!force) {
       throw new Block(
-              "this would store the %s as plaintext".formatted(names),
+              "this would store the %s as %s".formatted(names, plainForm()),
               Remedy.act(Text.of("If all instances run with Plaintext.WRITE, add %s.", Text.FORCE)))
           .refusal(keyset);
     }
     job.decrypt(by, rate);
-    return ("Keyset %s: the database, its logs and its backups get the %s as plaintext. An"
+    return ("Keyset %s: the database, its logs and its backups get the %s as %s. An"
             + " instance without Plaintext.WRITE still encrypts the rows that it saves")
-        .formatted(keyset.name(), names);
+        .formatted(keyset.name(), names, plainForm());
+  }
+
+  /** What the columns in the mode write store: plaintext, the text of their converters, or both. */
+  public String plainForm() {
+    return writtenAsPlaintext().stream()
+        .map(name -> Optional.ofNullable(reencryption).flatMap(job -> job.converterOf(name)))
+        .map(converter -> converter.map("the text of "::concat).orElse("plaintext"))
+        .distinct()
+        .sorted()
+        .collect(Collectors.joining(" or "));
   }
 
   private List<String> writtenAsPlaintext() {
@@ -505,7 +515,7 @@ public final class KeysetData implements DataReencryption.Keyset {
     if (!plain.isEmpty()) {
       problems.add(
           PLAINTEXT_WRITTEN
-              .of("the %s are written as plaintext", String.join(" and the ", plain))
+              .of("the %s are written as %s", String.join(" and the ", plain), plainForm())
               .act(
                   "When all instances run with Plaintext.WRITE, take the next step that `latchkey encrypt-column` prints."));
     }

@@ -27,6 +27,8 @@ class FormerConverterIntegrationTests extends ClubProject {
         .contains(
             "2 written by AesConverter",
             "Saved to",
+            "cannot look for duplicates",
+            "will now apply",
             "email=accept",
             "Keep writes to club_member.email paused")
         .doesNotContain("id 1 = 2", "Not examined");
@@ -36,6 +38,21 @@ class FormerConverterIntegrationTests extends ClubProject {
     assertThat(Run.in(project, "encrypt-column", "--apply").out())
         .contains("Let it encrypt the rows");
     assertThat(emails()).containsExactly("q1Zx", "Q1zX");
+  }
+
+  @Test
+  void expectsNoIndexForBlankTextThatMayStandForNull() throws IOException {
+    usePostgres();
+    compile(Club.Member.class, Club.AesConverter.class);
+    jdbc.execute(MEMBERS);
+    jdbc.execute("alter table club_member add email_index bytea");
+    jdbc.execute("insert into club_member values (1, '')");
+    setMode("write");
+    assertThat(Run.in(project, "encrypt-column").out())
+        .doesNotContain("Some rows have no blind index");
+
+    jdbc.execute("insert into club_member values (2, 'q1Zx')");
+    assertThat(Run.in(project, "encrypt-column").out()).contains("Some rows have no blind index");
   }
 
   @Test

@@ -209,11 +209,11 @@ public record AttributeColumn(
 
   /** A column that refuses plaintext never calls its converter, and so needs no gate. */
   private @Nullable RunGate gate() {
-    ValueCipher<Object> cipher = declared.cipher();
+    ValueCipher<Object> cipher = declared.cipher().uncounted();
     FormerCipher converter = cipher.former();
     return converter == null || !cipher.acceptsPlaintext()
         ? null
-        : new ConverterGate(table, name, id, cipher, converter);
+        : new ConverterGate(table, name, id, cipher, converter, index != null);
   }
 
   /** The values from which the indexes are computed. */
@@ -221,7 +221,9 @@ public record AttributeColumn(
 
     @Override
     public @Nullable Object of(ResultSet row) throws SQLException {
-      return column.value(row);
+      // this passes on why a converter has failed
+      Object old = column.gate() == null ? null : column.plaintext(row);
+      return old == null ? column.value(row) : old;
     }
 
     @Override

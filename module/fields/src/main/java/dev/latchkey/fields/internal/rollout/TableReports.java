@@ -251,7 +251,7 @@ final class TableReports {
     List<ColumnNeeds> unfilled = new ArrayList<>(verdict.withoutIndex());
     for (ColumnNeeds each : indexed) {
       if (!unfilled.contains(each)
-          && rows.lacksIndexes(each, requireNonNull(each.index()).name())) {
+          && rows.lacksIndexes(each, requireNonNull(each.index()).name(), hasConverter(each))) {
         unfilled.add(each);
         plan.table(each.table()).awaitIndexes();
         findings.add(
@@ -264,8 +264,18 @@ final class TableReports {
       }
     }
     for (TableIndex key : verdict.newKeys()) {
-      if (unfilled.stream().anyMatch(it -> hasConverter(it) && key.covers(RowScan.indexOf(it)))) {
-        continue; // its rows are ciphertexts, so only the run can find their duplicates
+      Optional<ColumnNeeds> converted =
+          unfilled.stream()
+              .filter(it -> hasConverter(it) && key.covers(RowScan.indexOf(it)))
+              .findFirst();
+      if (converted.isPresent()) {
+        findings.add(
+            Finding.of(
+                converted.get(),
+                Weight.NOTE,
+                "The command cannot look for duplicates among the converter's ciphertexts. The unique constraint %s will now apply to the values, even if random ciphertexts have so far let duplicates in. The run fails on such rows, and the application can no longer save a duplicate, not even of a soft-deleted row. Rehearse the move on a copy of production's data"
+                    .formatted(key.name())));
+        continue;
       }
       ColumnNeeds column =
           indexed.stream()
@@ -324,7 +334,7 @@ final class TableReports {
       String next = each.nextColumn();
       if (next != null
           && ColumnDefinition.find(connection, each.table(), next).isPresent()
-          && new RowScan(connection).lacksIndexes(each, next)) {
+          && new RowScan(connection).lacksIndexes(each, next, hasConverter(each))) {
         plan.table(each.table()).awaitIndexes();
         String text =
             "some rows have no index in %s. Once all instances have nextColumn, let the application fill it: %s"

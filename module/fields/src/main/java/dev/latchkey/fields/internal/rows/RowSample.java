@@ -38,6 +38,7 @@ public final class RowSample {
   private static final int TIMEOUT_SECONDS = 2;
 
   private final AttributeColumn column;
+  private final boolean hasTenants;
   private int read;
   private int longest = 1;
   private int opened;
@@ -47,7 +48,8 @@ public final class RowSample {
   private int ofUnknownKeys;
   private @Nullable String problem;
 
-  private RowSample(AttributeColumn column) {
+  private RowSample(AttributeColumn column, boolean hasTenants) {
+    this.hasTenants = hasTenants;
     this.column = column;
   }
 
@@ -55,12 +57,14 @@ public final class RowSample {
    * Samples a column.
    *
    * @param among how many rows of the table to search for values; 0 for all
+   * @param hasTenants whether a former converter may need a tenant, which this thread lacks
    * @throws LatchkeyException if there are rows whose key is enabled, and none of them opens
    */
-  public static void check(AttributeColumn column, int among, Connection connection)
+  public static void check(
+      AttributeColumn column, int among, boolean hasTenants, Connection connection)
       throws SQLException {
 
-    RowSample first = of(column, Filter.ALL, FEW, among, connection);
+    RowSample first = of(column, Filter.ALL, FEW, among, hasTenants, connection);
     RowSample sample = first;
     if (first.opened == 0 && first.read == FEW) {
       Filter ciphertexts =
@@ -71,6 +75,7 @@ public final class RowSample {
               column.form() == StoredForm.TEXT ? ciphertexts : Filter.ALL,
               Math.max(FEW, Math.min(MORE, MOST_BYTES / first.longest)),
               among,
+              hasTenants,
               connection);
     }
     if (sample.opened == 0 && sample.unopened > 0) {
@@ -134,9 +139,14 @@ public final class RowSample {
   }
 
   private static RowSample of(
-      AttributeColumn column, Filter condition, int wanted, int among, Connection connection)
+      AttributeColumn column,
+      Filter condition,
+      int wanted,
+      int among,
+      boolean hasTenants,
+      Connection connection)
       throws SQLException {
-    RowSample sample = new RowSample(column);
+    RowSample sample = new RowSample(column, hasTenants);
     int rows =
         among == 0 || matches(column, condition, wanted, connection) == wanted
             ? wanted
@@ -191,6 +201,11 @@ public final class RowSample {
       }
     } else if (cipher.hasUnknownKey(stored, column.form())) {
       ofUnknownKeys++;
+    }
+    if (cipher.former() != null
+        && cipher.isPlaintext(stored, column.form())
+        && (hasTenants || cipher.standsForNull(stored))) {
+      return;
     }
     try {
       Object unused = cipher.read(stored, column.form());

@@ -65,11 +65,15 @@ public record RowScan(Connection connection) {
     return new TooLong(lengths.getCount(), ids, Math.max(0, lengths.getMax()));
   }
 
-  public boolean lacksIndexes(ColumnNeeds column, String index) throws SQLException {
+  public boolean lacksIndexes(ColumnNeeds column, String index, boolean hasConverter)
+      throws SQLException {
+    // a converter's blank text may stand for null, which has no index
+    String hasValue =
+        hasConverter ? "ltrim(" + column.name() + ") <> ''" : column.name() + " is not null";
     return new Queries(connection)
         .exists(
-            "select 1 from %s where %s is not null and %s is null %s"
-                .formatted(column.table(), column.name(), index, Dialects.of(connection).limit(1)));
+            "select 1 from %s where %s and %s is null %s"
+                .formatted(column.table(), hasValue, index, Dialects.of(connection).limit(1)));
   }
 
   /**

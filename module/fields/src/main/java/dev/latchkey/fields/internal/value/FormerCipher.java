@@ -3,15 +3,13 @@ package dev.latchkey.fields.internal.value;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.latchkey.fields.internal.codec.FieldCodec;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
+import dev.latchkey.fields.internal.value.ConverterInstances.Instance;
+import dev.latchkey.internal.problem.Request;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.ObjectUtils;
 
 /**
  * The application's converter that has encrypted a column so far. Its text is the plain form of
@@ -27,62 +25,139 @@ public final class FormerCipher {
   public static final String ADVICE =
       "If other code has encrypted the rows, as in an older dump, first name it in @Formerly(converter = ...). Otherwise its ciphertexts become the values.";
 
+  /** How a single row moves. Saving its entity writes nothing, since no attribute has changed. */
+  public static final String BY_HAND =
+      "Check the value, and save it through the application with a JPQL update";
+
   /** The character that a decoder returns for bytes that are not text. */
   private static final char REPLACEMENT = 0xFFFD;
-
-  /** Places before the end of a text, and before any padding, at which a probe damages it. */
-  private static final List<Integer> DAMAGED = List.of(6, 8, 10);
 
   /** From this length on, neither a value nor its ciphertext contains the other by chance. */
   private static final int SHORTEST_CIPHERTEXT = 12;
 
   private final String name;
-  private final Function<Object, @Nullable Object> encrypt;
-  private final Function<String, @Nullable Object> decrypt;
+  private final ConverterInstances instances;
 
-  /** What the converter returns instead of failing. It has at most one element; null if unknown. */
-  private volatile @Nullable List<Object> fallback;
+  /** The variant for Latchkey's own work; null if this is that variant. */
+  private final @Nullable FormerCipher background;
+
+  private final ConverterProbes probes = new ConverterProbes(this);
+  private volatile boolean acceptsUnchanged;
+
+  /** What a result that cannot be used says about its row. */
+  enum Sign {
+    /** The text came back, and the converter cannot have written it. */
+    PLAINTEXT,
+    /** The text came back, and may be the ciphertext of another key. */
+    UNCHANGED,
+    /** The text decrypted to bytes that are not text. */
+    GARBAGE,
+    OTHER
+  }
 
   /** Why the converter's result for a row cannot be used. The message contains no value. */
   public static final class Failure extends IllegalStateException {
 
     private static final long serialVersionUID = 1;
 
-    private final boolean mayBePlaintext;
+    final Sign sign;
 
-    private Failure(String message, boolean mayBePlaintext) {
+    private Failure(String message, Sign sign) {
       super(message);
-      this.mayBePlaintext = mayBePlaintext;
-    }
-
-    /** Whether the converter has returned its input, which says nothing about its key. */
-    public boolean mayBePlaintext() {
-      return mayBePlaintext;
+      this.sign = sign;
     }
   }
 
   /**
-   * Wraps the two methods of a converter.
+   * Wraps a converter for the application's requests.
    *
    * @param name the simple name of its class
    */
-  public FormerCipher(
+  public FormerCipher(String name, ConverterInstances instances) {
+    this(name, instances, new FormerCipher(name, instances, /* background= */ null));
+  }
+
+  /** Wraps two methods that all threads can share. */
+  FormerCipher(
       String name,
-      Function<Object, @Nullable Object> encrypt,
-      Function<String, @Nullable Object> decrypt) {
+      Function<@Nullable Object, @Nullable Object> encrypt,
+      Function<@Nullable String, @Nullable Object> decrypt) {
+    this(
+        name,
+        new ConverterInstances(
+            () -> new Instance(encrypt, decrypt), () -> new Instance(encrypt, decrypt)));
+  }
+
+  private FormerCipher(
+      String name, ConverterInstances instances, @Nullable FormerCipher background) {
     this.name = name;
-    this.encrypt = encrypt;
-    this.decrypt = decrypt;
+    this.instances = instances;
+    this.background = background;
   }
 
   public String name() {
     return name;
   }
 
+  /** Returns the variant for jobs and checks, which shares no instance with another thread. */
+  FormerCipher inBackground() {
+    return background == null ? this : background;
+  }
+
+  ConverterProbes probes() {
+    return probes;
+  }
+
+  /** Creates the converter. The message of a failure may contain a secret. */
+  public void create() {
+    instances.create();
+  }
+
+  /** Lets the runs of this process take plaintext that the converter returns as it is. */
+  public void acceptUnchanged() {
+    inBackground().acceptsUnchanged = true;
+  }
+
+  boolean acceptsUnchanged() {
+    return acceptsUnchanged;
+  }
+
+  /**
+   * Whether a text stands for null. Only NULL and blank text can: for others, null hides a failure.
+   */
+  public boolean readsAsNull(@Nullable String stored) {
+    try {
+      return (stored == null || stored.isBlank()) && call(it -> it.decrypt().apply(stored)) == null;
+    } catch (Failure ex) {
+      return false;
+    }
+  }
+
+  /** Whether the converter returns a value for a text, or for NULL. */
+  public boolean readsAsValue(@Nullable String stored) {
+    try {
+      return call(it -> it.decrypt().apply(stored)) != null;
+    } catch (Failure ex) {
+      return false;
+    }
+  }
+
+  /** Returns the text that the converter stores for null, if Latchkey can read that text again. */
+  public @Nullable String textOfNull() {
+    try {
+      return call(it -> it.encrypt().apply(null)) instanceof String text
+              && (readsAsNull(text) || readsAsValue(text))
+          ? text
+          : null;
+    } catch (Failure ex) {
+      return null;
+    }
+  }
+
   /** Reads a text as the application did before. */
   @SuppressWarnings("unchecked") // checked against the codec's type
   <T> T read(String stored, FieldCodec<T> codec) {
-    Object value = call(() -> decrypt.apply(stored));
+    Object value = required(call(it -> it.decrypt().apply(stored)));
     if (!ClassUtils.isAssignableValue(codec.type().getRawClass(), value)) {
       throw failure("returned a " + value.getClass().getSimpleName());
     }
@@ -91,18 +166,42 @@ public final class FormerCipher {
 
   /** Reads a text, and fails for every sign that the result is not the value of the row. */
   <T> T readChecked(String stored, FieldCodec<T> codec) {
+    T value = readPlausible(stored, codec, acceptsUnchanged);
+    // instances may still share state, in a static field or in a bean
+    if (!isSame(read(stored, codec), value, codec)) {
+      throw failure(
+          "returned two different values for the same text, so it may not be thread-safe. Run the action reencrypt in a process of its own");
+    }
+    return value;
+  }
+
+  /** Reads a text once, and fails for the signs that one result can show. */
+  <T> T readPlausible(String stored, FieldCodec<T> codec, boolean takesPlaintext) {
     T value = read(stored, codec);
-    if (isUnchanged(value, stored) || isEcho(asText(value), stored)) {
-      throw new Failure(
-          name
-              + " returned the stored text unchanged, which is either plaintext or the ciphertext of another key. Check the value, and save it through the application",
-          /* mayBePlaintext= */ true);
+    if (isEcho(value, stored)) {
+      boolean isPlaintext = probes.isForeign(stored, codec);
+      if (!isPlaintext || !isUnchanged(value, stored)) {
+        throw new Failure(
+            name
+                + " returned the stored text unchanged, or nearly so, which is either plaintext or the ciphertext of another key. "
+                + BY_HAND,
+            isPlaintext ? Sign.PLAINTEXT : Sign.UNCHANGED);
+      }
+      if (!takesPlaintext) {
+        throw new Failure(
+            "%s returned the stored text unchanged, which seems to be plaintext. Look at the row first. Then confirm its text with %s, or save it through the application with a JPQL update"
+                .formatted(name, Request.ACCEPT_UNCHANGED),
+            Sign.PLAINTEXT);
+      }
+      return value;
     }
     if (text(value, codec).indexOf(REPLACEMENT) >= 0) {
-      throw failure("returned text with U+FFFD, as with a wrong key or another default charset");
+      throw new Failure(
+          name + " returned text with U+FFFD, as with a wrong key or another default charset",
+          Sign.GARBAGE);
     }
     if (!stored.isBlank()
-        && fallback(stored, codec).stream().anyMatch(it -> isSame(it, value, codec))) {
+        && probes.fallback(stored, codec).stream().anyMatch(it -> isSame(it, value, codec))) {
       throw failure(
           "returned what it also returns for damaged text. If that is the real value, let the converter throw instead of returning a default");
     }
@@ -121,44 +220,14 @@ public final class FormerCipher {
     return value instanceof byte[] ? "" : new String(codec.writeFaithfully(value), UTF_8);
   }
 
-  /**
-   * Finds out once whether the converter hides its failures behind a default such as "" or "***".
-   * Different damages to a ciphertext then give the same result, whose class may lack {@code
-   * equals}.
-   */
-  private <T> List<Object> fallback(String stored, FieldCodec<T> codec) {
-    List<Object> known = fallback;
-    if (known != null || stored.length() < Collections.max(DAMAGED)) {
-      return Objects.requireNonNullElse(known, List.of());
-    }
-    List<T> results = new ArrayList<>();
-    for (int distance : DAMAGED) {
-      char[] text = stored.toCharArray();
-      int place = text.length - distance;
-      text[place] = text[place] == '0' ? '1' : '0'; // valid in Base64 and in hexadecimal
-      attempt(new String(text), codec).ifPresent(results::add);
-    }
-    known =
-        results.stream()
-            .filter(one -> results.stream().filter(it -> isSame(it, one, codec)).count() > 1)
-            .limit(1)
-            .map(Object.class::cast)
-            .toList();
-    fallback = known;
-    return known;
-  }
-
-  private <T> Optional<T> attempt(String stored, FieldCodec<T> codec) {
-    try {
-      return Optional.of(read(stored, codec));
-    } catch (Failure ex) {
-      return Optional.empty();
-    }
-  }
-
   /** Returns the text to store for a value, which is proven to read back. */
   <T> String write(T value, FieldCodec<T> codec) {
     String stored = encrypted(value);
+    boolean isEmpty =
+        ObjectUtils.isEmpty(value) || (value instanceof String text && text.isBlank());
+    if (background != null && isEmpty && readsAsNull(stored)) {
+      return stored; // as the application did before, but a run must not change a value
+    }
     if (!isSame(read(stored, codec), value, codec)) {
       throw failure("wrote a text that does not read back as the value");
     }
@@ -172,7 +241,7 @@ public final class FormerCipher {
   }
 
   private String encrypted(Object value) {
-    String stored = call(() -> encrypt.apply(value)).toString();
+    String stored = required(call(it -> it.encrypt().apply(value))).toString();
     if (isUnchanged(value, stored)) {
       throw failure("returned the value without encrypting it. Check its key");
     }
@@ -185,9 +254,11 @@ public final class FormerCipher {
   }
 
   /** A converter that gives up may have removed its prefix, or may add a remark. */
-  private static boolean isEcho(String result, String stored) {
-    return Math.min(result.length(), stored.length()) >= SHORTEST_CIPHERTEXT
-        && (stored.contains(result) || result.contains(stored));
+  static boolean isEcho(Object value, String stored) {
+    String result = asText(value);
+    return isUnchanged(value, stored)
+        || (Math.min(result.length(), stored.length()) >= SHORTEST_CIPHERTEXT
+            && (stored.contains(result) || result.contains(stored)));
   }
 
   private static String asText(Object value) {
@@ -198,18 +269,20 @@ public final class FormerCipher {
   }
 
   @SuppressWarnings("unchecked") // checked against the value's class
-  private static <T> boolean isSame(Object other, T value, FieldCodec<T> codec) {
+  static <T> boolean isSame(Object other, T value, FieldCodec<T> codec) {
     return Objects.deepEquals(other, value)
         || (codec.type().getRawClass().isInstance(other) && codec.isSame((T) other, value));
   }
 
-  private Object call(Supplier<@Nullable Object> method) {
-    Object result;
+  private @Nullable Object call(Function<Instance, @Nullable Object> method) {
     try {
-      result = method.get();
+      return background == null ? instances.callAlone(method) : instances.callShared(method);
     } catch (Exception | LinkageError ex) { // Kotlin and Lombok also throw checked exceptions
       throw failure("threw " + ex.getClass().getName());
     }
+  }
+
+  private Object required(@Nullable Object result) {
     if (result == null) {
       throw failure("returned null");
     }
@@ -217,7 +290,7 @@ public final class FormerCipher {
   }
 
   private Failure failure(String what) {
-    return new Failure(name + " " + what, /* mayBePlaintext= */ false);
+    return new Failure(name + " " + what, Sign.OTHER);
   }
 
   @Override

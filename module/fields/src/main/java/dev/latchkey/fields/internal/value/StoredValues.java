@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Re-encrypts values as a column stores them, which may be plaintext. It opens every value, so that
@@ -21,13 +23,15 @@ import java.util.function.Function;
  * @param keys the keyset whose ciphertexts are counted
  * @param inRow the cipher of a row, from the associated data that the column read for it
  * @param decrypts whether it replaces ciphertexts with their plaintext
+ * @param route leads to the tenant as which a former converter is called
  */
 public record StoredValues(
     Reencryptor keys,
     StoredForm form,
     Function<byte[], ValueCipher<?>> inRow,
     Guard beforeReplacing,
-    boolean decrypts)
+    boolean decrypts,
+    @Nullable Route route)
     implements RoutedReencryptor {
 
   /** Sees each plaintext before it is replaced, and throws if it must remain. */
@@ -51,7 +55,8 @@ public record StoredValues(
         form,
         data -> data.length == 0 ? job : job.in(List.of(context.with(data))),
         plaintext -> {},
-        false);
+        false,
+        /* route= */ null);
   }
 
   /** The values of a column that provides the {@link #contextsOf contexts} of each row, or none. */
@@ -59,7 +64,12 @@ public record StoredValues(
       ValueCipher<?> cipher, ColumnKeys keys, StoredForm form, Guard beforeReplacing) {
     ValueCipher<?> job = cipher.uncounted();
     return new StoredValues(
-        keys.ids(), form, data -> data.length == 0 ? job : in(job, data), beforeReplacing, false);
+        keys.ids(),
+        form,
+        data -> data.length == 0 ? job : in(job, data),
+        beforeReplacing,
+        false,
+        /* route= */ null);
   }
 
   /** All contexts of a row as one array, which is what a job passes from a row to its value. */
@@ -105,7 +115,7 @@ public record StoredValues(
 
   @Override
   public Reencryptor on(Route route) {
-    return new StoredValues(keys, form, inRow, beforeReplacing.on(route), decrypts);
+    return new StoredValues(keys, form, inRow, beforeReplacing.on(route), decrypts, route);
   }
 
   @Override
@@ -120,7 +130,7 @@ public record StoredValues(
           "%s cannot be decrypted: it is not written as plaintext".formatted(cipher()),
           "Deploy the column with Plaintext.WRITE on all instances first.");
     }
-    return new StoredValues(keys, form, inRow, beforeReplacing, true);
+    return new StoredValues(keys, form, inRow, beforeReplacing, true, route);
   }
 
   @Override
@@ -178,12 +188,13 @@ public record StoredValues(
     try {
       ValueCipher<?> cipher = inRow.apply(associatedData);
       if (decrypts) {
-        return cipher.decrypt(stored, form);
+        return asTenant(cipher, () -> cipher.decrypt(stored, form));
       }
       if (cipher.acceptsPlaintext()
           && !cipher.writesPlaintext()
           && cipher.isPlaintext(stored, form)) {
         beforeReplacing.check(stored);
+        return asTenant(cipher, () -> cipher.reencrypt(stored, form));
       }
       return cipher.reencrypt(stored, form);
     } catch (IllegalStateException | IllegalArgumentException ex) {
@@ -191,5 +202,9 @@ public record StoredValues(
       throw new GeneralSecurityException(
           new LatchkeyException(String.valueOf(ex.getMessage()), "Correct the row.", ex));
     }
+  }
+
+  private byte[] asTenant(ValueCipher<?> cipher, Supplier<byte[]> task) {
+    return route == null || cipher.former() == null ? task.get() : route.call(task);
   }
 }

@@ -64,7 +64,15 @@ public record ValueCipher<T>(
   /** Returns a cipher for a job or a check, whose reads do not count as uses of a key. */
   public ValueCipher<T> uncounted() {
     return new ValueCipher<>(
-        name, codec, contexts, plaintext, plaintextReads, writesPlaintext, false, inexact, former);
+        name,
+        codec,
+        contexts,
+        plaintext,
+        plaintextReads,
+        writesPlaintext,
+        false,
+        inexact,
+        former == null ? null : former.inBackground());
   }
 
   /**
@@ -173,6 +181,23 @@ public record ValueCipher<T>(
     } catch (GeneralSecurityException ex) {
       throw new IllegalStateException("Cannot encrypt " + name, ex);
     }
+  }
+
+  /** Whether a stored text is the blank text that the former converter reads as null. */
+  public boolean standsForNull(String stored) {
+    return former != null && acceptsPlaintext() && former.readsAsNull(stored);
+  }
+
+  /** The same for the bytes of a text. */
+  public boolean standsForNull(byte[] stored) {
+    return former != null && standsForNull(new String(stored, UTF_8));
+  }
+
+  /**
+   * Returns what the column stores for null, which is NULL unless a converter writes the column.
+   */
+  public @Nullable String textOfNull() {
+    return former != null && writesPlaintext ? former.textOfNull() : null;
   }
 
   public T fromText(String stored) {

@@ -7,6 +7,7 @@ import dev.latchkey.fields.internal.write.ColumnGuard;
 import dev.latchkey.fields.internal.write.WriteChecks;
 import dev.latchkey.reencryption.Reencryption;
 import dev.latchkey.reencryption.ReencryptionRegistry;
+import dev.latchkey.reencryption.Tenants;
 import dev.latchkey.reencryption.internal.TenantRoutes;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.concurrent.CopyOnWriteArraySet;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -53,7 +55,12 @@ public final class EncryptedColumns {
     databases.forEach(each -> ForeignRows.refuse(each.readable, each.database, tenants));
     databases.forEach(each -> each.heldBack.forEach(KeySample::createKeysets));
     databases.forEach(InDatabase::checkDefinitions);
-    databases.forEach(each -> StartupChecks.checkFirstRows(each.readable, each.database));
+    ConverterStartup.check(
+        databases.stream().flatMap(each -> each.readable.stream()).toList(),
+        beans.getBean(ConfigurableEnvironment.class));
+    boolean hasTenants = beans.getBeanProvider(Tenants.class).stream().findAny().isPresent();
+    databases.forEach(
+        each -> StartupChecks.checkFirstRows(each.readable, each.database, hasTenants));
   }
 
   /** Returns the jobs of the columns so far. Later columns hand in their jobs themselves. */

@@ -52,6 +52,14 @@ final class RolloutStatus {
     }
     Pass.Result indexes = index.known();
     if (indexes == null || indexes.tally().plaintext().exist() || index.hasFindings()) {
+      FormerCipher converter = cipher.former();
+      if (converter != null) {
+        return new Next(
+            Text.of(
+                "When the last instance without Latchkey has stopped, fill the index. Blank text that %s reads as null gets no index. Once a run has no failed rows, run the statements that `latchkey encrypt-column` prints. Then %s",
+                converter.name(), accept),
+            Request.reencrypt());
+      }
 
       return new Next(
           Text.of("When the last instance without Latchkey has stopped, fill the index."),

@@ -85,14 +85,18 @@ public final class StartupChecks {
    * @throws LatchkeyException if none of a column's rows with an enabled key opens
    */
   public static void checkRows(List<AttributeColumn> columns, DataSource database) {
-    each(columns, database, (column, connection) -> RowSample.check(column, 0, connection));
+    each(
+        columns,
+        database,
+        (column, connection) -> RowSample.check(column, 0, /* hasTenants= */ false, connection));
   }
 
   /**
    * Does the same among the first rows of each table. The keysets that this needs are created
    * beforehand, since their store may need the only connection.
    */
-  static void checkFirstRows(List<AttributeColumn> columns, DataSource database) {
+  static void checkFirstRows(
+      List<AttributeColumn> columns, DataSource database, boolean hasTenants) {
     List<KeySample> needed = new ArrayList<>();
     CheckLoop.run(
         columns.stream().flatMap(KeySample::of).filter(ForeignRows::awaitsFirstUse).toList(),
@@ -105,7 +109,9 @@ public final class StartupChecks {
         (text, ex) -> logger.debug(text)); // the check below warns
     needed.forEach(KeySample::createKeysets);
     each(
-        columns, database, (column, connection) -> RowSample.check(column, Pass.RANGE, connection));
+        columns,
+        database,
+        (column, connection) -> RowSample.check(column, Pass.RANGE, hasTenants, connection));
   }
 
   private static <C> void each(List<C> columns, DataSource database, CheckLoop.Check<C> check) {

@@ -58,16 +58,24 @@ public abstract class ColumnConverter<T, S> implements AttributeConverter<T, S> 
 
   @Override
   public @Nullable S convertToDatabaseColumn(@Nullable T value) {
-    return value == null || column == null || limits == null
-        ? null
-        : encrypt(column.get(), limits.write(value));
+    if (column == null || limits == null) {
+      return null;
+    }
+    return value == null ? ofNull(column.get()) : encrypt(column.get(), limits.write(value));
   }
 
   @Override
   public @Nullable T convertToEntityAttribute(@Nullable S stored) {
-    return stored == null || column == null || limits == null
+    return stored == null
+            || column == null
+            || limits == null
+            || (stored instanceof String text && column.get().standsForNull(text))
         ? null
         : limits.read(decrypt(column.get(), stored));
+  }
+
+  @Nullable S ofNull(ValueCipher<T> column) {
+    return null;
   }
 
   abstract S encrypt(ValueCipher<T> column, T value);
@@ -79,6 +87,11 @@ public abstract class ColumnConverter<T, S> implements AttributeConverter<T, S> 
     @Override
     String encrypt(ValueCipher<T> column, T value) {
       return column.toText(value);
+    }
+
+    @Override
+    @Nullable String ofNull(ValueCipher<T> column) {
+      return column.textOfNull();
     }
 
     @Override

@@ -2,10 +2,14 @@ package dev.latchkey.jpa.column.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.fields.internal.mapping.DeclaredEncryption;
+import dev.latchkey.fields.internal.value.ConverterInstances;
+import dev.latchkey.fields.internal.value.ConverterInstances.Instance;
 import dev.latchkey.fields.internal.value.FormerCipher;
 import dev.latchkey.fields.internal.value.StoredForm;
+import dev.latchkey.jpa.hibernate.internal.DefaultConstructors;
 import jakarta.persistence.AttributeConverter;
-import java.util.function.Supplier;
+import org.hibernate.resource.beans.container.spi.BeanContainer;
+import org.hibernate.resource.beans.spi.BeanInstanceProducer;
 import org.hibernate.resource.beans.spi.ManagedBeanRegistry;
 import org.hibernate.service.ServiceRegistry;
 import org.jspecify.annotations.Nullable;
@@ -19,8 +23,8 @@ public final class FormerConverter {
   private FormerConverter() {}
 
   /**
-   * Returns the converter of an attribute, or null if it has none. The instance is created at its
-   * first use, since it may need beans that need the entities.
+   * Returns the converter of an attribute, or null if it has none. Instances are created later,
+   * since it may need beans that need the entities.
    *
    * @throws LatchkeyException if it does not convert the attribute's type to text
    */
@@ -33,20 +37,47 @@ public final class FormerConverter {
     }
     check(type, attribute);
     ManagedBeanRegistry beans = services.requireService(ManagedBeanRegistry.class);
-    Supplier<AttributeConverter<Object, String>> instance =
-        SingletonSupplier.of(() -> create(type, beans));
     return new FormerCipher(
         type.getSimpleName(),
-        value -> instance.get().convertToDatabaseColumn(value),
-        stored -> instance.get().convertToEntityAttribute(stored));
+        new ConverterInstances(
+            SingletonSupplier.of(() -> shared(type, beans)), () -> further(type, beans)));
+  }
+
+  private static Instance shared(Class<?> type, ManagedBeanRegistry beans) {
+    synchronized (beans) { // Hibernate expects only the thread of its own startup
+      return methodsOf(beans.getBean(type).getBeanInstance());
+    }
+  }
+
+  /**
+   * Creates and injects an instance as Hibernate does, even if the class is also a singleton bean.
+   */
+  private static Instance further(Class<?> type, ManagedBeanRegistry beans) {
+    BeanContainer container = beans.getBeanContainer();
+    BeanInstanceProducer constructor = DefaultConstructors.producer();
+    return methodsOf(
+        container == null
+            ? constructor.produceBeanInstance(type)
+            : container.getBean(type, new Uncached(), constructor).getBeanInstance());
+  }
+
+  private static final class Uncached implements BeanContainer.LifecycleOptions {
+
+    @Override
+    public boolean canUseCachedReferences() {
+      return false;
+    }
+
+    @Override
+    public boolean useJpaCompliantCreation() {
+      return true;
+    }
   }
 
   @SuppressWarnings("unchecked") // its types are checked
-  private static AttributeConverter<Object, String> create(
-      Class<?> type, ManagedBeanRegistry beans) {
-    synchronized (beans) { // Hibernate expects only the thread of its own startup
-      return (AttributeConverter<Object, String>) beans.getBean(type).getBeanInstance();
-    }
+  private static Instance methodsOf(Object bean) {
+    AttributeConverter<Object, String> converter = (AttributeConverter<Object, String>) bean;
+    return new Instance(converter::convertToDatabaseColumn, converter::convertToEntityAttribute);
   }
 
   private static void check(Class<?> type, DeclaredEncryption.Attribute attribute) {

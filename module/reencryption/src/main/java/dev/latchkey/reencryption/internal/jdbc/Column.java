@@ -72,10 +72,18 @@ public record Column<I>(JdbcColumnSql<I> sql, CiphertextEncoding encoding, Route
 
   /** Whether a column of the ID may be null. Looking for such rows may read the whole table. */
   boolean mayLackId(Connection connection) throws SQLException {
-    String query = "select %s from %s where 1 = 0".formatted(sql.id(), sql.table());
+    return mayBeNull(sql.id().names(), connection);
+  }
+
+  boolean isNullable() {
+    return query("inspected", connection -> mayBeNull(List.of(sql.column()), connection));
+  }
+
+  private boolean mayBeNull(List<String> names, Connection connection) throws SQLException {
+    String query = "select %s from %s where 1 = 0".formatted(String.join(", ", names), sql.table());
     try (PreparedStatement statement = connection.prepareStatement(query);
         ResultSet none = statement.executeQuery()) {
-      for (int i = 1; i <= sql.id().count(); i++) {
+      for (int i = 1; i <= names.size(); i++) {
         if (none.getMetaData().isNullable(i) != ResultSetMetaData.columnNoNulls) {
           return true;
         }

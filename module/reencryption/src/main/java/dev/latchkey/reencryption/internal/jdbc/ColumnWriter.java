@@ -34,6 +34,7 @@ public final class ColumnWriter<I> {
   private final Column<I> column;
   private final LaterColumns<I> later;
   private @Nullable Storage storage;
+  private @Nullable Boolean takesNull;
   private int divisions;
 
   public ColumnWriter(Column<I> column) {
@@ -69,7 +70,7 @@ public final class ColumnWriter<I> {
     List<Write<I>> writes = new ArrayList<>(changes.size());
     for (Change<I> change : changes) {
       Object value = change.bytes() == null ? null : column.encoding().encode(change.bytes());
-      String refusal = value == null ? null : storage.refusal(Values.length(value));
+      String refusal = value == null ? refusalOfNull() : storage.refusal(Values.length(value));
       if (refusal == null) {
         writes.add(new Write<>(column, change.row(), value));
       } else {
@@ -88,6 +89,15 @@ public final class ColumnWriter<I> {
       next += some.size();
     }
     return replaced;
+  }
+
+  private @Nullable String refusalOfNull() {
+    if (takesNull == null) {
+      takesNull = column.sql().isComputed() || column.isNullable();
+    }
+    return takesNull
+        ? null
+        : "its blank text stands for null, but the column has a NOT NULL constraint. Drop that constraint, or give the row a value";
   }
 
   /**

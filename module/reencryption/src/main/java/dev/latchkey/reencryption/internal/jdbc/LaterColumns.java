@@ -150,7 +150,8 @@ final class LaterColumns<I> {
     plans.forEach(each -> byId.put(key(each.write.row().id()), each));
     for (LaterColumn<I> column : columns.values()) {
       boolean changes = false;
-      for (StoredRow<I> row : requireNonNull(values.get(column))) {
+      for (StoredRow<I> row :
+          column.data.reviewed(column.column, requireNonNull(values.get(column)))) {
         Plan<I> plan = byId.get(key(row.id()));
         changes |= plan != null && plan.add(column, row);
       }

@@ -17,6 +17,8 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -43,11 +45,17 @@ public final class Pages<I> implements Iterator<StoredRow<I>> {
   private boolean ended;
   private @Nullable String rowSize;
   private int rowsToTry;
+  private BooleanSupplier isStopped = () -> false;
 
   /** Reads the associated data of the current row. */
   @FunctionalInterface
   public interface AssociatedData {
     byte[] of(ResultSet row) throws SQLException;
+
+    /** Applies a {@link RowReview} to a page, if this reader has one. */
+    default <I> List<StoredRow<I>> reviewed(Column<I> column, List<StoredRow<I>> page) {
+      return page;
+    }
   }
 
   /**
@@ -81,12 +89,24 @@ public final class Pages<I> implements Iterator<StoredRow<I>> {
     return new Pages<>(column, null, 1, associatedData, Filter.of(ids.equal(), ids.values(id)));
   }
 
+  /** Throws a {@link CancellationException} instead of reading a page, once a condition holds. */
+  public Pages<I> until(BooleanSupplier condition) {
+    isStopped = condition;
+    return this;
+  }
+
   @Override
   public boolean hasNext() {
     if (!page.hasNext() && !ended) {
+      if (isStopped.getAsBoolean()) {
+        throw new CancellationException("The run has stopped");
+      }
       Route route = column.route();
       try {
-        page = associatedData == null ? route.readCommitted(this::read) : route.read(this::read);
+        page =
+            associatedData == null
+                ? route.readCommitted(this::read).iterator()
+                : associatedData.reviewed(column, route.read(this::read)).iterator();
       } catch (SQLException ex) {
         throw column.failed("read", ex);
       }
@@ -104,7 +124,7 @@ public final class Pages<I> implements Iterator<StoredRow<I>> {
   }
 
   /** Reads the ID of one more row, with which the next page should begin. */
-  private Iterator<StoredRow<I>> read(Connection connection) throws SQLException {
+  private List<StoredRow<I>> read(Connection connection) throws SQLException {
     column.requirePrimary(connection);
     if (!started) {
       requireIds(connection);
@@ -133,7 +153,7 @@ public final class Pages<I> implements Iterator<StoredRow<I>> {
     }
     expected = following;
     last = end;
-    return rows.iterator();
+    return rows;
   }
 
   /** Asks the database how many of the next rows fit into a page. */

@@ -1,5 +1,7 @@
 package dev.latchkey.reencryption.internal.jdbc;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -7,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param stored its exact form, which a replacement compares
  * @param source the exact value from which it is computed, if any
- * @param isObsolete whether it is computed from a value that is now null
+ * @param isObsolete whether it stands for null, or is computed from a value that is null
  * @param failure why its associated data is unknown, or null
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
@@ -34,6 +36,35 @@ public record StoredRow<I>(
         /* source= */ null,
         /* isObsolete= */ false,
         /* failure= */ null);
+  }
+
+  /** Returns this row as one that a run has to leave and report. */
+  public StoredRow<I> failing(RuntimeException reason) {
+    return new StoredRow<>(
+        id, bytes, associatedData, stored, source, /* isObsolete= */ false, reason);
+  }
+
+  /** Returns this row as one whose column a run has to clear. */
+  public StoredRow<I> obsolete() {
+    return new StoredRow<>(
+        id, bytes, associatedData, stored, source, /* isObsolete= */ true, /* failure= */ null);
+  }
+
+  /** Whether the row has a {@link #text}, which may be empty. */
+  public boolean hasText() {
+    return source != null || stored instanceof String;
+  }
+
+  /** Returns the text of the column, or of its source if it is computed; empty for NULL. */
+  public String text() {
+    Object value = source == null ? stored : source;
+    if (value instanceof Values.Printed printed) {
+      return printed.text();
+    }
+    if (source instanceof byte[] binary) {
+      return new String(binary, UTF_8);
+    }
+    return value instanceof String text ? text : "";
   }
 
   /** Roughly how many bytes its value, its source and its associated data have. */
