@@ -72,7 +72,9 @@ record MavenLauncher(String maven, Path directory) implements Launcher {
     if (argument.matches("[^\\s\"']\\S*")) {
       return argument;
     }
-    String quote = argument.contains("\"") ? "'" : "\"";
+    // PowerShell drops double quotes within an argument of mvn.cmd
+    boolean prefersSingle = File.separatorChar == '\\' && !argument.contains("'");
+    String quote = prefersSingle || argument.contains("\"") ? "'" : "\"";
     return quote + argument + quote;
   }
 }
