@@ -13,39 +13,35 @@ class WhatNext {
   @EventListener
   void print(ApplicationReadyEvent event) {
     String port = event.getApplicationContext().getEnvironment().getProperty("local.server.port");
-    System.out.println(text(port, File.separatorChar == '\\'));
+    System.out.println(File.separatorChar == '\\' ? forWindows(text(port)) : text(port));
   }
 
   /** Windows PowerShell 5.1 has its own {@code curl}, and drops the quotes within an argument. */
-  static String text(@Nullable String port, boolean onWindows) {
-    String get = onWindows ? "curl.exe -s" : "curl -s";
-    String post =
-        onWindows
-            ? "echo '%s' | curl.exe -s -H 'Content-Type: application/json' -d '@-'"
-            : "curl -s -H 'Content-Type: application/json' -d '%s'";
+  private static String forWindows(String text) {
+    return text.replaceAll("(curl .* -d) ('.*')", "echo $2 | $1 '@-'")
+        .replace("curl ", "curl.exe ")
+        .replace("terminal:", "terminal, with PowerShell or Git Bash:");
+  }
+
+  private static String text(@Nullable String port) {
     return """
 
-        The order service is running. In another %2$s:
+        The order service is running. In another terminal:
 
           Place an order. The response is a signed receipt:
-            %4$s localhost:%1$s/orders
+            curl -s -H 'Content-Type: application/json' -d '{"item":"Espresso machine","card":"4111 1111 1111 1111"}' localhost:%1$s/orders
           Read the order. Its card number is decrypted:
-            %3$s localhost:%1$s/orders/1
+            curl -s localhost:%1$s/orders/1
           Show the keys, rotate them, and read the order again:
-            %3$s localhost:%1$s/actuator/rotation/orders
-            %5$s localhost:%1$s/actuator/rotation/orders
-            %3$s localhost:%1$s/orders/1
+            curl -s localhost:%1$s/actuator/rotation/orders
+            curl -s -H 'Content-Type: application/json' -d '{"action":"rotate"}' localhost:%1$s/actuator/rotation/orders
+            curl -s localhost:%1$s/orders/1
 
         With Vault, a new key is published for a day before it is used, so that every instance knows
         it. To rotate earlier, use '{"action":"rotate","force":true}'.
 
         Stop the service with Ctrl-C. After a restart, it still decrypts the order.
         """
-        .formatted(
-            port,
-            onWindows ? "terminal, with PowerShell or Git Bash" : "terminal",
-            get,
-            post.formatted("{\"item\":\"Espresso machine\",\"card\":\"4111 1111 1111 1111\"}"),
-            post.formatted("{\"action\":\"rotate\"}"));
+        .formatted(port);
   }
 }
