@@ -28,8 +28,8 @@ public final class UserPaths {
   }
 
   /**
-   * Reads a path that may be relative to a directory. If a file has the literal name, that file is
-   * meant: a store may be in a directory that is named {@code ~}.
+   * Reads a path that may be relative to a directory. A file with the literal name takes
+   * precedence: a store may be in a directory that is named {@code ~}.
    */
   public static Path in(Path directory, String text) {
     boolean isLiteral = new File(directory.toAbsolutePath().toFile(), text).exists();

@@ -40,7 +40,8 @@ final class Voice {
   static List<Path> files(Path root) {
     try (Stream<Path> files = Files.walk(root)) {
       return files
-          .filter(file -> READ.matcher(root.relativize(file).toString()).matches())
+          .filter(
+              file -> READ.matcher(root.relativize(file).toString().replace('\\', '/')).matches())
           .filter(Files::isRegularFile)
           .sorted()
           .toList();

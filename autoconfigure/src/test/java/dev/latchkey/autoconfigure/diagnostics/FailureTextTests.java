@@ -9,6 +9,7 @@ import dev.latchkey.autoconfigure.RotatingKeyAutoConfiguration;
 import dev.latchkey.autoconfigure.key.KeysetAutoConfiguration;
 import dev.latchkey.autoconfigure.secret.RotatingSecretAutoConfiguration;
 import dev.latchkey.secret.RotatingSecret;
+import dev.latchkey.test.internal.machine.Machine;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -140,7 +141,8 @@ class FailureTextTests {
               new LatchkeyFailureAnalyzer().analyze(context.getStartupFailure());
           assertThat(analysis).as(String.valueOf(context.getStartupFailure())).isNotNull();
           assertThat(analysis.getDescription()).startsWith(description);
-          assertThat(analysis.getAction()).isEqualTo(action + "\n\nSee " + ErrorsPage.ALL);
+          assertThat(Machine.text(analysis.getAction()))
+              .isEqualTo(action + "\n\nSee " + ErrorsPage.ALL);
         });
   }
 

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 
 import dev.latchkey.autoconfigure.AutoConfigureLookups;
+import dev.latchkey.test.internal.machine.Machine;
 import dev.latchkey.test.internal.process.JavaProcess;
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,6 +21,7 @@ import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.util.ResourceUtils;
 
 /** The failure analysis of references that cannot be resolved fits on a screen. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -30,7 +33,7 @@ class LookupFailureTests {
   void namesPropertyFileAndLineWhenTheSecretIsMissing(CapturedOutput output) throws Exception {
     fails("app.password=${vault@secret/orders-db#password}");
 
-    assertThat(output)
+    assertThat(Machine.text(output))
         .contains(
             """
             Description:
@@ -38,7 +41,7 @@ class LookupFailureTests {
             A reference to a secret cannot be resolved:
 
                 Property: app.password
-                Origin: URL [file:%s] - 2:14
+                Origin: URL [%s] - 2:14
                 Reference: vault@secret/orders-db#password
                 Reason: memory store has no secret at secret/orders-db
 
@@ -48,7 +51,7 @@ class LookupFailureTests {
 
             See Latchkey's docs/reference/errors.md#lookups
             """
-                .formatted(file()))
+                .formatted(url()))
         .doesNotContain("\tat ");
   }
 
@@ -56,17 +59,17 @@ class LookupFailureTests {
   void namesFileAndLineWhenAnImportFails(CapturedOutput output) throws Exception {
     fails("spring.config.import=latchkey:secret/none?prefix=app.");
 
-    assertThat(output)
+    assertThat(Machine.text(output))
         .contains(
             """
             A reference to a secret cannot be resolved:
 
                 Property: spring.config.import
-                Origin: URL [file:%s] - 2:22
+                Origin: URL [%s] - 2:22
                 Reference: latchkey:secret/none?prefix=app.
                 Reason: memory store has no secret at secret/none
             """
-                .formatted(file()))
+                .formatted(url()))
         .doesNotContain("\tat ");
   }
 
@@ -74,9 +77,9 @@ class LookupFailureTests {
   void namesTheCharacterWhenTheReferenceIsMistyped(CapturedOutput output) throws Exception {
     fails("app.url=jdbc:x?p=${vault@secret/orders db#password}&x=1");
 
-    assertThat(output)
+    assertThat(Machine.text(output))
         .contains("    Property: app.url")
-        .contains("    Origin: URL [file:" + file() + "] - 2:9")
+        .contains("    Origin: URL [" + url() + "] - 2:9")
         .contains(
             "Reason: Reference 'vault@secret/orders db#password' has an unexpected character U+0020"
                 + " at position 20");
@@ -102,7 +105,7 @@ class LookupFailureTests {
   void namesTheBeanWhenNoPropertyRefers(CapturedOutput output) throws Exception {
     fails(InAnnotation.class);
 
-    assertThat(output)
+    assertThat(Machine.text(output))
         .contains("    Used in: bean 'lookupFailureTests.InAnnotation'")
         .contains("    Reference: vault@secret/orders-db#password");
   }
@@ -118,8 +121,8 @@ class LookupFailureTests {
     String output = new String(process.getInputStream().readAllBytes());
 
     assertThat(process.waitFor()).as(output).isEqualTo(1);
-    assertThat(output)
-        .contains("    Origin: URL [file:" + file() + "] - 2:14")
+    assertThat(Machine.text(output))
+        .contains("    Origin: URL [" + url() + "] - 2:14")
         .doesNotContain("\tat ");
     assertThat(output.lines().count()).isLessThan(40);
   }
@@ -141,6 +144,10 @@ class LookupFailureTests {
     List<String> all = new ArrayList<>(List.of("latchkey.store.type=memory"));
     all.addAll(List.of(lines));
     Files.write(file(), all);
+  }
+
+  private URL url() throws Exception {
+    return ResourceUtils.toURL("file:" + file());
   }
 
   private Path file() {

@@ -35,6 +35,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.util.ResourceUtils;
 
 @ExtendWith(OutputCaptureExtension.class)
 class RotatingKeyFailureAnalyzerTests {
@@ -278,13 +279,13 @@ class RotatingKeyFailureAnalyzerTests {
             """
             Description:
 
-            latchkey.keysets.invoices.template (URL [file:%s] - 2:36): There is no key template 'AES256_GMC'
+            latchkey.keysets.invoices.template (URL [%s] - 2:36): There is no key template 'AES256_GMC'
 
             Action:
 
             Did you mean 'AES256_GCM'?
             """
-                .formatted(file));
+                .formatted(ResourceUtils.toURL("file:" + file)));
   }
 
   @Test

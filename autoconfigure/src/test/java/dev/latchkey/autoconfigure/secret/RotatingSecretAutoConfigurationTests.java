@@ -15,6 +15,7 @@ import dev.latchkey.secret.SecretEvent.SecretRotated;
 import dev.latchkey.secret.SecretValue.Kind;
 import dev.latchkey.secret.rotating.internal.RotatingSecrets;
 import dev.latchkey.store.Backend;
+import dev.latchkey.test.internal.machine.Machine;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -258,7 +259,8 @@ class RotatingSecretAutoConfigurationTests {
                           assertThat(it.getDescription())
                               .startsWith("There is no secret named 'payment'")
                               .contains("Property: app.named");
-                          assertThat(it.getAction()).startsWith("Did you mean 'payments'?\n");
+                          assertThat(Machine.text(it.getAction()))
+                              .startsWith("Did you mean 'payments'?\n");
                         }));
   }
 

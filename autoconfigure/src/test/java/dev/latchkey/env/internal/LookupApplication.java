@@ -6,6 +6,7 @@ import dev.latchkey.store.Backend;
 import dev.latchkey.test.internal.RecordingSecretSource;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,8 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.PropertySource;
+import org.springframework.core.env.StandardEnvironment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /** A Spring Boot application whose secrets are in memory. */
 final class LookupApplication {
@@ -78,6 +81,14 @@ final class LookupApplication {
           .getPropertySources()
           .addFirst(new OriginTrackedMapPropertySource("test", properties, true));
       sources.forEach(event.getEnvironment().getPropertySources()::addFirst);
+      Map<String, Object> variables = new HashMap<>(System.getenv());
+      if (variables.remove("USERNAME") != null) { // Windows sets it, and it would hide a property
+        String name = StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
+        event
+            .getEnvironment()
+            .getPropertySources()
+            .replace(name, new SystemEnvironmentPropertySource(name, variables));
+      }
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.latchkey.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.latchkey.test.internal.machine.Machine;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
@@ -344,6 +345,7 @@ class AuditCommandTests {
 
   @Test
   void escapesControlCharactersInTableAndBaseline() throws IOException {
+    Machine.requireUnix("control characters in file names");
     write("a\nb.properties", "\\u001b[2J\\n.password=hunter2!");
 
     assertThat(audit().out())

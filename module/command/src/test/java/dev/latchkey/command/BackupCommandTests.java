@@ -10,6 +10,7 @@ import dev.latchkey.key.document.internal.BackupKey;
 import dev.latchkey.key.internal.KeysetDraft;
 import dev.latchkey.key.internal.KeysetEditor;
 import dev.latchkey.key.internal.KeysetSnapshot;
+import dev.latchkey.test.internal.machine.Machine;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -199,7 +200,8 @@ class BackupCommandTests {
     assertThat(kept.code()).isZero();
     assertThat(kept.out())
         .containsPattern("Next:\\R- secret/shop#\\w+ differs")
-        .contains("Either value may be right", "Risk:", "--replace 'secret/shop#port'")
+        .contains(
+            "Either value may be right", "Risk:", "--replace " + Machine.quoted("secret/shop#port"))
         .doesNotContain(CANARY);
     assertThat(recover("--apply", "--replace", "secret/shop#prot").err()).contains("has no field");
     assertThat(recover("--apply", "--replace", "secret/shop#port").code()).isZero();

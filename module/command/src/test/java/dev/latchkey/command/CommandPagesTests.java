@@ -2,6 +2,7 @@ package dev.latchkey.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.latchkey.command.internal.Launcher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,7 +67,7 @@ class CommandPagesTests {
     DocumentedOutput.assertRecorded(
         "migrate-jasypt",
         run("migrate", "--jasypt-password-file", password.toString())
-            .replace(password.toString(), "jasypt-password"));
+            .replace(Launcher.line(List.of(password.toString())), "jasypt-password"));
   }
 
   @Test

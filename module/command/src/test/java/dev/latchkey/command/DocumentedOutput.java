@@ -48,7 +48,7 @@ public final class DocumentedOutput {
 
   /** A reader is in the directory of the project. */
   private static String forReaders(String output) {
-    return output.replaceAll(" --project /[^\\s`]+", "");
+    return output.replaceAll(" --project (?:(?:/|[A-Z]:)[^\\s`]+|'/[^']+'|\"[A-Z]:[^\"]+\")", "");
   }
 
   private static String section(String page, String heading) {

@@ -145,7 +145,11 @@ class MigrateEmbeddedStoreTests {
 
   private Run run(String line) {
     Run run =
-        terminal().latchkey((Object[]) (line + " --project " + project.directory()).split(" ", -1));
+        terminal()
+            .latchkey(
+                Stream.concat(
+                        Stream.of(line.split(" ", -1)), Stream.of("--project", project.directory()))
+                    .toArray());
     assertThat(run.code()).as("%s", run).isZero();
     return run;
   }

@@ -11,8 +11,14 @@ import java.util.List;
 public record Run(int code, String out, String err) {
 
   public Run {
-    out = Machine.text(out);
-    err = Machine.text(err);
+    out = portable(out);
+    err = portable(err);
+  }
+
+  /** Only on Windows, a printed command has quotes around a plain {@code name=value}. */
+  private static String portable(String printed) {
+    String text = Machine.text(printed);
+    return Machine.IS_WINDOWS ? text.replaceAll("(?<= )\"([\\w-]+=[\\w:,./-]*)\"", "$1") : text;
   }
 
   public static Run in(Path project, String... arguments) {

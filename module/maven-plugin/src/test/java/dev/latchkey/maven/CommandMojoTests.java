@@ -1,9 +1,11 @@
 package dev.latchkey.maven;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,6 +15,7 @@ import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.project.MavenProject;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -21,6 +24,9 @@ import org.springframework.test.util.ReflectionTestUtils;
 
 @ExtendWith(OutputCaptureExtension.class)
 class CommandMojoTests {
+
+  private static final boolean ON_WINDOWS = OS.WINDOWS.isCurrentOs();
+  private static final String OUTER_QUOTE = ON_WINDOWS ? "\"" : "'";
 
   @TempDir private Path project;
 
@@ -44,7 +50,7 @@ class CommandMojoTests {
         project.resolve("application.yml"), "a: ${aws@shop/db#password}\nb: ${ssm@shop/db#user}");
     Path file = project.resolve("policy.hcl");
 
-    run(new PolicyMojo(), "--output " + file);
+    run(new PolicyMojo(), "--output " + quoted(file));
 
     assertThat(Files.readAllLines(file)).isNotEmpty().allMatch(line -> line.startsWith("path "));
   }
@@ -54,7 +60,7 @@ class CommandMojoTests {
     Files.writeString(
         project.resolve("application.properties"), "latchkey.sealed-file=classpath:prod.sealed");
 
-    run(new SecretMojo(), "keygen --key-file " + home.resolve("prod.key"));
+    run(new SecretMojo(), "keygen --key-file " + quoted(home.resolve("prod.key")));
     run(new CheckMojo(), null);
 
     assertThat(project.resolve("src/main/resources/prod.sealed")).isNotEmptyFile();
@@ -66,7 +72,8 @@ class CommandMojoTests {
     assertThatExceptionOfType(MojoFailureException.class)
         .isThrownBy(() -> run(new SecretMojo(), "get  secret/mail"));
 
-    assertThat(output.getErr()).contains("no embedded store at " + project.resolve(".latchkey"));
+    assertThat(output.getErr())
+        .contains("no embedded store at " + captured(project.resolve(".latchkey")));
   }
 
   @Test
@@ -85,8 +92,8 @@ class CommandMojoTests {
 
     assertThat(output.getOut())
         .containsPattern(
-            "mvn -q -f \\S+ dev.latchkey:latchkey-maven-plugin:(\\S+:)?migrate -Dapply"
-                + " '-Dargs=--profiles prod'\n");
+            "mvn -q -f (\\S+|\"[^\"]+\") dev.latchkey:latchkey-maven-plugin:(\\S+:)?migrate -Dapply"
+                + " %1$s-Dargs=--profiles prod%1$s\\R".formatted(OUTER_QUOTE));
   }
 
   @Test
@@ -99,7 +106,7 @@ class CommandMojoTests {
 
     assertThat(output.getOut())
         .contains("spring.mail.password: ${vault@secret/shop/prod#SPRING_MAIL_PASSWORD}")
-        .contains("--env-file \"%s\"".formatted(file));
+        .contains("--env-file " + captured(quoted(file)));
   }
 
   @Test
@@ -109,11 +116,10 @@ class CommandMojoTests {
         new MavenLauncher("mvn", project.getParent())
             .command(
                 List.of("policy", "--output", file.toString(), "--project", project.toString()));
-    Process shell = new ProcessBuilder("sh", "-c", "printf '%s\\n' " + advice).start();
-    String last = shell.inputReader().lines().reduce((first, second) -> second).orElseThrow();
+    String last = lastWord(advice);
 
     assertThat(last).startsWith("-Dargs=").endsWith("--project " + project.getFileName());
-    run(new PolicyMojo(), last.substring(7).replaceFirst("\\S+$", project.toString()));
+    run(new PolicyMojo(), last.substring(7).replaceFirst("\\S+$", "") + quoted(project));
 
     assertThat(file).content().contains("latchkey/shop/orders");
   }
@@ -153,7 +159,7 @@ class CommandMojoTests {
     List<MavenProject> reactor = List.of(new MavenProject(), new MavenProject());
     reactor.get(0).setFile(library.resolve("pom.xml").toFile());
     reactor.get(1).setFile(project.resolve("pom.xml").toFile());
-    String args = "--profiles prod --no-server --used-before no --key-directory " + home;
+    String args = "--profiles prod --no-server --used-before no --key-directory " + quoted(home);
 
     run(new InitMojo(), args);
     assertThat(output.getOut()).contains("init -Dapply");
@@ -179,7 +185,7 @@ class CommandMojoTests {
     run(
         new InitMojo(),
         "--profiles prod --vault https://127.0.0.1:8200 --login kubernetes --used-before no --key-directory "
-            + home);
+            + quoted(home));
 
     assertThat(output.getOut())
         .contains("+ latchkey.vault.kubernetes.role: shop-prod")
@@ -224,5 +230,23 @@ class CommandMojoTests {
     ReflectionTestUtils.setField(goal, "directory", project.toFile());
     ReflectionTestUtils.setField(goal, "args", args);
     goal.execute();
+  }
+
+  /** The goal writes UTF-8, and {@link CapturedOutput} reads the default charset. */
+  private static String captured(Object text) {
+    return new String(text.toString().getBytes(UTF_8), Charset.defaultCharset());
+  }
+
+  private static String quoted(Path path) {
+    String quote = ON_WINDOWS && !path.toString().contains("'") ? "'" : "\"";
+    return quote + path + quote;
+  }
+
+  private static String lastWord(String command) throws IOException {
+    if (ON_WINDOWS) {
+      return command.replaceFirst(".* \"([^\"]+)\"$", "$1");
+    }
+    Process shell = new ProcessBuilder("sh", "-c", "printf '%s\\n' " + command).start();
+    return shell.inputReader().lines().reduce((first, second) -> second).orElseThrow();
   }
 }

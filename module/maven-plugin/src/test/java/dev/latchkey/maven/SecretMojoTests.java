@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.latchkey.internal.UserPaths;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +35,9 @@ class SecretMojoTests {
     write(
         "config/application.properties",
         "latchkey.store.type=file\nlatchkey.store.file.directory=%s\nlatchkey.store.file.key=%s\n"
-            .formatted(directory.resolve("store"), directory.resolve("key")));
+            .formatted(
+                UserPaths.asProperty(directory.resolve("store")),
+                UserPaths.asProperty(directory.resolve("key"))));
     Build build = new Build();
     build.setOutputDirectory(directory.resolve("target/classes").toString());
     module.setBuild(build);

@@ -2,6 +2,7 @@ package dev.latchkey.store.internal.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.latchkey.test.internal.machine.Machine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,6 +52,7 @@ class DisksTests {
   @CsvSource({"ext4, true", "xfs, true", "nfs4, false", "fuse.mountpoint-s3, false"})
   void trustsOnlyANetworkFileSystemOnFargate(String type, boolean isLost, @TempDir Path root)
       throws IOException {
+    Machine.requireUnix("the mounts of a container");
     Mounts mounts = new Mounts("2 1 8:2 / %s rw - %s disk rw".formatted(root.toRealPath(), type));
     Disks fargate = new Disks(CloudPlatform.AWS_ECS, true, mounts, true);
     Path file = root.resolve("key");

@@ -157,7 +157,7 @@ class RestoreTests {
 
   private static Path restoreFile(TestInstance instance) {
     String command = instance.rotator.problems().get(0).remedy().commands().get(0);
-    return Path.of(command.split(" ", 2)[1].replace("'", ""));
+    return Path.of(command.split(" ", 2)[1].replaceAll("^['\"]|['\"]$", ""));
   }
 
   @Test

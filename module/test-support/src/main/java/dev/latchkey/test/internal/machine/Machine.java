@@ -46,6 +46,11 @@ public final class Machine {
         .toList();
   }
 
+  /** A word in the quotes of this machine's shell. */
+  public static String quoted(Object word) {
+    return IS_WINDOWS ? "\"" + word + '"' : "'" + word + "'";
+  }
+
   /** Printed text, with {@code \n} in place of this machine's line separator. */
   public static String text(Object printed) {
     return printed.toString().replace(System.lineSeparator(), "\n");
