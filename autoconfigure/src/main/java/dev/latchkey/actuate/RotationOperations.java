@@ -76,6 +76,11 @@ public final class RotationOperations {
     return describe(problems.current(), application);
   }
 
+  /** The state of everything, with the references that other values hide. */
+  public RotationDescriptor status(@Nullable String application, List<HiddenReference> hidden) {
+    return status(application).with(hidden);
+  }
+
   private RotationDescriptor describe(List<Problem> current, @Nullable String application) {
     return RotationDescriptor.describing(
         rotation, secrets.status(), lookups.get(), certificates.status(), current, application);
@@ -95,7 +100,8 @@ public final class RotationOperations {
     return page(application, List.of(), text);
   }
 
-  String page(@Nullable String application, List<HiddenReference> hidden, PageText text) {
+  /** The page, with the references that other values hide. */
+  public String page(@Nullable String application, List<HiddenReference> hidden, PageText text) {
     List<Problem> current = problems.current();
     return RotationPage.of(describe(current, application).with(hidden), current, this::notes, text);
   }

@@ -55,7 +55,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.BeansException;
@@ -209,7 +208,8 @@ final class Action {
       gaps.lines().forEach(each -> logger.warn("The policy of this login lacks: {}", each));
     }
     String application = context.getEnvironment().getProperty("spring.application.name");
-    RotationDescriptor status = operations.status(application);
+    HiddenSecrets hidden = HiddenSecrets.in(context.getEnvironment());
+    RotationDescriptor status = operations.status(application, hidden.references());
     List<Problem> open = openProblems();
     if (name != null && arguments.get(Option.FORMAT).equals(Optional.of("json"))) {
       new ProblemLog(logger).update(open); // the JSON for one name has no list of problems
@@ -217,7 +217,7 @@ final class Action {
     List<String> facts = new UnderWay(rotation, context, clock().instant()).lines(name);
     String text =
         statusText().of(status, name, open, facts, gaps.lines())
-            + arguments.get(Option.PAGE).map(file -> savePage(file, application)).orElse("");
+            + arguments.get(Option.PAGE).map(file -> savePage(file, status)).orElse("");
     return new Report(
         open.isEmpty() ? ExitCode.DONE : ExitCode.ATTENTION,
         text,
@@ -241,9 +241,11 @@ final class Action {
     }
   }
 
-  private String savePage(String file, @Nullable String application) {
+  private String savePage(String file, RotationDescriptor status) {
     try {
-      Files.writeString(Path.of(file), operations.page(application, pageText()));
+      Files.writeString(
+          Path.of(file),
+          operations.page(status.application(), status.hiddenReferences(), pageText()));
       return "\nThe page is saved as %s.".formatted(file);
     } catch (IOException | InvalidPathException ex) {
       throw new LatchkeyException(
