@@ -397,6 +397,12 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
   }
 
   @Override
+  public List<String> decrypted() {
+    Stored known = stored;
+    return known == null ? List.of() : known.state().decrypts();
+  }
+
+  @Override
   public boolean isAutomatic() {
     return triggers.isAutomatic();
   }

@@ -38,7 +38,7 @@ public record KeysetNotes(
     Set<Long> imported = new HashSet<>(ImportedKeyIds.in(owner.data().metadata()));
     imported.addAll(owner.definition().origin().importedKeys());
     return new KeysetNotes(
-        columns,
+        columns.stream().map(owner.data().wayBack()::advise).toList(),
         owner.data().obstacleToRotating().map(it -> it.reason() + ".").orElse(null),
         owner.data().rotatesInSteps() ? steps(owner.data()) : null,
         imported,

@@ -68,6 +68,11 @@ public interface DataReencryption {
     return Optional.empty();
   }
 
+  /** The names of the data that the last run decrypts. Does not access the store. */
+  default List<String> decrypted() {
+    return List.of();
+  }
+
   /** Whether a run follows each rotation without a request. */
   default boolean isAutomatic() {
     return false;

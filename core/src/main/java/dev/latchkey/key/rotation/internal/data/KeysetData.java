@@ -462,6 +462,12 @@ public final class KeysetData implements DataReencryption.Keyset {
         .collect(Collectors.joining(" or "));
   }
 
+  public WayBack wayBack() {
+    DataReencryption job = reencryption;
+    return new WayBack(
+        job == null ? List.of() : job.decrypted(), reencryptionStatus(), lastCounts().values());
+  }
+
   private List<String> writtenAsPlaintext() {
     return references.listed().values().stream()
         .filter(ReferenceSource::writesPlaintext)
@@ -513,11 +519,12 @@ public final class KeysetData implements DataReencryption.Keyset {
     lost.ifPresent(problems::add);
     List<String> plain = writtenAsPlaintext();
     if (!plain.isEmpty()) {
-      problems.add(
+      Problem written =
           PLAINTEXT_WRITTEN
               .of("the %s are written as %s", String.join(" and the ", plain), plainForm())
               .act(
-                  "When all instances run with Plaintext.WRITE, take the next step that `latchkey encrypt-column` prints."));
+                  "When all instances run with Plaintext.WRITE, take the next step that `latchkey encrypt-column` prints.");
+      problems.add(wayBack().nextStep(plain).map(written::with).orElse(written));
     }
     for (KeyMetadata key : metadata().keys()) {
       references.last(key.id()).flatMap(found -> attention(key, found)).ifPresent(problems::add);
