@@ -146,7 +146,7 @@ record Page(Path path, String text) {
 
   @Override
   public String toString() {
-    return ROOT.relativize(path).toString();
+    return ROOT.relativize(path).toString().replace('\\', '/');
   }
 
   /** A line outside of code. */

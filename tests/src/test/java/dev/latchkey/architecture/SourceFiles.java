@@ -25,7 +25,11 @@ record SourceFiles(List<SourceFile> files) {
     try (Stream<Path> files = Files.walk(root)) {
       return new SourceFiles(
           files
-              .filter(file -> PRODUCTION.matcher(root.relativize(file).toString()).matches())
+              .filter(
+                  file ->
+                      PRODUCTION
+                          .matcher(root.relativize(file).toString().replace('\\', '/'))
+                          .matches())
               .map(file -> read(root, file))
               .sorted(Comparator.comparing(SourceFile::lines))
               .toList());
@@ -33,7 +37,7 @@ record SourceFiles(List<SourceFile> files) {
   }
 
   private static SourceFile read(Path root, Path file) {
-    String path = root.relativize(file).toString();
+    String path = root.relativize(file).toString().replace('\\', '/');
     try {
       return new SourceFile(
           path.substring(0, path.indexOf("/src/main/")),

@@ -80,7 +80,7 @@ final class LookupApplication {
           .getEnvironment()
           .getPropertySources()
           .addFirst(new OriginTrackedMapPropertySource("test", properties, true));
-      sources.forEach(event.getEnvironment().getPropertySources()::addFirst);
+
       Map<String, Object> variables = new HashMap<>(System.getenv());
       if (variables.remove("USERNAME") != null) { // Windows sets it, and it would hide a property
         String name = StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
@@ -89,6 +89,7 @@ final class LookupApplication {
             .getPropertySources()
             .replace(name, new SystemEnvironmentPropertySource(name, variables));
       }
+      sources.forEach(event.getEnvironment().getPropertySources()::addFirst);
     }
 
     @Override

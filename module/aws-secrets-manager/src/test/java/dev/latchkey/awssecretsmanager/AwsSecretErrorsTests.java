@@ -12,6 +12,7 @@ import dev.latchkey.secret.SecretReference;
 import dev.latchkey.secret.SecretValue;
 import dev.latchkey.store.StorePolicies.Access;
 import dev.latchkey.store.StorePolicies.Secret;
+import dev.latchkey.test.internal.machine.Machine;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -237,7 +238,9 @@ class AwsSecretErrorsTests {
     assertThat(Path.of("../../docs/secrets/sources.md"))
         .content()
         .contains(
-            "```json\n" + new AwsSecretPolicy("eu-central-1").text(secrets, secrets) + "\n```");
+            "```json\n"
+                + Machine.text(new AwsSecretPolicy("eu-central-1").text(secrets, secrets))
+                + "\n```");
   }
 
   @Test
