@@ -14,6 +14,7 @@ import dev.latchkey.command.internal.PolicyName;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.SealedSecrets;
 import dev.latchkey.command.internal.SecretStore;
+import dev.latchkey.command.internal.build.Build;
 import dev.latchkey.env.internal.ConfiguredReferences;
 import dev.latchkey.env.internal.raw.HiddenReferences;
 import dev.latchkey.internal.Shell;
@@ -83,7 +84,8 @@ final class CheckCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     project.requireApplication();
-    ConfigurableEnvironment environment = project.environment();
+    ConfigurableEnvironment environment =
+        Build.in(project.directory()).expandedFiles().readReferences(project, console);
 
     namespace = project.applicationNamespace(environment);
     ConfiguredReferences references =
@@ -113,6 +115,9 @@ final class CheckCommand implements Callable<Integer> {
             .describe(path -> fieldsOfPaths.getOrDefault(path, Set.of()));
     warnings.addAll(project.sharedKeysets(environment));
     warnings.addAll(hidden);
+    Build.in(project.directory())
+        .howToPackage(it -> Environments.text(it, Environments.onlyFiles(environment)), List.of())
+        .ifPresent(warnings::add);
     warnings.forEach(each -> console.line("WARNING  %s", each));
     if (skipped > 0) {
       console.line("Skipped: %s", skipped);

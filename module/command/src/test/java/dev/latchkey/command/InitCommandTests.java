@@ -295,7 +295,7 @@ class InitCommandTests {
   @ParameterizedTest
   @CsvSource({
     "-prod, authentication=KUBERNETES;kubernetes.role=web;kubernetes.kubernetes-path=eu, auth/eu/role/web .* token_policies=shop-prod",
-    "'', authentication=kubernetes;kubernetes.role=web, auth/kubernetes/role/web .* token_policies=shop-prod",
+    "'', authentication=kubernetes;kubernetes.role=web, auth/kubernetes/role/shop-prod .* token_policies=shop-prod",
     "-prod, authentication=kubernetes;kubernetes.role=${WEB}, auth/kubernetes/role/ROLE .* token_policies=shop-prod",
     "-prod, authentication=jwt;jwt.role=web, attach the policy shop-prod .* the role web",
     "-prod, authentication=approle;app-role.role-id=5f8f9d2c, attach the policy shop-prod .* its role",
@@ -309,6 +309,51 @@ class InitCommandTests {
     assertThat(init(VAULT, 0))
         .containsPattern(step)
         .doesNotContain("+ latchkey.vault.auth", "5f8f");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "authentication=kubernetes;kubernetes.role=shop, kubernetes.role",
+    "authentication=kubernetes;kubernetes.role=${spring.application.name};uri=https://127.0.0.1:8200, kubernetes.role",
+    "authentication=approle, app-role.role-id",
+    "authentication=approle;app-role.role-id=shop;app-role.secret-id=${ID}, app-role.role-id"
+  })
+  void givesANewProfileItsOwnRole(String lines, String role) throws IOException {
+    project.resource(
+        "application.properties",
+        NAME + "latchkey.vault." + lines.replace(";", "\nlatchkey.vault."));
+    Map<String, String> other = loaded("live", MAIN);
+
+    assertThat(init(VAULT, 0)).contains("/role/shop-prod ").doesNotContain("/role/shop ");
+
+    assertThat(loaded("prod", MAIN)).containsEntry("latchkey.vault." + role, "shop-prod");
+    assertThat(loaded("prod", MAIN).keySet())
+        .filteredOn(it -> it.contains("secret-id"))
+        .hasSize(role.startsWith("app") ? 1 : 0);
+    assertThat(loaded("live", MAIN)).isEqualTo(other);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "application.properties, latchkey.owner=shop-prod",
+    "application-cluster.properties, a=1"
+  })
+  void printsNoWriteToARoleThatStaysInherited(String file, String own) throws IOException {
+    project
+        .resource("application.yml", "spring.profiles.group.prod: cluster")
+        .resource("application-prod.properties", own)
+        .resource(
+            file,
+            """
+            latchkey.vault.uri=https://127.0.0.1:8200
+            latchkey.vault.authentication=kubernetes
+            latchkey.vault.kubernetes.role=shop
+            """);
+
+    assertThat(init(VAULT, 0))
+        .contains("token_policies of the role shop.")
+        .doesNotContain("/role/");
+    assertThat(loaded("prod", MAIN)).containsEntry("latchkey.vault.kubernetes.role", "shop");
   }
 
   @Test

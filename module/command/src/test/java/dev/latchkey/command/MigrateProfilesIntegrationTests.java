@@ -97,6 +97,23 @@ class MigrateProfilesIntegrationTests {
   }
 
   @Test
+  void givesAGroupWithFurtherSecretsItsOwnPolicy() throws Exception {
+    configure("spring.profiles.group.worker=prod\nspring.profiles.group.live=prod");
+    project.resource(
+        "application-prod.properties",
+        vault + "a.password=Zk48qLp2-1\nlatchkey.owner=" + name + "-prod");
+    project.resource("application-worker.properties", "b.password=Zk48qLp2-2");
+
+    Run applied = run(operator, "migrate", "--apply", "--profiles", "prod");
+
+    List<String> advice = Terminal.advisedBy(applied);
+    assertThat(advice).hasSize(2);
+    assertThat(applied.out()).contains(name + "-worker: attach this policy");
+    assertChecks(advice, "worker", "/worker#b", "--profiles", "worker");
+    assertChecks(advice, "prod", "/prod#a", "--profiles", "live");
+  }
+
+  @Test
   void namesAPathThatIsInNoPolicy() {
     configure(vault + "a.password=Zk48qLp2-1");
     project.file("config/application.properties", "a.password=Zk48qLp2-2");

@@ -21,8 +21,10 @@ import org.springframework.core.env.Profiles;
  * @param profile the profile in the name of its file
  * @param expressions those of {@code on-profile}, one of which has to match
  * @param platform that of {@code on-cloud-platform}; empty if there is none
+ * @param file the name of a profile's file, which an import activates too; otherwise empty
  */
-public record Activation(@Nullable String profile, List<String> expressions, String platform) {
+public record Activation(
+    @Nullable String profile, List<String> expressions, String platform, String file) {
 
   private static final Pattern PROFILE = Pattern.compile("[^\\s!&|()]++");
 
@@ -33,7 +35,15 @@ public record Activation(@Nullable String profile, List<String> expressions, Str
     return new Activation(
         profile,
         values("onprofile", document),
-        String.join(",", values("oncloudplatform", document)));
+        String.join(",", values("oncloudplatform", document)),
+        "");
+  }
+
+  /** The same conditions in the file with a path. */
+  public Activation in(String path) {
+    return profile == null
+        ? this
+        : new Activation(profile, expressions, platform, path.replaceAll(".*/|\\.\\w+$", ""));
   }
 
   /** The elements of a list or of a text with commas, under any spelling of the name. */
@@ -68,12 +78,13 @@ public record Activation(@Nullable String profile, List<String> expressions, Str
   }
 
   /** The ways to activate the document with no more profiles than necessary. */
-  public List<Selection> selections() {
+  public List<Selection> selections(ImportedProfiles imported) {
+    List<String> ofFile = profile == null ? List.of() : imported.toActivate(profile);
     CloudPlatform required = Selection.platform(platform).orElse(null);
     return (expressions.isEmpty()
             ? Stream.of(List.<String>of())
             : expressions.stream().flatMap(each -> smallestMatches(each).stream()))
-        .map(each -> Stream.concat(Stream.ofNullable(profile), each.stream()).distinct().toList())
+        .map(each -> Stream.concat(ofFile.stream(), each.stream()).distinct().toList())
         .map(each -> new Selection(each, required))
         .toList();
   }
@@ -109,7 +120,7 @@ public record Activation(@Nullable String profile, List<String> expressions, Str
   public boolean holdsIn(Environment environment) {
     String[] named = environment.getActiveProfiles();
     List<String> active = List.of(named.length == 0 ? environment.getDefaultProfiles() : named);
-    return (profile == null || active.contains(profile))
+    return (profile == null || active.contains(profile) || Environments.hasFile(file, environment))
         && (expressions.isEmpty() || expressions.stream().anyMatch(each -> matches(each, active)))
         && Selection.platform(platform).map(each -> each.isActive(environment)).orElse(true);
   }

@@ -4,6 +4,7 @@ import dev.latchkey.property.internal.EffectiveProperty;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.StreamSupport;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -13,6 +14,7 @@ import org.springframework.boot.context.properties.source.IterableConfigurationP
 import org.springframework.boot.env.OriginTrackedMapPropertySource;
 import org.springframework.core.env.AbstractEnvironment;
 import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.Environment;
 import org.springframework.core.env.MutablePropertySources;
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.StandardEnvironment;
@@ -77,6 +79,15 @@ public final class Environments {
         .map(name -> EffectiveProperty.find(name, environment))
         .flatMap(Optional::stream)
         .toList();
+  }
+
+  /** Whether Spring Boot has loaded a file, given its name without directory and extension. */
+  public static boolean hasFile(String name, Environment environment) {
+    Pattern file = Pattern.compile("[\\[/\\\\]" + Pattern.quote(name) + "\\.\\w+]");
+    return environment instanceof ConfigurableEnvironment loaded
+        && loaded.getPropertySources().stream()
+            .map(PropertySource::getName)
+            .anyMatch(file.asPredicate());
   }
 
   /** Whether the user set a property for this process, as opposed to a file of the project. */

@@ -104,7 +104,8 @@ public final class MigrateCommand implements Callable<Integer> {
     EnvFile variables = variables();
     Optional<LibraryVersion> boot = Build.in(directory).bootVersion(classPath);
     boolean canApply = canUseStarter(boot);
-    ConfigurableEnvironment environment = project.environment();
+    ConfigurableEnvironment environment =
+        Build.in(directory).expandedFiles().explaining(project::environment);
     SecretRules rules = new SecretRules(PropertyMetadata.on(directory, classPath));
     Scan scan;
     Set<Hit> committed;
@@ -138,6 +139,7 @@ public final class MigrateCommand implements Callable<Integer> {
     print("Left as they are:", plan.left());
     console.print(plan.describeLostBeans());
     print("To do by hand:", manual);
+    console.print(plan.describeExpansion());
     print(
         "To migrate separately:",
         plan.modules().stream().map(project.advice()::forModule).toList());

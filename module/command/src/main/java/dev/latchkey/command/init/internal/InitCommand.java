@@ -90,7 +90,10 @@ public final class InitCommand implements Callable<Integer> {
           "There is no application in " + project.directory(),
           "Run the command in the directory of the application, or name it with --project.");
     }
-    Profile profile = Profile.of(project, project.selection().profiles().get(0));
+    Profile profile =
+        Build.in(project.directory())
+            .expandedFiles()
+            .explaining(() -> Profile.of(project, project.selection().profiles().get(0)));
     Setup setup =
         new Setup(project, profile, project.usersPath(keyDirectory + "/").toAbsolutePath());
     boolean isSetUp = profile.owns(Profile.OWNER) && profile.namesStore();

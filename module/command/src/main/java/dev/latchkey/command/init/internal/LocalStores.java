@@ -5,6 +5,7 @@ import static dev.latchkey.command.init.internal.Profile.OWNER;
 import static dev.latchkey.command.init.internal.Profile.STORE;
 import static dev.latchkey.property.internal.InMemory.SAME_KEYS;
 
+import dev.latchkey.command.internal.ImportedProfiles;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.ProjectLayout;
 import dev.latchkey.command.internal.SecretStore;
@@ -107,6 +108,7 @@ record LocalStores(Project project, Profile deployed) {
     for (Path module : Build.in(project.directory()).modules()) {
       names.addAll(new ProjectLayout(project.configurationNames()).profiles(module));
     }
+    names.removeIf(each -> !new ImportedProfiles(project).toActivate(each).contains(each));
     names.addAll(activeByDefault());
     Binder.get(deployed.shared())
         .bind("spring.profiles.group", Bindable.mapOf(String.class, String[].class))

@@ -10,6 +10,7 @@ enum Login {
   static final String METHOD = "latchkey.vault.authentication";
   static final String ROLE_ID = "latchkey.vault.app-role.role-id";
   static final String SECRET_ID = "latchkey.vault.app-role.secret-id-file";
+  static final String SECRET_ID_TEXT = "latchkey.vault.app-role.secret-id";
   static final String KUBERNETES_ROLE = "latchkey.vault.kubernetes.role";
 
   /** Whether a value of {@link #METHOD} selects this login, in any spelling that Spring binds. */

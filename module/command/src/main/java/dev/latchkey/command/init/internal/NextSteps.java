@@ -22,6 +22,7 @@ record NextSteps(Project project, Profile profile, Setup setup) {
       missing.requireForEntities();
     }
     List<String> steps = new ArrayList<>(missing.steps());
+    Build.in(project.directory()).howToPackage(setup::text, setup.newFiles()).ifPresent(steps::add);
     Build.in(project.directory())
         .bootVersion("")
         .filter(each -> each.isBefore(new LibraryVersion("4.1")))

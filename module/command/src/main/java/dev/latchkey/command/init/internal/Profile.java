@@ -11,6 +11,7 @@ import dev.latchkey.sealed.internal.SealedSettings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -67,15 +68,44 @@ record Profile(String name, ConfigurableEnvironment environment, ConfigurableEnv
    */
   boolean owns(String property) {
     return EffectiveProperty.find(property, environment)
-        .filter(each -> each.getValue().toString().contains("${") || !isShared(each))
+        .filter(each -> each.getValue().toString().contains("${") || !isIn(shared, each))
         .isPresent();
   }
 
-  private boolean isShared(ConfigurationProperty property) {
+  /**
+   * Whether a property has a known value that another profile takes from the same line: in the main
+   * file, in a common document, or in a member of this profile's group.
+   */
+  boolean inherits(String property, Project project) {
+    Stream<Profile> others =
+        namesIn(project).stream().flatMap(each -> ifReadable(project, each).stream());
+    return Stream.concat(
+            Stream.of(shared),
+            others.filter(each -> !each.activates(name)).map(Profile::environment))
+        .anyMatch(each -> shares(property, each));
+  }
+
+  /** Whether a member of this profile's group sets a property, and so outranks the profile. */
+  boolean isSetByMember(String property, Project project) {
+    return !shares(property, shared)
+        && Stream.of(environment.getActiveProfiles())
+            .filter(each -> !each.equals(name))
+            .flatMap(each -> ifReadable(project, each).stream())
+            .anyMatch(each -> shares(property, each.environment));
+  }
+
+  private boolean shares(String property, ConfigurableEnvironment other) {
+    return EffectiveProperty.find(property, environment)
+        .filter(each -> isIn(other, each) && !text(property).contains("${"))
+        .filter(each -> Environments.text(each, other).equals(text(property)))
+        .isPresent();
+  }
+
+  private static boolean isIn(ConfigurableEnvironment other, ConfigurationProperty property) {
     ConfigurationPropertySource source = property.getSource();
     return source != null
         && source.getUnderlyingSource() instanceof PropertySource<?> document
-        && shared.getPropertySources().contains(document.getName());
+        && other.getPropertySources().contains(document.getName());
   }
 
   boolean namesStore() {

@@ -10,6 +10,7 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.internal.PolicyName;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.Selection;
+import dev.latchkey.command.internal.edit.ChangedFile;
 import dev.latchkey.command.internal.edit.NewProperties;
 import dev.latchkey.command.internal.scan.GitHistory;
 import dev.latchkey.property.internal.EffectiveProperty;
@@ -123,14 +124,50 @@ final class Setup {
     if (!keeps) {
       add(Login.METHOD, (chosen == null ? Login.approle : chosen).name());
     }
+    boolean isNew = !keeps || !profile.owns(OWNER) || !profile.has(VAULT);
     if (Login.kubernetes.is(text(Login.METHOD))) {
-      if (!keeps || !profile.has(Login.KUBERNETES_ROLE)) {
-        add(Login.KUBERNETES_ROLE, name());
+      if (isNew || !profile.has(Login.KUBERNETES_ROLE)) {
+        addRole(Login.KUBERNETES_ROLE);
       }
     } else if (!keeps) {
-      add(Login.ROLE_ID, name());
+      addRole(Login.ROLE_ID);
+      addSecretId();
+    } else if (isNew && inheritsAppRole()) {
+      addRole(Login.ROLE_ID);
+      if (adds(Login.ROLE_ID) && !profile.has(Login.SECRET_ID)) {
+        addSecretId();
+      }
+    }
+  }
+
+  /** A login that names its role fetches the IDs from Vault, and needs no line for them. */
+  private boolean inheritsAppRole() {
+    return Login.approle.is(text(Login.METHOD))
+        && (inherits(Login.METHOD) || inherits(Login.ROLE_ID))
+        && !profile.has("latchkey.vault.app-role.role");
+  }
+
+  private void addRole(String property) throws IOException {
+    if (!profile.has(property)
+        || (inherits(property) && !profile.isSetByMember(property, project))) {
+      set(property, name());
+    }
+  }
+
+  /** The application refuses a secret ID that is given both as a text and as a file. */
+  private void addSecretId() throws IOException {
+    if (text(Login.SECRET_ID_TEXT).isEmpty()) {
       add(Login.SECRET_ID, "/run/secrets/secret-id");
     }
+  }
+
+  boolean adds(String property) {
+    return added.containsKey(property);
+  }
+
+  /** Whether the profile still shares a property with another profile after the setup. */
+  boolean inherits(String property) {
+    return !adds(property) && profile.inherits(property, project);
   }
 
   void addSealedFile() throws IOException {
@@ -165,6 +202,13 @@ final class Setup {
 
   List<String> diff() {
     return Stream.concat(keys.diff().stream(), properties.diff().stream()).toList();
+  }
+
+  List<Path> newFiles() {
+    return Stream.concat(
+            keys.paths().stream(),
+            properties.files().stream().filter(ChangedFile::isNew).map(it -> it.file().path()))
+        .toList();
   }
 
   List<String> warnings() {
@@ -241,7 +285,13 @@ final class Setup {
   }
 
   private void add(String property, String value) throws IOException {
-    if (!profile.owns(property) && !profile.text(property).equals(value)) {
+    if (!profile.owns(property)) {
+      set(property, value);
+    }
+  }
+
+  private void set(String property, String value) throws IOException {
+    if (!profile.text(property).equals(value)) {
       properties.add(profile.name(), property, value);
       added.put(property, value);
     }

@@ -32,14 +32,16 @@ record VaultSteps(Project project, Profile profile, Setup setup) {
     return steps;
   }
 
+  /** A write to an inherited role would take the login away from the other environments. */
   private List<String> login() {
     String method = setup.text(Login.METHOD);
-    if (Login.kubernetes.is(method)) {
+    if (Login.kubernetes.is(method) && !setup.inherits(Login.KUBERNETES_ROLE)) {
       return kubernetes();
     }
     return Login.approle.is(method)
             && setup.text(Login.ROLE_ID).equals(setup.name())
-            && !setup.text(Login.SECRET_ID).isEmpty()
+            && !setup.inherits(Login.ROLE_ID)
+            && (setup.adds(Login.ROLE_ID) || !setup.text(Login.SECRET_ID).isEmpty())
         ? appRole()
         : List.of(attach(method.toLowerCase(Locale.ROOT).replace('_', '-')));
   }
@@ -53,8 +55,11 @@ record VaultSteps(Project project, Profile profile, Setup setup) {
             + vault("auth enable", "-path=" + mount, "approle")
             + vault("write", role, "role_id=" + setup.name(), "token_policies=" + setup.policy())
             + vault("write", "-f", "-field=secret_id", role + "/secret-id"),
-        "Put the printed secret ID into %s on each server, readable by the application's user only."
-            .formatted(setup.text(Login.SECRET_ID)));
+        setup.text(Login.SECRET_ID).isEmpty()
+            ? "Give each server the printed secret ID, in the variable for %s."
+                .formatted(Login.SECRET_ID_TEXT)
+            : "Put the printed secret ID into %s on each server, readable by the application's user only."
+                .formatted(setup.text(Login.SECRET_ID)));
   }
 
   /** A guessed service account or namespace could let another environment's pods log in. */

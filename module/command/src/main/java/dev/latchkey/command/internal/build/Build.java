@@ -2,12 +2,15 @@ package dev.latchkey.command.internal.build;
 
 import dev.latchkey.check.internal.LibraryVersion;
 import dev.latchkey.command.internal.file.TextFile;
+import dev.latchkey.sealed.internal.SealedSettings;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -15,6 +18,15 @@ import java.util.stream.Stream;
 public final class Build {
 
   private static final Pattern JAR = Pattern.compile("[/\\\\]spring-boot-(\\d[\\w.-]*)\\.jar");
+
+  static final String RESOURCES = "src/main/resources/";
+
+  /** The properties with which {@code init} names the files that it creates. */
+  private static final List<String> LOCATIONS =
+      List.of(
+          SealedSettings.FILE,
+          "latchkey.backup.public-key",
+          "spring.ssl.bundle.pem.vault.truststore.certificate");
 
   private final Path directory;
 
@@ -72,6 +84,34 @@ public final class Build {
   public boolean hasInAnyScope(String word) throws IOException {
     Pattern pattern = Pattern.compile("\\b" + Pattern.quote(word) + "\\b");
     return dependencies().map(Dependency::text).anyMatch(pattern.asPredicate());
+  }
+
+  public ExpandedFiles expandedFiles() {
+    return new ExpandedFiles(directory, GradleExpand.in(GradleModules.configurationOf(directory)));
+  }
+
+  /**
+   * Returns the lines that the build needs to package Latchkey's files; empty if it needs none.
+   *
+   * @param properties gives the value of a property, or an empty text
+   * @param created the files that the command creates, which are needed too
+   */
+  public Optional<String> howToPackage(UnaryOperator<String> properties, List<Path> created) {
+    Path resources = directory.resolve(RESOURCES);
+    Stream<Path> named =
+        LOCATIONS.stream()
+            .map(properties)
+            .filter(each -> each.matches("classpath:[\\w ./-]*\\w"))
+            .map(each -> resources.resolve(each.replaceFirst("classpath:/*", "")))
+            .filter(Files::exists);
+    return new MavenResources(MavenBuild.in(directory).poms())
+        .howToPackage(
+            Stream.concat(named, created.stream())
+                .filter(each -> each.startsWith(resources))
+                .map(each -> resources.relativize(each).toString().replace('\\', '/'))
+                .distinct()
+                .sorted()
+                .toList());
   }
 
   private Stream<Dependency> dependencies() throws IOException {

@@ -3,10 +3,12 @@ package dev.latchkey.command.internal.build;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -31,20 +33,58 @@ record GradleModules(Path root, String settings) {
 
   private static final Pattern TEST = Pattern.compile("(?m)^ *+\\w*[tT]est[^{}\\n]*");
 
+  private static final Pattern APPLIED =
+      Pattern.compile(
+          "\\b(?:id|apply)\\b[^\"'\\n]{0,40}[\"'](?:\\$[\\w.{}]+/)?([\\w.][\\w./-]*?)(?:\\.gradle(?:\\.kts)?)?[\"']");
+
+  private static final List<String> SCRIPTS =
+      List.of(
+          "",
+          "buildSrc/src/main/groovy",
+          "buildSrc/src/main/kotlin",
+          "build-logic/src/main/groovy",
+          "build-logic/src/main/kotlin");
+
   /** The directories of a module's direct dependencies. */
   static Stream<Path> dependenciesOf(Path module) {
-    for (Path root = module; root != null; root = root.getParent()) {
-      Optional<String> settings = script(root, "settings");
-      if (settings.isPresent()) {
-        GradleModules build = new GradleModules(root, settings.get());
-        String own = root.equals(module) ? "" : script(module, "build").orElse("");
-        return DEPENDENCY
-            .matcher(own + "\n" + build.inRootScript(module))
+    return around(module).stream()
+        .flatMap(
+            build ->
+                DEPENDENCY
+                    .matcher(build.scriptsFor(module))
+                    .results()
+                    .map(each -> build.directory(each.group(1))));
+  }
+
+  /**
+   * The text that configures a module, with the scripts and the build's own plugins that it names.
+   */
+  static String configurationOf(Path module) {
+    GradleModules build = around(module).orElse(new GradleModules(module, ""));
+    String own = build.scriptsFor(module);
+    return own
+        + APPLIED
+            .matcher(own)
             .results()
-            .map(each -> build.directory(each.group(1)));
-      }
-    }
-    return Stream.empty();
+            .map(each -> each.group(1))
+            .flatMap(
+                name ->
+                    Stream.concat(Stream.of(module), SCRIPTS.stream().map(build.root::resolve))
+                        .distinct()
+                        .flatMap(each -> script(each, name).stream()))
+            .collect(Collectors.joining("\n", "\n", ""));
+  }
+
+  private static Optional<GradleModules> around(Path module) {
+    return Stream.iterate(module, Objects::nonNull, Path::getParent)
+        .flatMap(root -> script(root, "settings").map(it -> new GradleModules(root, it)).stream())
+        .findFirst();
+  }
+
+  private String scriptsFor(Path module) {
+    return (root.equals(module) ? "" : script(module, "build").orElse(""))
+        + "\n"
+        + inRootScript(module);
   }
 
   private String inRootScript(Path module) {

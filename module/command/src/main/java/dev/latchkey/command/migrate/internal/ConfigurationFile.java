@@ -30,7 +30,9 @@ record ConfigurationFile(
 
   Activation activation(Setting setting) {
     return Activation.of(
-        profile, settings.stream().filter(each -> each.document() == setting.document()).toList());
+            profile,
+            settings.stream().filter(each -> each.document() == setting.document()).toList())
+        .in(file.name());
   }
 
   boolean isImported() {

@@ -2,6 +2,7 @@ package dev.latchkey.command.migrate.internal;
 
 import dev.latchkey.command.internal.Activation;
 import dev.latchkey.command.internal.Environments;
+import dev.latchkey.command.internal.ImportedProfiles;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.SecretStore;
 import dev.latchkey.command.internal.Selection;
@@ -47,7 +48,11 @@ public final class Deployments {
     selections.addAll(List.of(project.selection(), Selection.DEFAULT));
     for (ConfigurationFile file : configuration) {
       file.documents()
-          .forEach(each -> selections.addAll(Activation.of(file.profile(), each).selections()));
+          .forEach(
+              each ->
+                  selections.addAll(
+                      Activation.of(file.profile(), each)
+                          .selections(new ImportedProfiles(project))));
       file.settings().stream()
           .map(each -> GROUP.matcher(each.name()))
           .filter(Matcher::matches)

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.ConfigurableEnvironment;
 
@@ -29,8 +30,10 @@ public final class NewPolicies {
 
   private final List<String> commands = new ArrayList<>();
 
-  /** The namespace and the name of each policy that has a command. */
-  private final Set<List<String>> written = new LinkedHashSet<>();
+  /** The lines of each policy that has a command, by its namespace and its name. */
+  private final Map<List<String>, List<String>> written = new LinkedHashMap<>();
+
+  private final List<String> toAttach = new ArrayList<>();
 
   private final List<Selection> unknown = new ArrayList<>();
   private final Set<String> uncovered;
@@ -78,37 +81,62 @@ public final class NewPolicies {
       return;
     }
     String namespace = project.operatorNamespace(environment);
-    String name = name(selection, environment);
-    if (!selected.equals(List.of(namespace, policy)) && written.add(List.of(namespace, name))) {
-      Advice advice = isSelected ? project.advice() : project.advice().with(selection);
-      commands.add(advice.forVaultAmong(policy).writePolicy(name, namespace));
+    if (!selected.equals(List.of(namespace, policy))) {
+      addCommand(selection, namespace, name(selection, environment), policy);
     }
     selected = isSelected ? List.of(namespace, policy) : selected;
     policies.computeIfAbsent(policy, text -> new ArrayList<>()).add(selection);
     read.forEach(uncovered::remove);
   }
 
+  /** A group shares the login and the policy's name with its member, but can have more secrets. */
+  private void addCommand(Selection selection, String namespace, String usual, String policy) {
+    List<String> rules = policy.lines().filter(each -> !each.startsWith("#")).toList();
+    List<String> taken = written.get(List.of(namespace, usual));
+    if (taken != null && taken.containsAll(rules)) {
+      return;
+    }
+    String name = taken == null ? usual : names(project.environment(selection)).forNew(selection);
+    while (written.putIfAbsent(List.of(namespace, name), rules) != null) {
+      name += "-more";
+    }
+    if (taken != null) {
+      toAttach.add(
+          "%s: attach this policy to the login that is used with %s, since %s lacks some of its paths"
+              .formatted(name, selection, usual));
+    }
+    Advice advice =
+        selection.equals(project.selection()) ? project.advice() : project.advice().with(selection);
+    commands.add(advice.forVaultAmong(policy).writePolicy(name, namespace));
+  }
+
+  private PolicyName names(ConfigurableEnvironment environment) {
+    return application == null
+        ? PolicyName.in(Environments.onlyFiles(environment), project.directory())
+        : new PolicyName(application);
+  }
+
   /** A combination of profiles that the user did not select must not replace a profile's policy. */
   private String name(Selection selection, ConfigurableEnvironment environment) {
-    ConfigurableEnvironment files = Environments.onlyFiles(environment);
-    PolicyName names =
-        application == null
-            ? PolicyName.in(files, project.directory())
-            : new PolicyName(application);
+    PolicyName names = names(environment);
     boolean isOneProfile = selection.profiles().size() == 1 && selection.platform() == null;
     return selection.equals(project.selection()) || isOneProfile
-        ? PolicyName.recordedIn(files).orElseGet(() -> names.forNew(selection))
+        ? PolicyName.recordedIn(environment).orElseGet(() -> names.forNew(selection))
         : names.forNew(selection);
   }
 
-  /** Lists a manual step for each path that is in none of the policies. */
+  /**
+   * Lists a manual step for each path that is in none of the policies, and each further policy of a
+   * login.
+   */
   public List<String> manual() {
-    return uncovered.stream()
-        .map(
-            path ->
-                path
-                    + ": in none of the policies; if a deployment uses it, allow it to read the path")
-        .toList();
+    Stream<String> paths =
+        uncovered.stream()
+            .map(
+                path ->
+                    path
+                        + ": in none of the policies; if a deployment uses it, allow it to read the path");
+    return Stream.concat(paths, toAttach.stream()).toList();
   }
 
   /**

@@ -8,6 +8,7 @@ import dev.latchkey.command.internal.SecretStore;
 import dev.latchkey.command.internal.StoreName;
 import dev.latchkey.command.internal.build.Build;
 import dev.latchkey.command.internal.build.BuildFile;
+import dev.latchkey.command.internal.build.ExpandedFiles;
 import dev.latchkey.command.internal.edit.ChangedFile;
 import dev.latchkey.command.internal.edit.Edit;
 import dev.latchkey.command.internal.file.Setting;
@@ -64,6 +65,10 @@ public final class Plan {
   private final Defaults defaults;
   private final @Nullable MovedVariables variables;
   private final VariableAdvice variableAdvice;
+  private final ExpandedFiles expanded;
+
+  private boolean leavesExpandedSecrets;
+
   private boolean needsJasypt;
   private boolean replacesSpringCloudVault;
   private boolean removesVaultStarter;
@@ -80,6 +85,7 @@ public final class Plan {
     this.rules = scan.rules();
     this.jasypt = jasypt;
     this.advice = project.advice();
+    this.expanded = Build.in(project.directory()).expandedFiles();
     ApplicationFiles application = ApplicationFiles.in(scan, project.configurationNames());
     List<ConfigurationFile> configuration = application.read();
     List<Setting> settings =
@@ -150,6 +156,23 @@ public final class Plan {
     manual.addAll(others.manual(advised));
     left.addAll(others.left());
     possible.addAll(others.examples(advised));
+    refuseExpandedFiles();
+  }
+
+  /** Unlike a single secret, a variable's line or a renamed setting cannot be left out. */
+  private void refuseExpandedFiles() {
+    for (ChangedFile each : files) {
+      if (expanded.contains(each.file().name())) {
+        throw new LatchkeyException(
+            ExpandedFiles.describe(each.file().name()) + ", so it cannot be edited safely",
+            "Nothing was changed. " + ExpandedFiles.REMEDY);
+      }
+    }
+  }
+
+  /** How to move the secrets of the files that Gradle expands. Empty if they have none. */
+  public String describeExpansion() {
+    return leavesExpandedSecrets ? "\n" + ExpandedFiles.REMEDY + "\n" : "";
   }
 
   /** The directories of other applications that have secrets in their configuration. */
@@ -288,7 +311,7 @@ public final class Plan {
     TextFile file = configuration.file();
     List<Edit> edits = new ArrayList<>();
     for (List<Setting> document : configuration.documents()) {
-      Activation activation = Activation.of(configuration.profile(), document);
+      Activation activation = Activation.of(configuration.profile(), document).in(file.name());
       for (Setting setting : document) {
         Edit edit = edit(configuration, setting, document, activation);
         needsJasypt |= markers.occurIn(edit.value()) && !setting.name().startsWith("jasypt.");
@@ -374,7 +397,22 @@ public final class Plan {
         setting,
         edit.name(),
         ofVariable(configuration, setting, activation, location)
-            .orElseGet(() -> moved(setting, activation, target, location)));
+            .orElseGet(
+                () ->
+                    expanded.contains(file.name())
+                        ? leftInTemplate(setting, activation, location)
+                        : moved(setting, activation, target, location)));
+  }
+
+  private String leftInTemplate(Setting setting, Activation activation, String location) {
+    if (rules.find(setting).isPresent() || markers.occurIn(setting.value())) {
+      leave(
+          setting,
+          activation,
+          location + ": not moved, since " + ExpandedFiles.describe("the file"));
+      leavesExpandedSecrets = true;
+    }
+    return setting.value();
   }
 
   /** The value of a setting that a variable replaces: the variable's reference, or the default. */

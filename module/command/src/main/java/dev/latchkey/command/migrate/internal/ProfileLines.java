@@ -87,7 +87,8 @@ final class ProfileLines {
       return true;
     }
     if (!other.isImported()) {
-      return ownFile.isPackaged() && !new Place(other.file().name(), null).isPackaged();
+      return (ownFile.isPackaged() && !new Place(other.file().name(), null).isPackaged())
+          || configuration.stream().anyMatch(each -> isOwn(each) && each.imports(other));
     }
     return configuration.stream() // an import outranks the file that names it
         .filter(each -> isOwn(each) || (!each.isImported() && mayOutrank(each)))
@@ -186,7 +187,7 @@ final class ProfileLines {
   private boolean isInDocument(ConfigurationFile file, Setting setting) {
     return usual.condition() != null
         && file.file().name().equals(usual.file())
-        && file.activation(setting).equals(new Activation(null, List.of(profile), ""));
+        && file.activation(setting).equals(new Activation(null, List.of(profile), "", ""));
   }
 
   private boolean hasLine(Place place, String name) {

@@ -166,7 +166,7 @@ record VariableAdvice(
 
   private String target(Deployment deployment) {
     String condition = String.join(" & ", deployment.selection().profiles());
-    return path + new Activation(null, List.of(condition), "").folder();
+    return path + new Activation(null, List.of(condition), "", "").folder();
   }
 
   private Place place(Deployment deployment) {

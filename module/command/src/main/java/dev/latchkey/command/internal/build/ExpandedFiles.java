@@ -1,0 +1,104 @@
+package dev.latchkey.command.internal.build;
+
+import dev.latchkey.LatchkeyException;
+import dev.latchkey.command.internal.Console;
+import dev.latchkey.command.internal.Environments;
+import dev.latchkey.command.internal.Project;
+import dev.latchkey.command.internal.file.ProjectFiles;
+import dev.latchkey.env.internal.ConfiguredReferences;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import org.springframework.core.env.ConfigurableEnvironment;
+
+/**
+ * The resources that Gradle's {@code expand} treats as templates. The application gets another text
+ * than the command reads, and a reference in such a file breaks the build.
+ */
+public final class ExpandedFiles {
+
+  public static final String REMEDY =
+      """
+      In processResources, replace expand with the filter ReplaceTokens, which leaves $ and \\ alone:
+
+          Groovy: filter(org.apache.tools.ant.filters.ReplaceTokens, tokens: [version: project.version.toString()])
+          Kotlin: filter<org.apache.tools.ant.filters.ReplaceTokens>("tokens" to mapOf("version" to project.version.toString()))
+
+      In the same change, convert the templates: ${version} becomes @version@, \\$ becomes $, and \\\\ becomes \\.
+      Then run the command again.""";
+
+  private final Path directory;
+
+  private final List<ResourceSet> expanded;
+
+  ExpandedFiles(Path directory, List<ResourceSet> expanded) {
+    this.directory = directory;
+    this.expanded = expanded;
+  }
+
+  /** Whether Gradle expands a file, given its path in the project. The file need not exist. */
+  public boolean contains(String file) {
+    return file.startsWith(Build.RESOURCES)
+        && expanded.stream().anyMatch(it -> it.contains(file.substring(Build.RESOURCES.length())));
+  }
+
+  public static String describe(String file) {
+    return "Gradle's expand processes " + file;
+  }
+
+  /**
+   * Runs a step that reads the configuration. If it fails because of a template, the usual advice
+   * would break the build, and is replaced.
+   */
+  public <T> T explaining(Supplier<T> reading) {
+    try {
+      return reading.get();
+    } catch (LatchkeyException ex) {
+      String message = String.valueOf(ex.getMessage());
+      for (String each : templates()) {
+        if (message.contains(each.replaceFirst(".*/", ""))) {
+          throw new LatchkeyException(
+              describe(each) + ", so the command cannot read it as the application does",
+              REMEDY,
+              ex);
+        }
+      }
+      throw ex;
+    }
+  }
+
+  /** The expanded files with properties whose text Gradle changes. */
+  private List<String> templates() {
+    List<String> names = new ArrayList<>();
+    Path resources = directory.resolve(Build.RESOURCES);
+    if (!expanded.isEmpty() && Files.isDirectory(resources)) {
+      ProjectFiles.below(resources, path -> false)
+          .read(
+              name -> name.matches(".*\\.(?:properties|ya?ml)") && contains(Build.RESOURCES + name),
+              file -> {
+                if (file.text().contains("$")) {
+                  names.add(Build.RESOURCES + file.name());
+                }
+              });
+    }
+    return names;
+  }
+
+  /** Reads the configuration for a subcommand that needs its references, and warns of templates. */
+  public ConfigurableEnvironment readReferences(Project project, Console console) {
+    ConfigurableEnvironment environment = explaining(project::environment);
+    List<String> loaded =
+        templates().stream()
+            .filter(it -> Environments.hasFile(it.replaceAll(".*/|\\.\\w+$", ""), environment))
+            .toList();
+    if (!loaded.isEmpty()) {
+      explaining(() -> ConfiguredReferences.in(environment));
+      console.note(
+          "Warning: %s, so the application can have other values than the command reads. Use the filter ReplaceTokens instead."
+              .formatted(describe(String.join(", ", loaded))));
+    }
+    return environment;
+  }
+}
