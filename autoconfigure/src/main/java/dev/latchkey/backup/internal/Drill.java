@@ -143,8 +143,10 @@ public final class Drill {
                 .registry()
                 .refuseUse(
                     name,
-                    "Keyset %s cannot be used in a drill, because only its owner backs it up"
-                        .formatted(name)));
+                    new LatchkeyException(
+                        "Keyset %s cannot be used in a drill, because only its owner backs it up"
+                            .formatted(name),
+                        "For the drill, turn off the code that uses this keyset during startup.")));
     return rotation;
   }
 

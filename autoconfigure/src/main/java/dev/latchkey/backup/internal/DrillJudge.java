@@ -114,7 +114,7 @@ final class DrillJudge {
                         .formatted(it.name(), name)));
   }
 
-  /** The problems of stand-ins and of keys in a KMS exist only in the drill. */
+  /** The problems of other owners' keysets and of keys in a KMS exist only in the drill. */
   private void judgeProblem(Problem problem) {
     String name = Objects.requireNonNullElse(problem.name(), "");
     if (UNCOUNTED.contains(problem.kind().name())) {

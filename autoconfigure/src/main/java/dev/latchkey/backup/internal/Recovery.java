@@ -299,7 +299,7 @@ public final class Recovery {
     }
 
     /**
-     * Fails a plan that is only shown, so that an operator does not go on to stop the instances.
+     * Fails a plan that is only shown, so that an operator keeps the instances running.
      *
      * @param applying the command that applies the plan
      */

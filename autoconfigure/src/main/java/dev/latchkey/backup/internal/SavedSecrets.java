@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
 /** The secrets of a backup file during a drill. A missing secret is never generated. */
 record SavedSecrets(SecretSource memory, Backup backup) implements SecretSource {
 
-  private static final String DESCRIPTION = "backup file";
+  private static final String DESCRIPTION = "backup file in memory";
 
   private static final String HOW_TO_SUPPLY =
       "Use a newer backup. If Vault leases this secret, no file has it: give its client a username and a password instead. If a property such as latchkey.datasource.secret names the secret, set that property to false.";
 
-  /** Describes the secrets for which a lookup or a rotating secret has asked the file in vain. */
+  /** Describes the secrets that a lookup or a rotating secret has not found in the file. */
   static List<String> lackedIn(Throwable failure) {
     if (failure instanceof SecretLookupException lookups) {
       return lookups.failures().stream()

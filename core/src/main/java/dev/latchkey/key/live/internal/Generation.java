@@ -1,6 +1,7 @@
 package dev.latchkey.key.live.internal;
 
 import com.google.crypto.tink.KeysetHandle;
+import dev.latchkey.LatchkeyException;
 import dev.latchkey.key.internal.AccessesKeyMaterial;
 import dev.latchkey.key.internal.KeyIds;
 import java.security.GeneralSecurityException;
@@ -16,7 +17,7 @@ final class Generation {
   private final KeyIndex keys;
 
   private final UsageCounters.Counter unnamed;
-  private final @Nullable String refusal;
+  private final @Nullable LatchkeyException refusal;
 
   /**
    * @param primitives Tink's primitives, in the order of the slots
@@ -28,7 +29,7 @@ final class Generation {
       KeysetHandle keyset,
       long spareId,
       UsageCounters usage,
-      @Nullable String refusal)
+      @Nullable LatchkeyException refusal)
       throws GeneralSecurityException {
     this.primitives = primitives;
     this.spareId = spareId;
@@ -40,7 +41,7 @@ final class Generation {
 
   Object primitive(int slot) {
     if (refusal != null) {
-      throw new IllegalStateException(refusal);
+      throw new IllegalStateException(refusal.getMessage(), refusal);
     }
     return primitives[slot];
   }

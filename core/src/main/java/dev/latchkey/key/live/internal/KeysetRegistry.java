@@ -197,8 +197,8 @@ public final class KeysetRegistry {
     return recent;
   }
 
-  /** Lets every primitive of a loaded keyset throw, because its keys only stand in for others. */
-  public void refuseUse(String name, String reason) {
+  /** Lets every primitive of a loaded keyset throw, because its keys are only substitutes. */
+  public void refuseUse(String name, LatchkeyException reason) {
     entry(name).live.refuseUse(reason);
     entry(name).live.swap(snapshot(name));
   }

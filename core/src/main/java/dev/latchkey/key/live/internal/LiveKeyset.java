@@ -42,7 +42,7 @@ final class LiveKeyset {
   private final UsageCounters usage = new UsageCounters();
 
   private volatile boolean isRaw;
-  private volatile @Nullable String refusal;
+  private volatile @Nullable LatchkeyException refusal;
 
   /**
    * @param interfaces what the keys are for: fewer than all of the family if only public keys are
@@ -143,7 +143,7 @@ final class LiveKeyset {
   }
 
   /** Lets the primitives of all later generations throw. */
-  void refuseUse(String reason) {
+  void refuseUse(LatchkeyException reason) {
     refusal = reason;
   }
 

@@ -10,6 +10,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.latchkey.key.document.internal.BackupKey;
 import dev.latchkey.test.BaoServer;
+import dev.latchkey.test.internal.database.PostgresServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -130,7 +131,11 @@ class NoServerIntegrationTests {
           shop.laptop,
           "cp target/shop.jar shop.backup '%1$s'; cp ~/shop-prod-offline.json '%1$s/offline.json'"
               .formatted(isolated.directory));
-      type(isolated, BackedUpShop.section("Run the drill").first("sh"));
+      type(
+          isolated,
+          BackedUpShop.section("Run the drill")
+              .first("sh")
+              .replace("COPY", "'" + PostgresServer.shared().url() + "'"));
     }
     shop.customers.assertServed();
   }

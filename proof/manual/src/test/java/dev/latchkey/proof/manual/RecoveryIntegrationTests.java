@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.latchkey.internal.problem.Problem;
+import dev.latchkey.test.internal.database.PostgresServer;
 import dev.latchkey.test.internal.process.Python;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,6 +35,14 @@ class RecoveryIntegrationTests {
 
   private static final String RECOVER = "Recover from the file";
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+  /** The drill of Milestone 10, which teams have in their scripts. */
+  private static final String MANUAL_DRILL =
+      """
+      latchkey backup recover shop.backup --private-key offline.json --store file --apply
+      java -jar shop.jar --spring.profiles.active=prod --latchkey.action=status \
+        --latchkey.store.type=file --latchkey.kms.type=file --latchkey.vault.uri= --latchkey.sealed-file=
+      """;
 
   @AutoClose private static BackedUpShop shop;
 
@@ -118,7 +127,22 @@ class RecoveryIntegrationTests {
         Files.copy(shop.file(each), isolated.directory.resolve(each));
       }
 
-      assertThat(isolated.type("set -e\n" + section("Run the drill").first("sh"), 0))
+      Page drill = section("Run the drill");
+      assertThat(
+              isolated.type(
+                  drill.first("sh").replace("COPY", "'" + PostgresServer.shared().url() + "'"), 0))
+          .contains(
+              drill
+                  .first("text")
+                  .replace("50", String.valueOf(shop.tokens.size()))
+                  .lines()
+                  .toList())
+          .doesNotContain(shop.vault.uri().toString());
+      assertThat(isolated.directory.toFile().list())
+          .containsExactlyInAnyOrder("shop.jar", "shop.backup", "offline.json");
+      assertThat(home.resolve(".config")).doesNotExist();
+
+      assertThat(isolated.type("set -e\n" + MANUAL_DRILL, 0))
           .doesNotContain(shop.vault.uri().toString());
 
       followTheDrillWithAnotherOwnersKeyset(isolated);
@@ -129,11 +153,12 @@ class RecoveryIntegrationTests {
     isolated.variables.put("LATCHKEY_KEYSETS_INVOICES_TEMPLATE", "ED25519");
     isolated.variables.put("LATCHKEY_KEYSETS_INVOICES_OWNER", "billing");
     isolated.variables.put("LATCHKEY_KEYSETS_INVOICES_ACCESS", "public");
-    Page drill = section("Run the drill");
-    String status = drill.first("sh").substring(drill.first("sh").indexOf("java")).strip();
+    String status = MANUAL_DRILL.substring(MANUAL_DRILL.indexOf("java")).strip();
     assertThat(isolated.type(status, 1)).contains("Keyset invoices of billing does not exist");
 
-    String withSubstitute = status + " " + drill.first("text").strip();
+    String withSubstitute =
+        status
+            + " --latchkey.keysets.invoices.access=own --latchkey.keysets.invoices.owner=shop-prod --latchkey.backup.public-key=";
     isolated.type(withSubstitute.replace("--latchkey.action=status", ""), 0);
     isolated.type(withSubstitute, 0);
   }

@@ -1,0 +1,353 @@
+package dev.latchkey.proof.manual;
+
+import static dev.latchkey.proof.manual.ShopWithBackups.force;
+import static dev.latchkey.proof.manual.ShopWithBackups.register;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.crypto.tink.Aead;
+import com.sun.net.httpserver.HttpServer;
+import dev.latchkey.action.internal.ActionRun;
+import dev.latchkey.annotation.RotatingKey;
+import dev.latchkey.backup.internal.BackupWriter.Written;
+import dev.latchkey.client.SecretClientAutoConfiguration;
+import dev.latchkey.hikari.HikariSecretAutoConfiguration;
+import dev.latchkey.key.live.Reencryptor;
+import dev.latchkey.key.rotation.KeyAction;
+import dev.latchkey.reencryption.JdbcColumn;
+import dev.latchkey.reencryption.Reencryption;
+import dev.latchkey.store.Backend;
+import java.io.File;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The verdicts of the action {@code drill}, and what it leaves alone. */
+@ExtendWith(OutputCaptureExtension.class)
+class DrillIntegrationTests {
+
+  private ShopWithBackups shop;
+
+  @BeforeEach
+  void setUp(@TempDir Path home) throws IOException {
+    shop = new ShopWithBackups(home);
+    shop.setUp();
+  }
+
+  private Written deployAndBackUp() {
+    try (ConfigurableApplicationContext instance = shop.start()) {
+      register(instance);
+      return shop.backUp(instance);
+    }
+  }
+
+  @Test
+  void failsExactlyIfTheFileLacksAKeyOfTheRows() {
+    List<Written> files = new ArrayList<>();
+    try (ConfigurableApplicationContext instance = shop.start()) {
+      for (String keyset :
+          List.of("customers", "customers", "customers-index", "customers-index")) {
+        register(instance);
+        files.add(shop.backUp(instance));
+        force(KeyAction.ROTATE, keyset, instance);
+      }
+      register(instance);
+    }
+    List<Long> needed =
+        shop.sql.query(
+            "select substr(decode(substr(email, 4), 'base64'), 2, 4) from customer union select substr(email_index, 2, 4) from customer",
+            (row, number) -> new BigInteger(1, row.getBytes(1)).longValue());
+    List<Integer> gaps = new ArrayList<>();
+    for (Written file : files) {
+      Set<Long> lacked = new HashSet<>(needed);
+      file.contents().keysets().values().forEach(keys -> lacked.removeAll(keys.keySet()));
+      gaps.add(lacked.size());
+
+      JsonNode verdict =
+          JsonMapper.shared()
+              .readTree(
+                  drill(file, "--latchkey.format=json").exitingWith(lacked.isEmpty() ? 0 : 4));
+
+      assertThat(verdict.required("passed").booleanValue()).isEqualTo(lacked.isEmpty());
+      assertThat(needed)
+          .filteredOn(key -> verdict.required("problems").toString().contains("key " + key))
+          .hasSameElementsAs(lacked);
+      assertThat(verdict.propertyNames()).contains("checked", "notChecked", "sha256");
+    }
+    assertThat(gaps).containsExactly(2, 1, 1, 0);
+  }
+
+  @Test
+  void passesAfterACompromiseWithoutAWriteOrARequestToVault(CapturedOutput log) throws IOException {
+    Written file;
+    try (ConfigurableApplicationContext instance = shop.start()) {
+      register(instance);
+      force(KeyAction.COMPROMISE, "customers", instance);
+      register(instance);
+      file = shop.backUp(instance);
+    }
+    List<URI> requests = new CopyOnWriteArrayList<>();
+    HttpServer vault =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    vault.createContext(
+        "/",
+        exchange -> {
+          requests.add(exchange.getRequestURI());
+          exchange.close();
+        });
+    vault.start();
+    try {
+      Files.delete(shop.home.resolve("master.key"));
+      shop.configure(
+          "latchkey.vault.uri=http://127.0.0.1:" + vault.getAddress().getPort(),
+          "latchkey.vault.token=token",
+          "latchkey.kms.type=transit",
+          "latchkey.keysets.customers.minimum-generation=2",
+          "latchkey.keysets.tokens.import-from=vault:",
+          "latchkey.store.file.directory=" + shop.home.resolve("store"),
+          "spring.flyway.url=${spring.datasource.url}",
+          "app.optional=${vault@secret/optional#key:none}");
+      List<Object> before = state();
+      int logged = log.getAll().length();
+
+      assertThat(drill(file).exitingWith(0))
+          .startsWith("The drill has passed")
+          .contains(
+              file.contents().sha256(),
+              "Database: postgres",
+              "Checked: keyset customers has the keys of all 2 values, and a sample decrypts.",
+              "Not checked: keyset tokens has no counted data.",
+              "Not checked: secret vault@secret/optional",
+              "Note: ");
+
+      assertThat(log.getAll().substring(logged))
+          .doesNotContain("--latchkey.action", ShopWithBackups.PASSWORD);
+      assertThat(state()).isEqualTo(before);
+      assertThat(requests).isEmpty();
+    } finally {
+      vault.stop(0);
+    }
+  }
+
+  private List<Object> state() throws IOException {
+    try (Stream<Path> files = Files.walk(shop.home)) {
+      return List.of(
+          shop.dump("customer"),
+          shop.dump("latchkey_keysets"),
+          files.sorted().toList(),
+          Set.of(new File(".").list()));
+    }
+  }
+
+  @Test
+  void failsForDamagedHiddenAndEmptyRows() throws IOException {
+    Written file;
+    try (ConfigurableApplicationContext instance = shop.start()) {
+      Stream.generate(() -> instance).limit(9).forEach(ShopWithBackups::register);
+      file = shop.backUp(instance);
+    }
+    shop.sql.update(
+        "update customer set email = overlay(email placing 'AAAAAAAA' from 30) where id = 9");
+    assertThat(drill(file).exitingWith(4))
+        .contains("1 of the rows of customer.email cannot be decrypted")
+        .doesNotContain("Checked: keyset customers ");
+    shop.sql.execute(
+        "alter table customer enable row level security, force row level security; create policy few on customer using (id < 3)");
+    assertThat(drill(file).exitingWith(4)).contains("customer.email were not all counted");
+    shop.sql.execute("alter table customer disable row level security; truncate customer");
+    assertThat(drill(file).exitingWith(4)).contains("All encrypted columns are empty");
+  }
+
+  @Test
+  @Tag("thorough")
+  void readsAColumnThatTheApplicationEncrypts() throws Exception {
+    shop.sql.execute("create table note (id bigint primary key, body bytea)");
+    shop.sources.add(Notes.class);
+    shop.configure("latchkey.keysets.notes.template=AES256_GCM");
+    try (ConfigurableApplicationContext instance = shop.start()) {
+      register(instance);
+      Written older = shop.backUp(instance);
+      assertThat(drill(older).exitingWith(0)).contains("Not checked: keyset notes");
+      force(KeyAction.ROTATE, "notes", instance);
+      force(KeyAction.ROTATE, "notes", instance);
+      shop.sql.update(
+          "insert into note values (1, ?)",
+          (Object) instance.getBean("notesAead", Aead.class).encrypt(new byte[1], new byte[0]));
+      Written newer = shop.backUp(instance);
+
+      assertThat(drill(older).exitingWith(4)).contains("note.body cannot be used without key");
+      assertThat(drill(newer).exitingWith(0)).contains("Checked: keyset notes");
+      shop.sources.remove(Notes.class);
+      assertThat(drill(newer).exitingWith(4)).containsPattern("count is incomplete.*note.body");
+    }
+  }
+
+  static class Notes {
+    @Bean
+    Reencryption<Long> bodies(@RotatingKey("notes") Reencryptor keys, DataSource database) {
+      return Reencryption.of(keys, JdbcColumn.of(database, "note", "id", Long.class, "body"));
+    }
+  }
+
+  @Test
+  void inventsNoKeysetAndNoSecret() {
+    Written file = deployAndBackUp();
+
+    Map.of(
+            "--latchkey.keysets.jobs.template=AES256_GCM",
+            "keyset jobs",
+            "--a=${vault@secret/shop?generate=32#pepper}",
+            "pepper",
+            "--a=${vault@secret/shop#api-key}",
+            "api-key",
+            "--a=${vault@secret/shop?version=1#password}",
+            "version=1",
+            "--spring.config.import=latchkey:vault@secret/imported",
+            "secret/imported")
+        .forEach(
+            (option, name) ->
+                assertThat(drill(file, option).exitingWith(4))
+                    .containsPattern("Problem: The file lacks .*" + name));
+  }
+
+  @Test
+  @Tag("thorough")
+  void saysHowToReplaceALeasedLogin() throws IOException {
+    Written file = deployAndBackUp();
+    shop.sources.add(LeasedLogin.class);
+    shop.configure(
+        "spring.datasource.password=",
+        "spring.datasource.username=",
+        "latchkey.secrets.db.reference=vault@database/creds/shop",
+        "latchkey.datasource.secret=db");
+
+    assertThat(drill(file).exitingWith(4))
+        .contains("database/creds/shop", "latchkey.datasource.secret");
+    assertThat(
+            drill(
+                    file,
+                    "--latchkey.datasource.secret=false",
+                    "--spring.datasource.username=" + shop.user,
+                    "--spring.datasource.password=" + ShopWithBackups.PASSWORD)
+                .exitingWith(0))
+        .contains("Not checked: secret vault@database/creds/shop");
+  }
+
+  @ImportAutoConfiguration({
+    HikariSecretAutoConfiguration.class,
+    SecretClientAutoConfiguration.class
+  })
+  static class LeasedLogin {}
+
+  @Test
+  void neitherUsesNorChecksTheKeysOfAnotherOwner() throws IOException {
+    deployAndBackUp();
+    shop.configure("spring.application.name=reports");
+    for (String name : List.of("customers", "customers-index", "tokens")) {
+      shop.configure(
+          "latchkey.keysets.%s.owner=shop".formatted(name),
+          "latchkey.keysets.%s.access=read".formatted(name));
+    }
+    Written file = deployAndBackUp();
+    List<String> rows = shop.dump("customer");
+
+    assertThat(drill(file, "--latchkey.keysets.tokens.access=public").exitingWith(0))
+        .contains("Not checked: keyset customers and its columns")
+        .doesNotContain("Checked:", "Note:");
+    shop.sources.add(Seeding.class);
+    assertThat(drill(file).exitingWith(1)).contains("cannot be used in a drill");
+    assertThat(shop.dump("customer")).isEqualTo(rows);
+  }
+
+  static class Seeding {
+    Seeding(ConfigurableApplicationContext context) {
+      register(context);
+    }
+  }
+
+  @Test
+  void refusesProductionsDatabaseAnotherStoreAndWrongFiles() throws IOException {
+    Written file = deployAndBackUp();
+    shop.sources.add(Seeding.class);
+    String backup = "--latchkey.backup-file=" + file.file();
+
+    assertThat(shop.act("drill", backup, privateKey()).exitingWith(2))
+        .contains("--spring.datasource.url=COPY", "SPRING_DATASOURCE_PASSWORD");
+    assertThat(shop.act("drill", backup).exitingWith(2))
+        .contains("requires --latchkey.private-key");
+    assertThat(shop.act("status", backup).exitingWith(2)).contains("does not accept");
+    assertThat(shop.act("drill", backup + ".absent", privateKey()).exitingWith(1))
+        .contains("backup-file does not name");
+    assertThat(shop.act("drill", backup, privateKey().replace("offline", "public")).exitingWith(1))
+        .contains("is a public key");
+    assertThat(drill(file, "--latchkey.keyset=customers").exitingWith(2))
+        .contains("does not accept");
+    assertThat(drill(file, "--latchkey.owner=clinic").exitingWith(1))
+        .contains("belongs to the owner 'shop'");
+    assertThat(
+            ActionRun.of(
+                    shop.application()
+                        .addBootstrapRegistryInitializer(
+                            it -> it.register(Backend.class, context -> new OwnStore().store())),
+                    List.of("--latchkey.action=drill", backup, privateKey()))
+                .exitingWith(1))
+        .contains("its own Backend");
+    shop.sources.add(OwnStore.class);
+    assertThat(drill(file).exitingWith(1)).contains("Backend bean 'store'");
+    shop.configure("spring.flyway.url=" + shop.url, "app.reports.jdbc-url=" + shop.url);
+    assertThat(drill(file).exitingWith(2))
+        .contains("sets app.reports.jdbc-url, spring.flyway.url,");
+    assertThat(shop.dump("customer")).hasSize(1);
+  }
+
+  static class OwnStore {
+    @Bean
+    Backend store() {
+      throw new AssertionError("The drill has opened the application's store");
+    }
+  }
+
+  private String privateKey() {
+    return "--latchkey.private-key=" + shop.home.resolve("offline.json");
+  }
+
+  private ActionRun drill(Written file, String... more) {
+    ActionRun run =
+        shop.act(
+            "drill",
+            Stream.concat(
+                    Stream.of(
+                        "--latchkey.backup-file=" + file.file(),
+                        privateKey(),
+                        "--spring.datasource.url=" + shop.url),
+                    Stream.of(more))
+                .toArray(String[]::new));
+
+    assertThat(run.out())
+        .doesNotContain("java -jar", "latchkey backup", ShopWithBackups.PASSWORD, "@example.org");
+    return run;
+  }
+}
