@@ -224,7 +224,7 @@ final class Batch {
 
   /** Names the step that follows, and its command. */
   void next(String step, String command) {
-    note(nextStep((left.isEmpty() ? "" : "Finish what is left. ") + step, command));
+    note(nextStep((left.isEmpty() ? "" : "Finish the items that are left. ") + step, command));
   }
 
   static String nextStep(String step, String command) {

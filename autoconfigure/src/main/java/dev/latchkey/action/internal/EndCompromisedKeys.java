@@ -9,6 +9,7 @@ import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.internal.KeysetOwner;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -56,10 +57,11 @@ record EndCompromisedKeys(Batch batch, UncountedData uncounted, Clock clock) {
 
   void destroy() throws InterruptedException {
     for (KeysetOwner each : batch.keysets()) {
-      perform(
-          each,
-          compromised(each, KeyState.DESTROY_SCHEDULED, KeyState.DESTROYED),
-          "that is scheduled");
+      // scheduled keys first: writing a receipt would use up the new version of the
+      // key-encryption key that an operator has created for the next destruction
+      List<KeyMetadata> keys = new ArrayList<>(compromised(each, KeyState.DESTROY_SCHEDULED));
+      keys.addAll(compromised(each, KeyState.DESTROYED));
+      perform(each, keys, "that is scheduled");
       if (each.data().metadata().active().compromised()) {
         batch.skipUnreplaced(each);
       }
@@ -118,10 +120,10 @@ record EndCompromisedKeys(Batch batch, UncountedData uncounted, Clock clock) {
     }
   }
 
-  /** The compromised keys in some states, other than those with a receipt. */
-  private static List<KeyMetadata> compromised(KeysetOwner keyset, KeyState... states) {
+  /** The compromised keys in a state, other than those with a receipt. */
+  private static List<KeyMetadata> compromised(KeysetOwner keyset, KeyState state) {
     return keyset.data().metadata().keys().stream()
-        .filter(key -> key.compromised() && !key.erased() && List.of(states).contains(key.state()))
+        .filter(key -> key.compromised() && !key.erased() && key.state() == state)
         .toList();
   }
 

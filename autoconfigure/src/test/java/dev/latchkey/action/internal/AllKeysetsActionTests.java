@@ -1,0 +1,250 @@
+package dev.latchkey.action.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.crypto.tink.Aead;
+import com.google.crypto.tink.prf.PrfSet;
+import dev.latchkey.action.internal.Shop.Result;
+import dev.latchkey.annotation.RotatingKey;
+import dev.latchkey.key.KeysetId;
+import dev.latchkey.key.rotation.KeyReferences;
+import jakarta.annotation.Resource;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.context.annotation.Lazy;
+import tools.jackson.databind.JsonNode;
+
+/** The actions for all keysets, and for all compromised keys. */
+@Tag("slow")
+class AllKeysetsActionTests {
+
+  private static final String ALL = "all-keysets=true";
+  private static final String COMPROMISED = "key=compromised";
+
+  private final Shop shop = new Shop();
+
+  /** Counts all data of the keyset {@code orders}. */
+  static class CountedOrders implements KeyReferences {
+
+    @Value("${needed-key:-1}")
+    long neededKey;
+
+    @Override
+    public long count(KeysetId keyset, long keyId) {
+      return keyId == neededKey ? 7 : 0;
+    }
+
+    @Override
+    public boolean covers(KeysetId keyset) {
+      return keyset.name().equals("orders");
+    }
+  }
+
+  static class ByBeanName {
+    @Resource(name = "ordersAead")
+    Aead orders;
+  }
+
+  static class ByProvider {
+    @RotatingKey("orders")
+    ObjectProvider<Aead> orders;
+  }
+
+  static class BySetter {
+    void setOrders(@RotatingKey("orders") Aead orders) {}
+  }
+
+  @Lazy
+  record ByLazyBean(@Qualifier("orders") Aead orders) {}
+
+  @Lazy
+  record OtherUses(
+      @Qualifier("orders") Runnable job, @Value("${vault@secret/late#key}") String key) {}
+
+  record Pseudonyms(@Qualifier("orders") PrfSet orders) {}
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "action=compromise",
+        "action=compromise all-keysets=false",
+        "action=compromise all-keysets=yes",
+        "action=compromise all-keysets=true force=true",
+        "action=compromise all-keysets=true keyset=orders",
+        "action=compromise all-keysets=true key=42",
+        "action=compromise keyset=orders key=compromised",
+        "action=reencrypt all-keysets=true key=compromised",
+        "action=reencrypt all-keysets=true data=rows",
+        "action=compromise all-keysets=true rate=5",
+        "action=pause all-keysets=true",
+        "action=rotate all-keysets=true",
+        "action=disable keyset=orders key=compromised",
+        "action=schedule-destroy all-keysets=true",
+        "action=schedule-destroy key=compromised",
+        "action=schedule-destroy keyset=orders key=compromised force=true",
+        "action=schedule-destroy secret=orders key=compromised",
+        "action=destroy all-keysets=true key=42",
+        "action=destroy all-keysets=true key=old"
+      })
+  void refusesOptionsThatCouldWidenAnAction(String options) {
+    assertThat(shop.act(options.split(" ", -1)).code()).isEqualTo(2);
+    assertThat(shop.written).isEmpty();
+  }
+
+  @Test
+  void marksTheThirdKeysetWhenTheSecondFailsAndPrintsACommandForTheSecondAlone() {
+    shop.properties.add("latchkey.keysets.files.template=AES256_GCM");
+    shop.deploy();
+    shop.denied = "orders";
+
+    JsonNode result = act(4, "action=compromise", ALL, "format=json").json();
+
+    assertThat(result.path("keysets").propertyNames()).containsExactly("files", "tokens");
+    assertThat(shop.written)
+        .extracting(KeysetId::name)
+        .filteredOn(List.of("files", "tokens")::contains)
+        .as("all marks precede the first promotion")
+        .startsWith("files", "tokens");
+    assertThat(result.at("/left/0/reason").asString()).contains("Permission denied");
+    assertThat(keysetsOfKeys("COMPROMISED")).containsExactly("files", "files", "tokens", "tokens");
+    shop.denied = "";
+    follow(result.at("/left/0/command").asString());
+    assertThat(keysetsOfKeys("COMPROMISED"))
+        .containsExactly("files", "files", "orders", "orders", "tokens", "tokens");
+  }
+
+  @Test
+  void namesSecretsWithoutTheirValues() {
+    shop.secrets.write("secret/db", Map.of("password", "c4nary"), 0);
+    shop.properties.add("db.password=${vault@secret/db#password}");
+    shop.sources.add(OtherUses.class);
+    shop.deploy();
+
+    assertThat(act(0, "action=compromise", ALL, "force=false").out())
+        .contains("vault@secret/db", "vault@secret/late", "further paths", "pepper", "Next: ")
+        .doesNotContain("c4nary", "Left: ");
+  }
+
+  @Test
+  void neverForcesARotationAndLeavesItsKeysetInEachStep() {
+    shop.properties.add("latchkey.keysets.hashes.template=HMAC_SHA256_PRF");
+    shop.deploy();
+
+    assertThat(
+            List.of(
+                act(4, "action=compromise", ALL),
+                act(4, "action=reencrypt", ALL),
+                act(4, "action=schedule-destroy", ALL, COMPROMISED)))
+        .allSatisfy(
+            it ->
+                assertThat(it.out())
+                    .containsSubsequence(
+                        "Left: keyset hashes: The active key",
+                        "action=rotate --latchkey.keyset=hashes --latchkey.force=true")
+                    .doesNotContain("Left: keyset tokens"));
+  }
+
+  @Test
+  void schedulesUncountedKeysOnlyForANamedKeyset() {
+    shop.deploy();
+    act(0, "action=compromise", ALL);
+
+    JsonNode left =
+        act(4, "action=schedule-destroy", ALL, COMPROMISED, "format=json").json().at("/left/0");
+
+    assertThat(keysetsOfKeys("DESTROY_SCHEDULED")).containsExactly("tokens", "tokens");
+    act(2, "action=schedule-destroy", "keyset=ordres", COMPROMISED);
+    follow(left.path("command").asString());
+    assertThat(keysetsOfKeys("DESTROY_SCHEDULED")).hasSize(4);
+    act(0, "action=schedule-destroy", ALL, COMPROMISED);
+    assertThat(act(3, "action=destroy", ALL, COMPROMISED).out()).contains("can be destroyed from");
+    act(0, "action=cancel-destroy", ALL, COMPROMISED);
+    assertThat(keysetsOfKeys("COMPROMISED")).hasSize(4);
+  }
+
+  @ParameterizedTest
+  @ValueSource(classes = {ByBeanName.class, ByProvider.class, BySetter.class, ByLazyBean.class})
+  void leavesACountedKeysetThatABeanInjects(Class<?> bean) {
+    shop.sources.addAll(List.of(CountedOrders.class, bean));
+    shop.deploy();
+    act(0, "action=compromise", ALL);
+
+    assertThat(act(4, "action=schedule-destroy", ALL, COMPROMISED).out())
+        .containsSubsequence("Left: keyset orders", bean.getSimpleName());
+    assertThat(keysetsOfKeys("DESTROY_SCHEDULED")).containsExactly("tokens", "tokens");
+  }
+
+  @Test
+  void leavesACountedKeysetWithWhichABeanComputesItsOwnHashes() {
+    shop.properties.add("latchkey.keysets.orders.template=HMAC_SHA256_PRF");
+    shop.sources.addAll(List.of(CountedOrders.class, Pseudonyms.class));
+    shop.deploy();
+    act(0, "action=compromise", "keyset=orders", "force=true");
+
+    assertThat(act(4, "action=schedule-destroy", ALL, COMPROMISED).out()).contains("Pseudonyms");
+    assertThat(keysetsOfKeys("DESTROY_SCHEDULED")).isEmpty();
+  }
+
+  @Test
+  void schedulesACountedKeyOnceNoDataNeedsIt() {
+    shop.sources.addAll(List.of(CountedOrders.class, OtherUses.class));
+    long key = shop.deploy();
+    act(0, "action=compromise", ALL);
+    shop.properties.add("needed-key=" + key);
+
+    assertThat(act(4, "action=schedule-destroy", ALL, COMPROMISED).out())
+        .containsSubsequence("Left: keyset orders, key " + key, "7 references");
+    assertThat(keysetsOfKeys("COMPROMISED")).containsExactly("orders");
+    shop.properties.remove("needed-key=" + key);
+    act(0, "action=schedule-destroy", ALL, COMPROMISED);
+    assertThat(keysetsOfKeys("COMPROMISED")).isEmpty();
+  }
+
+  @Test
+  void takesNoKeyThatIsNotCompromised() {
+    long retired = shop.deploy();
+    act(0, "action=rotate", "keyset=orders");
+    act(0, "action=schedule-destroy", "keyset=orders", "key=" + retired);
+
+    act(0, "action=destroy", ALL, COMPROMISED);
+    act(0, "action=cancel-destroy", ALL, COMPROMISED);
+
+    assertThat(keysetsOfKeys("DESTROY_SCHEDULED")).containsExactly("orders");
+  }
+
+  private Result act(int code, String... options) {
+    Result result = shop.act(options);
+    assertThat(result.code()).as(result.out()).isEqualTo(code);
+    return result;
+  }
+
+  private void follow(String command) {
+    act(0, Stream.of(command.split(" --latchkey\\.", -1)).skip(1).toArray(String[]::new));
+  }
+
+  /** The name of the keyset of each key in a state. */
+  private List<String> keysetsOfKeys(String state) {
+    return shop.act("action=status", "format=json")
+        .json()
+        .path("keysets")
+        .propertyStream()
+        .flatMap(
+            keyset ->
+                keyset
+                    .getValue()
+                    .path("keys")
+                    .valueStream()
+                    .filter(key -> key.path("state").asString().equals(state))
+                    .map(key -> keyset.getKey()))
+        .sorted()
+        .toList();
+  }
+}
