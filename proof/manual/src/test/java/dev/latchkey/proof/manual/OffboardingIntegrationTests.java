@@ -1,0 +1,402 @@
+package dev.latchkey.proof.manual;
+
+import static dev.latchkey.proof.manual.ExposedShop.KEYSETS;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.google.crypto.tink.Aead;
+import dev.latchkey.action.internal.JarAction;
+import dev.latchkey.actuate.RotationDescriptor;
+import dev.latchkey.actuate.RotationOperations;
+import dev.latchkey.actuate.internal.text.ActionRequest;
+import dev.latchkey.key.rotation.RotationStatus;
+import dev.latchkey.proof.manual.recovery.Accounts;
+import dev.latchkey.test.BaoServer;
+import io.jsonwebtoken.JwtException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Follows "When an engineer leaves", and each step that it links to, beside a serving instance. The
+ * states of the keys come from the stored documents, and not from the application.
+ */
+@Timeout(900)
+class OffboardingIntegrationTests {
+
+  private static final String ROLE = "auth/approle/role/shop-prod";
+  private static final String STATUS = SealedShop.startLine() + " --latchkey.action=status";
+  private static final byte[] CONTRACT = "a contract".getBytes(UTF_8);
+
+  private final List<Page> steps =
+      Page.of("operate/compromise.md")
+          .sections()
+          .filter(it -> it.text().matches("(?s)## \\d.*"))
+          .toList();
+
+  private ExposedShop shop;
+  private @Nullable LaterVault vault;
+  private Machine shell;
+  private Map<Long, String> stolenKeys;
+  private String stolenToken;
+  private byte[] file;
+
+  @BeforeEach
+  void createTheProject(@TempDir Path home) throws IOException {
+    shop = new ExposedShop(home);
+    List<String> linked =
+        find(
+            "(?<=\\[)\\d\\. [^]]+(?=]\\(compromise.md#)", Page.of("operate/offboarding.md").text());
+    assertThat(steps).hasSize(9);
+    assertThat(steps.subList(0, 5))
+        .zipSatisfy(linked, (step, title) -> assertThat(step.text()).startsWith("## " + title));
+  }
+
+  @AfterEach
+  void noOutputHasASecret() {
+    shop.close();
+    if (vault != null) {
+      vault.close();
+    }
+    assertThat(shop.printed)
+        .doesNotContain("c4nary", ExistingProject.PASSWORD)
+        .doesNotContainPattern("_\\p{XDigit}{64}");
+  }
+
+  @Test
+  void printsTheOrderWhenTheOldMasterKeyWouldWrapTheNewKeys() throws Exception {
+    shop.useMasterKey();
+    shop.goLive();
+    String old = find("(?<=, then )\\S+(?=\\.)", shop.latchkey(commands(2, 2).get(0), "")).get(0);
+    shop.giveMasterKeys("shop-prod-2.key", "shop-prod.key");
+    shop.deploy();
+    String all = commands(5, 1).get(0);
+    List<String> order = List.of(old, "both master keys", "\"rewrap\"", "\"compromise\" again");
+
+    String refusal = shop.jar(all, 3);
+    shop.giveMasterKeys("shop-prod.key", "shop-prod-2.key");
+    assertThat(List.of(refusal, shop.jar(all, 3)))
+        .allSatisfy(it -> assertThat(it).containsSubsequence(order));
+    assertThat(storedKeys(KEYSETS).values()).containsOnly("ACTIVE", "PENDING");
+
+    shop.giveMasterKeys("shop-prod-2.key", "shop-prod.key");
+    assertThat(shop.jar(all.replace("all-keysets=true", "keyset=tokens"), 0))
+        .containsSubsequence(order);
+    Object atEndpoint =
+        shop.instance()
+            .getBean(RotationOperations.class)
+            .perform(new ActionRequest("files", "compromise", null, null, false, "alice"));
+    assertThat(((RotationDescriptor.Performed) atEndpoint).risk()).containsSubsequence(order);
+
+    Map<Long, String> exposed = storedKeys(List.of("files", "tokens"));
+    shop.jar(find("java -jar .*", refusal).get(0), 0);
+    shop.sql
+        .sql("insert into latchkey_keysets values ('shop-prod/of-worker', 1, 'x', now())")
+        .update();
+    assertThat(shop.jar(all, 4))
+        .contains("Left out: keyset of-worker")
+        .doesNotContain(old, "both master keys");
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(exposed.keySet())
+                    .map(storedKeys(KEYSETS)::get)
+                    .containsOnly("COMPROMISED"));
+  }
+
+  @Test
+  @Tag("thorough")
+  void locksOutAnEngineerWhoHadTheMasterKey() throws Exception {
+    shop.useMasterKey();
+    goLive();
+    Path history =
+        Files.copy(
+            shop.directory.resolve(ExistingProject.RESOURCES + "prod.sealed"),
+            shop.home.resolve("old.sealed"));
+    Path key = shop.home.resolve("shop-prod.key");
+    String asEngineer =
+        "%s --latchkey.master-key-file=%s --latchkey.sealed-file=file:%s"
+            .formatted(STATUS, key, history);
+    assertThat(shop.jar(asEngineer).out()).contains("KEYSET");
+
+    assertThat(shop.latchkey(commands(2, 2).get(0), ""))
+        .contains("secret/shop/prod: password, payments-key");
+    shop.giveMasterKeys("shop-prod-2.key", "shop-prod.key");
+    shop.deploy();
+    assertThat(shop.jar(commands(2, 2).get(1), 0)).contains("No keyset and no sealed file");
+    shop.giveMasterKeys("shop-prod-2.key");
+    shop.deploy();
+    replaceTheBackupKeyAndTheSecrets();
+    List<String> minimums =
+        find("latchkey\\.keysets\\.\\S+minimum-generation=\\d+", replaceTheKeys());
+    assertThat(minimums).hasSameSizeAs(KEYSETS);
+    shop.configure(String.join("\n", minimums));
+    shop.deploy();
+    reencrypt();
+    replaceTheBackups();
+    destroyTheOldKeys();
+
+    assertThat(shop.jar(asEngineer, 1)).containsPattern("Keyset .* master key");
+    String old = find("(?<=, then )\\S+(?=\\.)", shop.printed.toString()).get(0);
+    assertThat(KEYSETS)
+        .allSatisfy(
+            name ->
+                assertThat(
+                        shop.instance()
+                            .getBean(RotationStatus.class)
+                            .keysets()
+                            .get(name)
+                            .wrapping()
+                            .document()
+                            .key())
+                    .isNotEqualTo(old));
+  }
+
+  @Test
+  @Tag("thorough")
+  void locksOutAnEngineerWhoHadTheLoginForVault() throws Exception {
+    BaoServer server = useVault();
+    String secretId = giveSecretId();
+    goLive();
+    Map<String, String> login = Map.of("role_id", "shop-prod", "secret_id", secretId);
+    String token = server.post("auth/approle/login", login).at("/auth/client_token").asString();
+    String asEngineer =
+        "VAULT_TOKEN=%s vault read secret/data/latchkey/shop-prod/".formatted(token);
+    shell.type(asEngineer + "tokens", 0);
+
+    giveSecretId();
+    shop.deploy();
+    server.post(ROLE + "/secret-id/destroy", Map.of("secret_id", secretId));
+    server.post("auth/token/revoke", Map.of("token", token));
+    replaceTheBackupKeyAndTheSecrets();
+    replaceTheKeys();
+    String status = commands(6, 1).get(0);
+    assertThat(operate(shop.jar(status, 4))).hasSameSizeAs(KEYSETS);
+    await()
+        .until(
+            () ->
+                shop.instance().getBean(RotationStatus.class).keysets().values().stream()
+                    .allMatch(it -> it.closingCommands().size() == 1));
+    assertThat(operate(shop.jar(status, 4))).hasSameSizeAs(KEYSETS);
+    reencrypt();
+    replaceTheBackups();
+    destroyTheOldKeys();
+
+    for (String each : KEYSETS) {
+      assertThat(shell.type(asEngineer + each, 2)).contains("permission denied");
+    }
+    assertThatThrownBy(() -> server.post("auth/approle/login", login))
+        .hasMessageContaining("invalid");
+  }
+
+  private BaoServer useVault() throws Exception {
+    vault = new LaterVault();
+    shop.configure(
+        """
+        latchkey.vault.uri=%s
+        latchkey.vault.authentication=approle
+        latchkey.vault.app-role.role-id=shop-prod
+        latchkey.vault.app-role.secret-id-file=%s
+        """
+            .formatted(vault.address(), shop.home.resolve("secret-id")));
+    shop.variables.put("VAULT_ADDR", vault.address());
+    shop.variables.put("VAULT_TOKEN", vault.server.rootToken());
+    shell = new Machine(shop.home);
+    shell.variables.putAll(shop.variables);
+    vault.server.delete("sys/mounts/secret");
+    SealedShop.type(shell, BackedUpShop.section("Prepare an empty Vault").first("sh"));
+    return vault.server;
+  }
+
+  private String giveSecretId() throws IOException {
+    String id = vault.server.post(ROLE + "/secret-id", Map.of()).at("/data/secret_id").asString();
+    Files.writeString(shop.home.resolve("secret-id"), id);
+    return id;
+  }
+
+  private void goLive() throws Exception {
+    shop.goLive();
+    stolenKeys = storedKeys(KEYSETS);
+    stolenToken = accounts().register("engineer@example.org");
+    file = files().encrypt(CONTRACT, new byte[0]);
+  }
+
+  private void replaceTheBackupKeyAndTheSecrets() throws IOException {
+    shop.latchkey(commands(3, 1).get(0), "");
+    shop.configure(find("latchkey\\.backup\\.public-key=[^`]+", steps.get(2).text()).get(0));
+    shop.deploy();
+    commands(4, 3).forEach(each -> shop.latchkey(each, "c4nary-new"));
+    shop.deploy();
+    assertThat(shop.instance().getEnvironment().getProperty("app.payments-key"))
+        .isEqualTo("c4nary-new");
+  }
+
+  private String replaceTheKeys() {
+    assertThat(accounts().emailOf(stolenToken)).isEqualTo("engineer@example.org");
+    String output = shop.jar(commands(5, 1).get(0), 4);
+    assertThat(left(output)).containsExactly("customers-index");
+    assertThat(output)
+        .contains("vault@secret/shop/prod", options(commands(7, 3).get(0)), "action=backup");
+    await()
+        .untilAsserted(
+            () ->
+                assertThatThrownBy(() -> accounts().emailOf(stolenToken))
+                    .isInstanceOf(JwtException.class));
+    return output;
+  }
+
+  private void reencrypt() throws Exception {
+    List<String> commands = commands(7, 3);
+    shop.visitors.pauseWrites(true);
+    shop.jar(commands.get(0), 0);
+    assertThat(shop.jar(commands.get(1), 0)).contains(options(commands.get(2)));
+    String output = shop.jar(commands.get(2), 4);
+    assertThat(left(output)).containsExactly("files");
+    assertThat(output)
+        .contains("keyset customers-index is complete", options(commands(9, 2).get(0)))
+        .doesNotContain("old-documents");
+    shop.visitors.pauseWrites(false);
+    shop.visitors.assertNothingIsLost();
+  }
+
+  private void replaceTheBackups() throws IOException {
+    try (Stream<Path> backups = Files.list(shop.home.resolve("backups"))) {
+      String drill =
+          commands(8, 1)
+              .get(0)
+              .replace("shop.backup", backups.findFirst().orElseThrow().toString())
+              .replace("COPY", shop.copyDatabase());
+      shop.jar(drill.replace("offline.json", shop.home.resolve("offline.json").toString()), 1);
+      shop.jar(
+          drill.replace("offline.json", shop.home.resolve("shop-prod-offline-2.json").toString()),
+          0);
+    }
+  }
+
+  /** With a master key, the team has forgotten to move its file. */
+  private void destroyTheOldKeys() throws Exception {
+    String destroy = commands(9, 2).get(1);
+    String scheduled = shop.jar(commands(9, 2).get(0), 4);
+    assertThat(left(scheduled)).containsExactly("files");
+    assertThat(scheduled).contains(options(destroy));
+    Set<Long> kept = new HashSet<>(stolenKeys.keySet());
+    kept.retainAll(storedKeys(List.of("files")).keySet());
+    if (vault != null) {
+      file = files().encrypt(files().decrypt(file, new byte[0]), new byte[0]);
+      shop.jar(find("java -jar .*keyset=files.*", scheduled).get(0), 0);
+      kept.clear();
+    }
+    Map<Long, String> expected = storedKeys(KEYSETS);
+    assertThat(stolenKeys)
+        .allSatisfy(
+            (key, before) ->
+                assertThat(expected)
+                    .containsEntry(key, kept.contains(key) ? "COMPROMISED" : "DESTROY_SCHEDULED"));
+
+    shop.stopFor(Duration.ofDays(8));
+    if (vault != null) {
+      vault.jump(Duration.ofDays(8));
+    }
+    shop.deploy();
+    JarAction last = shop.jar(destroy);
+    // two keys take three rounds, and one more for each rewrap of the instance in between
+    for (int round = 0; vault != null && round < 5 && last.code() != 0; round++) {
+      operate(last.out());
+      last = shop.jar(destroy);
+    }
+
+    assertThat(last.code()).as(last.out()).isEqualTo(kept.isEmpty() ? 0 : 4);
+    assertThat(left(last.out())).isEqualTo(kept.isEmpty() ? List.of() : List.of("files"));
+    expected.values().removeIf("DESTROY_SCHEDULED"::equals);
+    assertThat(storedKeys(KEYSETS)).isEqualTo(expected);
+    shop.deploy();
+    shop.visitors.assertNothingIsLost();
+    assertThat(files().decrypt(file, new byte[0])).isEqualTo(CONTRACT);
+    assertThat(accounts().emailOf(accounts().register("new@example.org")))
+        .isEqualTo("new@example.org");
+  }
+
+  /** Runs the commands that an output has for an operator, and returns them. */
+  private List<String> operate(String output) throws Exception {
+    List<String> commands = find("(?<=Run: )vault .*", output);
+    for (String each : commands) {
+      shell.type(each, 0);
+    }
+    return commands;
+  }
+
+  /** The state of each key that is not destroyed, from the plain metadata of the documents. */
+  private Map<Long, String> storedKeys(List<String> keysets) {
+    Map<Long, String> states = new HashMap<>();
+    for (String name : keysets) {
+      String text =
+          vault == null
+              ? shop.sql
+                  .sql("select convert_from(document, 'UTF8') from latchkey_keysets where name = ?")
+                  .param("shop-prod/" + name)
+                  .query(String.class)
+                  .single()
+              : vault
+                  .server
+                  .get("secret/data/latchkey/shop-prod/" + name)
+                  .at("/data/data/document")
+                  .asString();
+      byte[] document = Base64.getDecoder().decode(text);
+      JsonMapper.shared()
+          .readTree(document, 13, ByteBuffer.wrap(document).getInt(9))
+          .path("keys")
+          .forEach(key -> states.put(key.path("id").asLong(), key.path("s").asString()));
+    }
+    states.values().removeIf("DESTROYED"::equals);
+    return states;
+  }
+
+  /** The commands of a step. Their number shows that the test leaves none out. */
+  private List<String> commands(int step, int count) {
+    List<String> lines =
+        steps.get(step - 1).blocks().stream().flatMap(it -> it.text().lines()).toList();
+    assertThat(lines).hasSize(count);
+    return lines;
+  }
+
+  private static String options(String command) {
+    return command.substring(command.indexOf("--"));
+  }
+
+  private static List<String> left(String output) {
+    return find("(?<=Left: keyset )[\\w-]+", output);
+  }
+
+  private static List<String> find(String pattern, String text) {
+    return Pattern.compile(pattern).matcher(text).results().map(MatchResult::group).toList();
+  }
+
+  private Accounts accounts() {
+    return shop.instance().getBean(Accounts.class);
+  }
+
+  private Aead files() {
+    return shop.instance().getBean("filesAead", Aead.class);
+  }
+}
