@@ -12,6 +12,7 @@ import dev.latchkey.secret.SecretValue;
 import dev.latchkey.store.StoreContext;
 import dev.latchkey.test.SecretSourceContract;
 import dev.latchkey.test.internal.MountedVolume;
+import dev.latchkey.test.internal.machine.Machine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
@@ -170,6 +171,7 @@ class DirectorySecretSourceTests {
 
   @Test
   void isUnavailableWhenReadingAFileFails() throws IOException {
+    Machine.requireUnix("a directory that opens like a file");
     Path file = Files.createDirectory(root.resolve("db")).resolve("password");
     Files.writeString(file, "pw");
     MountedFiles listed = MountedFiles.at("db", root);
@@ -299,7 +301,7 @@ class DirectorySecretSourceTests {
         MountedFiles.unreadable(Path.of("/run/secrets/db"), new AccessDeniedException("db"));
 
     assertThat(failure)
-        .hasMessage("/run/secrets/db is not readable by the user of the application");
+        .hasMessage(Path.of("/run/secrets/db") + " is not readable by the user of the application");
     assertThat(failure.action()).contains("securityContext.fsGroup");
   }
 
