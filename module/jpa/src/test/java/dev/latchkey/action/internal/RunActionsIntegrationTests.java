@@ -305,6 +305,7 @@ class RunActionsIntegrationTests {
                     .getBeanFactory()
                     .registerSingleton("entities", PersistenceManagedTypes.of(entity.getName())))
         .properties(
+            "spring.config.name=none",
             "spring.application.name=shop",
             "spring.datasource.url=" + schema.url(),
             "spring.datasource.username=" + schema.user(),

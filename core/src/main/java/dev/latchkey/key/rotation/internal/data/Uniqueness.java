@@ -294,9 +294,7 @@ final class Uniqueness {
   }
 
   private OlderRows olderRows(ReferenceSource column, KeysetMetadata keys) {
-    if (references.seenWithOlderKeys(Stream.of(column), keys) > 0) {
-      return OlderRows.SEEN;
-    }
+
     Instant rotated = Objects.requireNonNullElse(keys.active().since(), Instant.MIN);
     List<Long> former = formerKeys(keys);
     Map<Long, KeysetStatus.References> counts = references.counts(former);
@@ -307,7 +305,10 @@ final class Uniqueness {
                 it != null
                     && !it.countedAt().isBefore(rotated)
                     && it.byData().getOrDefault(column.name(), -1L) == 0)) {
-      return OlderRows.NONE;
+      return OlderRows.NONE; // whatever a pass from before the rotation has seen
+    }
+    if (references.seenWithOlderKeys(Stream.of(column), keys) > 0) {
+      return OlderRows.SEEN;
     }
     return references.seen(column, keys.active().id()) > 0
         ? OlderRows.NONE_SO_FAR
