@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -24,6 +25,11 @@ public final class MissingDependencies {
       Map.of(
           "latchkey-jpa", Pattern.compile("(?m)^\\s*@(?:jakarta\\.persistence\\.)?Entity\\b"),
           "latchkey-data-jdbc", Pattern.compile("import org\\.springframework\\.data\\.jdbc\\."));
+
+  private static final String BOM = "latchkey-bom";
+
+  private static final Pattern EXCLUSIVE =
+      Pattern.compile("(?s)exclusiveContent.*includeGroup\\w*\\W+dev\\W+latchkey");
 
   private final Path application;
   private final Map<Path, List<String>> missing = new LinkedHashMap<>();
@@ -63,6 +69,10 @@ public final class MissingDependencies {
 
   /** One step for each build file. */
   public List<String> steps() throws IOException {
+    return steps(Version.current());
+  }
+
+  List<String> steps(Optional<String> own) throws IOException {
     List<String> steps = new ArrayList<>();
     for (Map.Entry<Path, List<String>> each : missing.entrySet()) {
       Path module = each.getKey();
@@ -73,28 +83,45 @@ public final class MissingDependencies {
               .map(it -> it.file().name())
               .orElse(gradle.isBlank() ? "pom.xml" : "build.gradle");
       boolean isMaven = file.equals("pom.xml");
-      boolean lacksRepository =
-          !isMaven
-              && !gradle.contains("mavenLocal")
-              && Version.current().orElse("").endsWith("-SNAPSHOT");
+      // next to the BOM, a second version would stay behind in an upgrade
+      boolean hasBom =
+          isMaven
+              ? importsBom(MavenBuild.in(module))
+              : GradleBuild.withoutComments(module.resolve(file)).contains(BOM);
+      Optional<String> version = hasBom ? Optional.empty() : own;
       steps.add(
           "Add to the dependencies in %s%s:\n\n%s"
               .formatted(
                   application.relativize(module.resolve(file)),
-                  lacksRepository ? ", with mavenLocal() among the repositories" : "",
+                  isMaven ? "" : own.map(it -> repository(gradle, it)).orElse(""),
                   each.getValue().stream()
-                      .map(it -> declaration(it, isMaven).indent(4))
+                      .map(it -> declaration(it, version, isMaven).indent(4))
                       .collect(Collectors.joining())));
     }
     return steps;
   }
 
-  private static String declaration(String artifact, boolean isMaven) {
+  private static boolean importsBom(MavenBuild build) {
+    return build.poms().stream()
+        .flatMap(pom -> PomXml.children(pom, "dependencyManagement"))
+        .anyMatch(each -> each.getTextContent().contains(BOM));
+  }
+
+  /** Gradle would first ask a public repository, in which others can own Latchkey's group. */
+  private static String repository(String gradle, String version) {
+    if (EXCLUSIVE.matcher(gradle).find()) {
+      return "";
+    }
+    return ", with %s as the exclusiveContent for dev.latchkey (see Latchkey's docs/reference/modules.md)"
+        .formatted(version.endsWith("-SNAPSHOT") ? "mavenLocal()" : "your repository");
+  }
+
+  private static String declaration(String artifact, Optional<String> version, boolean isMaven) {
     return isMaven
         ? "<dependency>\n  <groupId>dev.latchkey</groupId>\n  <artifactId>%s</artifactId>\n%s</dependency>"
-            .formatted(
-                artifact, Version.current().map("  <version>%s</version>\n"::formatted).orElse(""))
-        : "implementation(\"%s\")".formatted(BuildFile.withVersion("dev.latchkey:" + artifact));
+            .formatted(artifact, version.map("  <version>%s</version>\n"::formatted).orElse(""))
+        : "implementation(\"dev.latchkey:%s%s\")"
+            .formatted(artifact, version.map(":"::concat).orElse(""));
   }
 
   private static List<Path> withDependencies(Path module) throws IOException {
