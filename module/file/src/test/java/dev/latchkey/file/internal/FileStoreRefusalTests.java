@@ -13,6 +13,7 @@ import dev.latchkey.test.internal.machine.Machine;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -190,7 +191,7 @@ class FileStoreRefusalTests {
   @Test
   void failsWhenTheLockWasRemoved() throws IOException {
     try (FileStore opened = fixture.open()) {
-      Files.delete(fixture.directory().resolve("lock"));
+      removeLock();
 
       refuses(
           () -> opened.keysets().save(ORDERS, "document", 0),
@@ -204,7 +205,7 @@ class FileStoreRefusalTests {
   void createsNothingWhenTheLockOfAnOpenStoreWasRemoved() throws IOException {
     FileStore opened = fixture.open();
     try (opened) {
-      Files.delete(fixture.directory().resolve("lock"));
+      removeLock();
       Files.delete(fixture.storeFile());
 
       refuses(fixture::open, "was removed or replaced", "Restart this application");
@@ -564,6 +565,15 @@ class FileStoreRefusalTests {
       for (Path file : files.toList()) {
         OwnerOnly.createFile(to.resolve(file.getFileName()), Files.readAllBytes(file));
       }
+    }
+  }
+
+  /** Wine and older versions of Windows keep a deleted file until it is closed. */
+  private void removeLock() throws IOException {
+    Path lock = fixture.directory().resolve("lock");
+    Files.delete(lock);
+    if (Files.exists(lock, LinkOption.NOFOLLOW_LINKS)) {
+      Machine.requireUnix("the deletion of an open file");
     }
   }
 }
