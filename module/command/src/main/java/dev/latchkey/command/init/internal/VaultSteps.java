@@ -32,7 +32,7 @@ record VaultSteps(Project project, Profile profile, Setup setup) {
     return steps;
   }
 
-  /** A write to an inherited role would take the login away from the other environments. */
+  /** A write to an inherited role would lock the other environments out. */
   private List<String> login() {
     String method = setup.text(Login.METHOD);
     if (Login.kubernetes.is(method) && !setup.inherits(Login.KUBERNETES_ROLE)) {
