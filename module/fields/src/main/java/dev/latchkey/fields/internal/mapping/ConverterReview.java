@@ -19,7 +19,7 @@ import java.util.UUID;
 
 /**
  * Applies one judgment of a column's old rows to its values and to its indexes, whichever pass
- * reads them. It fails the {@link DoubtfulRows}, and clears the rows whose text stands for null.
+ * reads them. It fails the {@link DoubtfulRows}, and clears the rows whose text represents null.
  */
 final class ConverterReview implements RowReview {
 

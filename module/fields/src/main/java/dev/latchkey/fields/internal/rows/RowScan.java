@@ -67,7 +67,7 @@ public record RowScan(Connection connection) {
 
   public boolean lacksIndexes(ColumnNeeds column, String index, boolean hasConverter)
       throws SQLException {
-    // a converter's blank text may stand for null, which has no index
+    // a converter's blank text may represent null, which has no index
     String hasValue =
         hasConverter ? "ltrim(" + column.name() + ") <> ''" : column.name() + " is not null";
     return new Queries(connection)

@@ -123,7 +123,7 @@ public final class FormerCipher {
   }
 
   /**
-   * Whether a text stands for null. Only NULL and blank text can: for others, null hides a failure.
+   * Whether a text represents null. Only NULL and blank text can: for others, null hides a failure.
    */
   public boolean readsAsNull(@Nullable String stored) {
     try {

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param stored its exact form, which a replacement compares
  * @param source the exact value from which it is computed, if any
- * @param isObsolete whether it stands for null, or is computed from a value that is null
+ * @param isObsolete whether it represents null, or is computed from a value that is null
  * @param failure why its associated data is unknown, or null
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
