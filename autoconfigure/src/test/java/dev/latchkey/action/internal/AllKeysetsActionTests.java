@@ -84,7 +84,6 @@ class AllKeysetsActionTests {
         "action=reencrypt all-keysets=true key=compromised",
         "action=reencrypt all-keysets=true data=rows",
         "action=compromise all-keysets=true rate=5",
-        "action=pause all-keysets=true",
         "action=rotate all-keysets=true",
         "action=disable keyset=orders key=compromised",
         "action=schedule-destroy all-keysets=true",

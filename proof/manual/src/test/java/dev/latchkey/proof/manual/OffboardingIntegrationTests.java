@@ -39,8 +39,8 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Follows "When an engineer leaves", and each step that it links to, beside a serving instance. The
- * states of the keys come from the stored documents, and not from the application.
+ * Follows "When an engineer leaves", and each step that it links to, next to a serving instance.
+ * The states of the keys come from the stored documents, and not from the application.
  */
 @Timeout(900)
 class OffboardingIntegrationTests {
