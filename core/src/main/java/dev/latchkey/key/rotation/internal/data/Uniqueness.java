@@ -310,8 +310,14 @@ final class Uniqueness {
     if (references.seenWithOlderKeys(Stream.of(column), keys) > 0) {
       return OlderRows.SEEN;
     }
-    return references.seen(column, keys.active().id()) > 0
-        ? OlderRows.NONE_SO_FAR
+    if (references.seen(column, keys.active().id()) > 0) {
+      return OlderRows.NONE_SO_FAR;
+    }
+    // a column forgets the pass of a count while a later pass is under way
+    return former.stream()
+            .map(counts::get)
+            .anyMatch(it -> it != null && it.byData().getOrDefault(column.name(), 0L) > 0)
+        ? OlderRows.SEEN
         : OlderRows.UNCOUNTED;
   }
 
