@@ -22,7 +22,7 @@ import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
-/** The first lines of an action tell the person on call what to do, and contain no secret. */
+/** The first lines of an action show the person on call what to do, and contain no secret. */
 @Tag("slow")
 final class OnCallTests {
 
