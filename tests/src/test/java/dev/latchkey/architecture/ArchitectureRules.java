@@ -92,6 +92,7 @@ record ArchitectureRules(String root) {
             house,
             "action",
             "actuate",
+            "annotation",
             "backup",
             "client",
             "env",
@@ -220,7 +221,7 @@ record ArchitectureRules(String root) {
             "sealed",
             "vault",
             "fields");
-    house = room(house, "maven", "command");
+    house = room(house, "maven", "command", "internal");
     house = room(house, "test", "internal", "follow", "key", "secret", "memory", "store");
     return house.ensureAllClassesAreContainedInArchitecture();
   }
