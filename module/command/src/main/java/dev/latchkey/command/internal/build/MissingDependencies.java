@@ -83,7 +83,7 @@ public final class MissingDependencies {
               .map(it -> it.file().name())
               .orElse(gradle.isBlank() ? "pom.xml" : "build.gradle");
       boolean isMaven = file.equals("pom.xml");
-      // next to the BOM, a second version would stay behind in an upgrade
+      // next to the BOM, an upgrade would miss a second version
       boolean hasBom =
           isMaven
               ? importsBom(MavenBuild.in(module))
