@@ -52,6 +52,11 @@ public final class ConverterInstances {
     }
   }
 
+  /** Lets the next call of Latchkey's own work have a new instance. */
+  void discardIdle() {
+    idle.clear();
+  }
+
   private Instance borrow() {
     Instance free = idle.poll();
     return free == null ? factory.get() : free;

@@ -19,14 +19,16 @@ final class ConverterProbes {
   private static final List<Integer> DAMAGED = List.of(6, 8, 10);
 
   private final FormerCipher converter;
+  private final ConverterInstances instances;
 
   /** What the converter returns instead of failing. It has at most one element; null if unknown. */
   private volatile @Nullable List<Object> fallback;
 
   private volatile @Nullable OutputShape shape;
 
-  ConverterProbes(FormerCipher converter) {
+  ConverterProbes(FormerCipher converter, ConverterInstances instances) {
     this.converter = converter;
+    this.instances = instances;
   }
 
   /**
@@ -39,6 +41,7 @@ final class ConverterProbes {
     if (known != null || stored.length() < Collections.max(DAMAGED)) {
       return Objects.requireNonNullElse(known, List.of());
     }
+    Optional<T> before = attempt(stored, codec);
     List<T> results = new ArrayList<>();
     for (int distance : DAMAGED) {
       char[] text = stored.toCharArray();
@@ -46,6 +49,7 @@ final class ConverterProbes {
       text[place] = text[place] == '0' ? '1' : '0'; // valid in Base64 and in hexadecimal
       attempt(new String(text), codec).ifPresent(results::add);
     }
+    before.ifPresent(value -> recover(stored, value, codec));
     known =
         results.stream()
             .filter(
@@ -56,6 +60,17 @@ final class ConverterProbes {
             .toList();
     fallback = known;
     return known;
+  }
+
+  /**
+   * A CBC cipher that is initialized only once keeps a wrong state after a damaged text. Reading a
+   * text of several blocks resets it, even in a static field. Other types need a new instance.
+   */
+  private <T> void recover(String stored, T value, FieldCodec<T> codec) {
+    if (attempt(stored, codec).filter(it -> FormerCipher.isSame(it, value, codec)).isEmpty()) {
+      Optional<String> unused = output(OutputShape.testValues().get(0), codec);
+      instances.discardIdle();
+    }
   }
 
   private <T> Optional<T> attempt(String stored, FieldCodec<T> codec) {
@@ -71,6 +86,7 @@ final class ConverterProbes {
    * Neither padding nor a tag then reveals a wrong key.
    */
   <T> boolean decryptsAnything(String stored, FieldCodec<T> codec) {
+    Optional<T> before = attempt(stored, codec);
     Set<String> values = new HashSet<>();
     int end = StringUtils.trimTrailingCharacter(stored.stripTrailing(), '=').length();
     for (int place = Math.max(0, end - 5); place < end; place++) {
@@ -83,6 +99,7 @@ final class ConverterProbes {
             .ifPresent(value -> values.add(Arrays.toString(codec.write(value))));
       }
     }
+    before.ifPresent(value -> recover(stored, value, codec));
     return values.size() > 3; // the value itself, a default, and valid padding by chance
   }
 

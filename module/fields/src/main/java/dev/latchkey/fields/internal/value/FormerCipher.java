@@ -41,7 +41,7 @@ public final class FormerCipher {
   /** The variant for Latchkey's own work; null if this is that variant. */
   private final @Nullable FormerCipher background;
 
-  private final ConverterProbes probes = new ConverterProbes(this);
+  private final ConverterProbes probes;
   private volatile boolean acceptsUnchanged;
 
   /** What a result that cannot be used says about its row. */
@@ -93,6 +93,7 @@ public final class FormerCipher {
     this.name = name;
     this.instances = instances;
     this.background = background;
+    this.probes = new ConverterProbes(this, instances);
   }
 
   public String name() {
