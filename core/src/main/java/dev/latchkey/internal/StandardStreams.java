@@ -3,10 +3,8 @@ package dev.latchkey.internal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.Console;
-import java.io.File;
 import java.io.PrintStream;
 import java.io.PrintWriter;
-import java.nio.charset.Charset;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.function.BooleanSupplier;
@@ -34,13 +32,8 @@ public final class StandardStreams {
 
   @SuppressWarnings("DefaultCharset") // it is the encoding of the terminal
   private static PrintWriter writer(PrintStream stream, String name) {
-    if (isRedirected(name)) {
-      return new PrintWriter(stream, true, UTF_8);
-    }
-    // on Java 17, a writer would use the code page of Windows instead of that of its console
-    String console = System.getProperty("sun." + name + ".encoding");
-    return File.separatorChar == '\\' && console != null && Charset.isSupported(console)
-        ? new PrintWriter(stream, true, Charset.forName(console))
+    return isRedirected(name)
+        ? new PrintWriter(stream, true, UTF_8)
         : new PrintWriter(stream, true);
   }
 

@@ -109,12 +109,9 @@ final class DirectoryLock implements AutoCloseable {
 
   private static @Nullable Object fileKey(Path directory) {
     try {
-      Object key =
-          Files.readAttributes(
-                  directory.resolve(FILE), BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
-              .fileKey();
-      return key != null ? key : FILE; // Windows has no key, and shows only that the file exists
-
+      return Files.readAttributes(
+              directory.resolve(FILE), BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
+          .fileKey();
     } catch (IOException ex) {
       return null;
     }

@@ -13,7 +13,6 @@ import dev.latchkey.test.internal.machine.Machine;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -568,12 +567,8 @@ class FileStoreRefusalTests {
     }
   }
 
-  /** Wine and older versions of Windows keep a deleted file until it is closed. */
   private void removeLock() throws IOException {
-    Path lock = fixture.directory().resolve("lock");
-    Files.delete(lock);
-    if (Files.exists(lock, LinkOption.NOFOLLOW_LINKS)) {
-      Machine.requireUnix("the deletion of an open file");
-    }
+    Machine.requireUnix("the inode of a file");
+    Files.delete(fixture.directory().resolve("lock"));
   }
 }
