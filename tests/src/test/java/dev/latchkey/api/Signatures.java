@@ -93,7 +93,7 @@ final class Signatures {
     return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
         .filter(entry -> !entry.isEmpty())
         .map(Path::of)
-        .filter(entry -> !entry.equals(tests))
+        .filter(entry -> !entry.toAbsolutePath().equals(tests))
         .toList();
   }
 

@@ -22,7 +22,8 @@ class CorpusTests {
         Scan.of(
             directory,
             false,
-            new SecretRules(PropertyMetadata.on(directory, System.getProperty("java.class.path"))));
+            new SecretRules(
+                PropertyMetadata.on(Path.of(""), System.getProperty("java.class.path"))));
     List<String> found =
         scan.hits().stream()
             .map(hit -> hit.finding(null))

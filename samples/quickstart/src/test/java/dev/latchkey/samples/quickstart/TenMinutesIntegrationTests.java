@@ -2,7 +2,6 @@ package dev.latchkey.samples.quickstart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.latchkey.test.internal.machine.Machine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +31,6 @@ class TenMinutesIntegrationTests {
 
   @Test
   void everyCommandPrintsWhatThePageShows() throws Exception {
-    Machine.requireUnix("a POSIX shell");
     Path sample = Files.createDirectories(clone.resolve("samples/quickstart"));
     VaultScript vault = null;
     QuickstartProcess service = null;
@@ -73,9 +71,13 @@ class TenMinutesIntegrationTests {
         sample, home, Map.of("LATCHKEY_VAULT_URI", vault.uri()), "-Dspring.profiles.active=vault");
   }
 
+  /** The full path excludes the shell of Git for Windows, which would lose the quotes. */
   private String run(String command) throws IOException {
     Process process =
-        Machine.sh("-c", command).directory(clone.toFile()).redirectErrorStream(true).start();
+        new ProcessBuilder("/bin/sh", "-c", command)
+            .directory(clone.toFile())
+            .redirectErrorStream(true)
+            .start();
     return new String(process.getInputStream().readAllBytes()).strip();
   }
 

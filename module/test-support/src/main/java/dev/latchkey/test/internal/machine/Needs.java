@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 final class Needs {
 
   private static final Pattern PROGRAM =
-      Pattern.compile("^Cannot run program \"(sh|kill|mkfifo|git|curl|[^\"]+\\.sh)\"");
+      Pattern.compile("^Cannot run program \"(sh|/bin/sh|kill|mkfifo|git|curl|[^\"]+\\.sh)\"");
 
   private static final int MAX_CAUSES = 30;
 
@@ -73,7 +73,7 @@ final class Needs {
     if (program.find()) {
       String name = program.group(1);
       return Optional.of(
-          name.endsWith(".sh")
+          name.endsWith(".sh") || name.equals("/bin/sh")
               ? "shell scripts: run them on Linux or macOS"
               : name + ": put it on the PATH");
     }
