@@ -119,7 +119,8 @@ final class Action {
     } catch (InvalidRequestException ex) {
       return Report.invalid(ex);
     } catch (LatchkeyException ex) {
-      return Report.of(ex, this::advice);
+      Report failure = Report.of(ex, this::advice);
+      return arguments.isDrill() ? DrillLaunch.withoutAdvice(failure) : failure;
     } catch (InterruptedException ex) {
       return Report.interrupted();
     }

@@ -3,11 +3,13 @@ package dev.latchkey.action.internal;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.actuate.RotationOperations;
 import dev.latchkey.actuate.internal.text.InvalidRequestException;
+import dev.latchkey.backup.internal.Drill;
 import dev.latchkey.internal.Causes;
 import dev.latchkey.internal.LostKeys;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.property.internal.ProcessPurpose;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -170,8 +172,20 @@ final class ActionLaunch {
 
   /** Reports as Spring Boot does, and exits: the application's threads could keep the JVM alive. */
   void failed(@Nullable ConfigurableApplicationContext context, Throwable failure) {
+    String profiles = profilesOf(context != null ? context.getEnvironment() : prepared);
+    Optional<Report> advised =
+        Causes.of(failure)
+            .filter(LatchkeyException.class::isInstance)
+            .findFirst()
+            .map(it -> Report.of((LatchkeyException) it, UnaryOperator.identity()))
+            .or(rejected::report);
     if (drill != null) {
       drill.failed(failure);
+      if (advised.isPresent()
+          && Causes.of(failure).noneMatch(Drill.RefusedException.class::isInstance)) {
+        // before Spring Boot logs the advice
+        throw process.exit(DrillLaunch.withoutAdvice(advised.get()).withHeading(profiles));
+      }
     }
     if (!process.hasEnded()
         && SpringFactoriesLoader.forDefaultResourceLocation(application.getClassLoader())
@@ -183,14 +197,7 @@ final class ActionLaunch {
             .noneMatch(it -> it.reportException(failure))) {
       LoggerFactory.getLogger(ActionLaunch.class).error("The action failed", failure);
     }
-    throw process.exit(
-        Causes.of(failure)
-            .filter(LatchkeyException.class::isInstance)
-            .findFirst()
-            .map(it -> Report.of((LatchkeyException) it, UnaryOperator.identity()))
-            .or(rejected::report)
-            .orElseGet(() -> FailureCause.of(failure))
-            .withHeading(profilesOf(context != null ? context.getEnvironment() : prepared)));
+    throw process.exit(advised.orElseGet(() -> FailureCause.of(failure)).withHeading(profiles));
   }
 
   /** A wrong profile is the usual reason why only an action fails. */

@@ -83,6 +83,18 @@ record DrillLaunch(Drill drill, ActionProcess process) {
     }
   }
 
+  /**
+   * The usual fix of a failure can be a command, which an operator could run against production.
+   */
+  static Report withoutAdvice(Report failure) {
+    return failure.body() instanceof Report.Refusal refusal
+        ? Report.error(
+            ExitCode.FAILED,
+            refusal.error(),
+            "The drill has checked nothing, so keep your other backup files. Check that the jar, its configuration and the copy of the database fit the backup file. Change nothing in production.")
+        : failure;
+  }
+
   static Report report(DrillVerdict verdict) {
     return new Report(
         verdict.passed() ? ExitCode.DONE : ExitCode.ATTENTION, verdict.text(), verdict);

@@ -46,7 +46,7 @@ enum Option {
   }
 
   String property() {
-    return "latchkey." + name().toLowerCase(Locale.ROOT).replace('_', '-').replace('_', '-');
+    return "latchkey." + name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   String flag() {

@@ -51,6 +51,13 @@ public final class Drill {
   private final Set<String> standIns = new TreeSet<>();
   private final Set<String> lackedKeysets = new TreeSet<>();
 
+  /** A failure whose fix is meant for a drill, and not for production. */
+  public static final class RefusedException extends LatchkeyException {
+    private RefusedException(String description, String action) {
+      super(description, action);
+    }
+  }
+
   private Drill(Recovery recovery, Backend store) {
     this.recovery = recovery;
     this.store = store;
@@ -86,7 +93,7 @@ public final class Drill {
     try {
       recovery.requireOwner(context.getEnvironment(), false);
     } catch (LatchkeyException ex) {
-      throw new LatchkeyException(
+      throw new RefusedException(
           String.valueOf(ex.getMessage()),
           "Use this application's backup, and the profiles of the job that wrote it.");
     } finally {
@@ -106,7 +113,7 @@ public final class Drill {
   }
 
   private static LatchkeyException ownBackend(String finding) {
-    return new LatchkeyException(
+    return new RefusedException(
         "The application %s, so the drill could reach production's store".formatted(finding),
         "Leave that Backend out for the drill, for example with a profile.");
   }
@@ -133,7 +140,7 @@ public final class Drill {
       }
     }
     if (!lackedKeysets.isEmpty()) {
-      throw new LatchkeyException(
+      throw new RefusedException(
           "The file lacks the keysets " + lackedKeysets, "Use a newer backup.");
     }
     RotationService rotation = opener.open(keysets, each -> false);
@@ -143,7 +150,7 @@ public final class Drill {
                 .registry()
                 .refuseUse(
                     name,
-                    new LatchkeyException(
+                    new RefusedException(
                         "Keyset %s cannot be used in a drill, because only its owner backs it up"
                             .formatted(name),
                         "For the drill, turn off the code that uses this keyset during startup.")));

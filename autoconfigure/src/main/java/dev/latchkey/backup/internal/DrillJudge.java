@@ -48,9 +48,11 @@ final class DrillJudge {
             .flatMap(each -> each.check(standIns).stream())
             .toList();
     data.forEach(each -> problems.addAll(each.problems()));
-    if (problems.isEmpty() && !data.isEmpty() && data.stream().allMatch(it -> it.rows() == 0)) {
+    if (problems.isEmpty()
+        && !data.isEmpty()
+        && data.stream().allMatch(it -> it.usable() + it.skipped() == 0)) {
       problems.add(
-          "All encrypted columns are empty, so they prove nothing. Check that the copy of the database was restored with its rows.");
+          "All encrypted columns are empty or have no value that Latchkey has encrypted, so they prove nothing. Check that the copy of the database is recent, and was restored with its rows.");
     }
     List<Problem> ofStatus = context.getBean(ProblemList.class).peek();
     ofStatus.forEach(this::judgeProblem);

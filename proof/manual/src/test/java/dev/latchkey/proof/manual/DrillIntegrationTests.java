@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.crypto.tink.Aead;
 import com.sun.net.httpserver.HttpServer;
+import dev.latchkey.LatchkeyException;
 import dev.latchkey.action.internal.ActionRun;
 import dev.latchkey.annotation.RotatingKey;
 import dev.latchkey.backup.internal.BackupWriter.Written;
@@ -209,6 +210,31 @@ class DrillIntegrationTests {
     @Bean
     Reencryption<Long> bodies(@RotatingKey("notes") Reencryptor keys, DataSource database) {
       return Reencryption.of(keys, JdbcColumn.of(database, "note", "id", Long.class, "body"));
+    }
+  }
+
+  @Test
+  void failsForADumpFromBeforeTheEncryption() {
+    Written file = deployAndBackUp();
+    shop.sql.update("update customer set email = 'plain@example.org', email_index = null");
+
+    assertThat(drill(file).exitingWith(4)).contains("no value that Latchkey has encrypted");
+  }
+
+  @Test
+  void givesNoAdviceForProductionIfStartupFails() {
+    Written file = deployAndBackUp();
+    shop.sources.add(Advising.class);
+
+    assertThat(shop.act("status").exitingWith(1)).contains("latchkey secret put");
+    assertThat(drill(file).exitingWith(1))
+        .contains("The login is outdated", "keep your other backup files")
+        .doesNotContain("latchkey secret put");
+  }
+
+  static class Advising {
+    Advising() {
+      throw new LatchkeyException("The login is outdated", "Run `latchkey secret put`.");
     }
   }
 
