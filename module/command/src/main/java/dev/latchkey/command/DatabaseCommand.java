@@ -5,6 +5,7 @@ import dev.latchkey.check.internal.ConfiguredPolicies;
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.PolicyKind;
 import dev.latchkey.command.internal.Project;
+import dev.latchkey.command.internal.build.Build;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -140,7 +141,11 @@ final class DatabaseCommand implements Runnable {
             case sql -> template(".sql", values);
             case vault -> template(".sh", values);
             case properties -> text(properties, isReactive);
-            case policy -> PolicyKind.pipeable(ConfiguredPolicies.of("application", environment));
+            case policy ->
+                PolicyKind.pipeable(
+                    Build.in(project.directory())
+                        .expandedFiles()
+                        .explaining(() -> ConfiguredPolicies.of("application", environment)));
           });
       if (part == null && each != Part.policy) {
         console.line("");

@@ -357,6 +357,17 @@ class InitCommandTests {
   }
 
   @Test
+  void keepsAnInheritedVariableAndPrintsNoWriteToItsRole() throws IOException {
+    project.resource(
+        "application.properties",
+        NAME + "latchkey.vault.authentication=kubernetes\nlatchkey.vault.kubernetes.role=${WEB}");
+
+    assertThat(init(VAULT, 0))
+        .contains("token_policies of the role ${WEB}.", "logs in with the same role")
+        .doesNotContain("/role/", "+ latchkey.vault.kubernetes.role");
+  }
+
+  @Test
   void keepsItsNamesWhenTheApplicationGetsAName() throws IOException {
     init(VAULT, 0);
     project.resource("application.properties", "spring.application.name=store");

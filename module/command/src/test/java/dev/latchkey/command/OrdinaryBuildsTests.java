@@ -83,6 +83,27 @@ class OrdinaryBuildsTests {
   }
 
   @Test
+  void namesExpandInThePolicyForADatabase() {
+    project
+        .file("build.gradle", EXPAND.formatted("application*.yml"))
+        .resource("application-prod.yml", "a.password: \\${vault@secret/shop#a}");
+
+    assertThat(run("database postgres --url jdbc:postgresql://127.0.0.1/shop", 1))
+        .contains("ReplaceTokens")
+        .doesNotContain("backslash");
+  }
+
+  @Test
+  void namesExpandIfGradleSuppliesTheNameOfTheApplication() {
+    project.resource("application.yml", "spring.application.name: ${name}");
+
+    project.file("build.gradle", EXPAND.formatted("application*.yml"));
+    assertThat(run("migrate", 1)).contains("Gradle's expand", "ReplaceTokens");
+    project.file("build.gradle", EXPAND.formatted("banner.txt"));
+    assertThat(run("migrate", 1)).contains("${name}, which cannot be resolved");
+  }
+
+  @Test
   void printsTheResourcesThatMavenLeavesOut() {
     String pom =
         """

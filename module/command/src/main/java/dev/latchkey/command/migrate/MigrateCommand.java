@@ -11,6 +11,7 @@ import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.SecretStore;
 import dev.latchkey.command.internal.StoreName;
 import dev.latchkey.command.internal.build.Build;
+import dev.latchkey.command.internal.build.ExpandedFiles;
 import dev.latchkey.command.internal.rule.PropertyMetadata;
 import dev.latchkey.command.internal.rule.SecretRules;
 import dev.latchkey.command.internal.scan.GitHistory;
@@ -104,8 +105,8 @@ public final class MigrateCommand implements Callable<Integer> {
     EnvFile variables = variables();
     Optional<LibraryVersion> boot = Build.in(directory).bootVersion(classPath);
     boolean canApply = canUseStarter(boot);
-    ConfigurableEnvironment environment =
-        Build.in(directory).expandedFiles().explaining(project::environment);
+    ExpandedFiles expanded = Build.in(directory).expandedFiles();
+    ConfigurableEnvironment environment = expanded.explaining(project::environment);
     SecretRules rules = new SecretRules(PropertyMetadata.on(directory, classPath));
     Scan scan;
     Set<Hit> committed;
@@ -113,7 +114,8 @@ public final class MigrateCommand implements Callable<Integer> {
       scan = Scan.of(directory, false, file -> false, rules, progress);
       committed = GitHistory.committed(directory, scan.hits(), progress).orElse(Set.of());
     }
-    Plan plan = new Plan(project, scan, path(environment), jasypt(environment), variables);
+    String target = expanded.explaining(() -> path(environment));
+    Plan plan = new Plan(project, scan, target, jasypt(environment), variables);
     List<String> manual = new ArrayList<>(plan.manual());
     String profiles = ReplacedProfiles.of(project).warning(variables);
     String variableAdvice = plan.describeVariables(); // names files that apply may create

@@ -230,7 +230,11 @@ public final class EncryptColumnCommand implements Callable<Integer> {
       return backend;
     } catch (LatchkeyException ex) {
       if (apply
-          || ConfiguredReferences.in(environment).lookups().stream()
+          || Build.in(project.directory())
+              .expandedFiles()
+              .explaining(() -> ConfiguredReferences.in(environment))
+              .lookups()
+              .stream()
               .anyMatch(each -> each.prefix().equals(SecretReference.VAULT))) {
         throw ex;
       }

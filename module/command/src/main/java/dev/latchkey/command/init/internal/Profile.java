@@ -73,8 +73,8 @@ record Profile(String name, ConfigurableEnvironment environment, ConfigurableEnv
   }
 
   /**
-   * Whether a property has a known value that another profile takes from the same line: in the main
-   * file, in a common document, or in a member of this profile's group.
+   * Whether a property has a value that another profile takes from the same line: in the main file,
+   * in a common document, or in a member of this profile's group.
    */
   boolean inherits(String property, Project project) {
     Stream<Profile> others =
@@ -96,7 +96,7 @@ record Profile(String name, ConfigurableEnvironment environment, ConfigurableEnv
 
   private boolean shares(String property, ConfigurableEnvironment other) {
     return EffectiveProperty.find(property, environment)
-        .filter(each -> isIn(other, each) && !text(property).contains("${"))
+        .filter(each -> isIn(other, each))
         .filter(each -> Environments.text(each, other).equals(text(property)))
         .isPresent();
   }

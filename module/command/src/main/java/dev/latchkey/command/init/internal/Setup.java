@@ -147,9 +147,12 @@ final class Setup {
         && !profile.has("latchkey.vault.app-role.role");
   }
 
+  /** A variable stays, since it can name another role in each environment. */
   private void addRole(String property) throws IOException {
     if (!profile.has(property)
-        || (inherits(property) && !profile.isSetByMember(property, project))) {
+        || (!text(property).contains("${")
+            && inherits(property)
+            && !profile.isSetByMember(property, project))) {
       set(property, name());
     }
   }

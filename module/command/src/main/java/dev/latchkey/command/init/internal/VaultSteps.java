@@ -35,8 +35,12 @@ record VaultSteps(Project project, Profile profile, Setup setup) {
   /** A write to an inherited role would lock the other environments out. */
   private List<String> login() {
     String method = setup.text(Login.METHOD);
-    if (Login.kubernetes.is(method) && !setup.inherits(Login.KUBERNETES_ROLE)) {
-      return kubernetes();
+    if (Login.kubernetes.is(method)) {
+      return setup.inherits(Login.KUBERNETES_ROLE)
+          ? List.of(
+              attach("kubernetes"),
+              "If another environment logs in with the same role, it can then read the secrets of this profile.")
+          : kubernetes();
     }
     return Login.approle.is(method)
             && setup.text(Login.ROLE_ID).equals(setup.name())

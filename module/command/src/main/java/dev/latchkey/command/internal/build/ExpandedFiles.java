@@ -11,7 +11,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.util.PlaceholderResolutionException;
 
 /**
  * The resources that Gradle's {@code expand} treats as templates. The application gets another text
@@ -27,6 +29,7 @@ public final class ExpandedFiles {
           Kotlin: filter<org.apache.tools.ant.filters.ReplaceTokens>("tokens" to mapOf("version" to project.version.toString()))
 
       In the same change, convert the templates: ${version} becomes @version@, \\$ becomes $, and \\\\ becomes \\.
+      Add a token for each further variable. For the name of the project, use @project.name@.
       Then run the command again.""";
 
   private final Path directory;
@@ -57,20 +60,27 @@ public final class ExpandedFiles {
       return reading.get();
     } catch (LatchkeyException ex) {
       String message = String.valueOf(ex.getMessage());
-      for (String each : templates()) {
-        if (message.contains(each.replaceFirst(".*/", ""))) {
-          throw new LatchkeyException(
-              describe(each) + ", so the command cannot read it as the application does",
-              REMEDY,
-              ex);
-        }
-      }
-      throw ex;
+      throw explained(
+          ex, templates("$").stream().filter(it -> message.contains(it.replaceFirst(".*/", ""))));
+    } catch (PlaceholderResolutionException ex) {
+      throw explained(ex, templates("${" + ex.getPlaceholder() + "}").stream());
     }
   }
 
-  /** The expanded files with properties whose text Gradle changes. */
-  private List<String> templates() {
+  private static RuntimeException explained(RuntimeException ex, Stream<String> templates) {
+    return templates
+        .findFirst()
+        .<RuntimeException>map(
+            it ->
+                new LatchkeyException(
+                    describe(it) + ", so the command cannot read it as the application does",
+                    REMEDY,
+                    ex))
+        .orElse(ex);
+  }
+
+  /** The expanded files with properties that contain a text. */
+  private List<String> templates(String text) {
     List<String> names = new ArrayList<>();
     Path resources = directory.resolve(Build.RESOURCES);
     if (!expanded.isEmpty() && Files.isDirectory(resources)) {
@@ -78,7 +88,7 @@ public final class ExpandedFiles {
           .read(
               name -> name.matches(".*\\.(?:properties|ya?ml)") && contains(Build.RESOURCES + name),
               file -> {
-                if (file.text().contains("$")) {
+                if (file.text().contains(text)) {
                   names.add(Build.RESOURCES + file.name());
                 }
               });
@@ -90,7 +100,7 @@ public final class ExpandedFiles {
   public ConfigurableEnvironment readReferences(Project project, Console console) {
     ConfigurableEnvironment environment = explaining(project::environment);
     List<String> loaded =
-        templates().stream()
+        templates("$").stream()
             .filter(it -> Environments.hasFile(it.replaceAll(".*/|\\.\\w+$", ""), environment))
             .toList();
     if (!loaded.isEmpty()) {
