@@ -22,7 +22,7 @@ public final class ProblemList {
 
   /** A backup follows the problem that has caused the need for it, such as a compromise. */
   private static final Comparator<Problem> URGENCY =
-      Comparator.comparing(Problem::severity)
+      Comparator.comparing(ProblemList::rank)
           .thenComparing(it -> !it.forbidsRestart())
           .thenComparing(it -> !MissingKeys.areReportedBy(it))
           .thenComparing(it -> !UnguardedRows.areReportedBy(it))
@@ -71,6 +71,13 @@ public final class ProblemList {
         .map(wording)
         .sorted(URGENCY)
         .toList();
+  }
+
+  /** The need to keep writes paused is only information, but precedes the warnings. */
+  private static Severity rank(Problem problem) {
+    return problem.kind().equals(UnguardedRows.WRITES_PAUSED)
+        ? Severity.WARNING
+        : problem.severity();
   }
 
   /** A source that fails hides no other source. Its exception's text may contain anything. */
