@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 /** Oracle, as its documentation describes it. No test runs it. */
 final class OracleDialect extends Dialect {
 
+  private static final int DUPLICATE = 1;
+
   private static final int TOO_LARGE = 12_899;
 
   private static final int DEADLOCK = 60;
@@ -59,6 +61,9 @@ final class OracleDialect extends Dialect {
   public String standardState(String state, int code) {
     if (code == DEADLOCK || code == NOT_SERIALIZABLE) {
       return "40001";
+    }
+    if (code == DUPLICATE) {
+      return "23505";
     }
     if (code == TOO_LARGE) {
       return "22001";

@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 final class SqlServerDialect extends Dialect {
 
   private static final int LOCK_TIMEOUT = 1_222;
+  private static final int DUPLICATE_IN_INDEX = 2_601;
+  private static final int DUPLICATE_IN_CONSTRAINT = 2_627;
   private static final int TRUNCATED = 2_628;
   private static final int FIRST_USER_ERROR = 50_000;
 
@@ -56,6 +58,9 @@ final class SqlServerDialect extends Dialect {
   public String standardState(String state, int code) {
     if (code == LOCK_TIMEOUT) {
       return "40001";
+    }
+    if (code == DUPLICATE_IN_INDEX || code == DUPLICATE_IN_CONSTRAINT) {
+      return "23505";
     }
     if (code == TRUNCATED) {
       return "22001";
