@@ -6,7 +6,7 @@ import static dev.latchkey.proof.manual.SealedShop.PRODUCTION;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.latchkey.action.internal.JarAction;
+import dev.latchkey.action.internal.ActionRun;
 import dev.latchkey.command.LatchkeyCommand;
 import dev.latchkey.command.internal.Invocation;
 import dev.latchkey.command.internal.Launcher;
@@ -192,21 +192,21 @@ final class ExposedShop implements AutoCloseable {
   }
 
   /** Runs a line that begins with {@code java -jar}. */
-  JarAction jar(String line) {
+  ActionRun jar(String line) {
     assertThat(line).startsWith("java -jar ");
-    JarAction result =
-        JarAction.of(
+    ActionRun result =
+        ActionRun.of(
             application(),
             Stream.of(line.split(" (?=--)", -1))
                 .skip(1)
                 .map(it -> it.replace("=/backups", "=" + home.resolve("backups")))
-                .toArray(String[]::new));
+                .toList());
     show(line, result.out());
     return result;
   }
 
   String jar(String line, int code) {
-    JarAction result = jar(line);
+    ActionRun result = jar(line);
     assertThat(result.code()).as("%s%n%s", line, result.out()).isEqualTo(code);
     return result.out();
   }

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.google.crypto.tink.Aead;
-import dev.latchkey.action.internal.JarAction;
+import dev.latchkey.action.internal.ActionRun;
 import dev.latchkey.actuate.RotationDescriptor;
 import dev.latchkey.actuate.RotationOperations;
 import dev.latchkey.actuate.internal.text.ActionRequest;
@@ -319,7 +319,7 @@ class OffboardingIntegrationTests {
       vault.jump(Duration.ofDays(8));
     }
     shop.deploy();
-    JarAction last = shop.jar(destroy);
+    ActionRun last = shop.jar(destroy);
     // two keys take three rounds, and one more for each rewrap of the instance in between
     for (int round = 0; vault != null && round < 5 && last.code() != 0; round++) {
       operate(last.out());
