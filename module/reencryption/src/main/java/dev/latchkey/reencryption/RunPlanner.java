@@ -171,7 +171,8 @@ final class RunPlanner {
                       .of(
                           "the %s is interrupted: %s",
                           last.decryptsData() ? "decryption" : "re-encryption", problem)
-                      .act("Remove the cause. The run then resumes automatically."));
+                      .act(
+                          "Remove the cause. The run then resumes automatically. If no instance is running, repeat the action."));
     }
     if (last != null && !skipped(last).isEmpty()) {
       return Optional.of(
@@ -208,15 +209,16 @@ final class RunPlanner {
 
   /** The problem of an index whose key has rotated, unless a run is moving its rows. */
   Optional<Problem> outdatedIndex(@Nullable JobState last) {
-    boolean isOutdated =
-        (last == null || last.progress().complete())
-            ? isNeeded(last)
-            : last.progress().problem() != null && isNeeded(null);
+    boolean isUnfinished = last != null && !last.progress().complete();
+    boolean isStopped = last != null && last.progress().problem() != null;
+    boolean isOutdated = isUnfinished ? isStopped && isNeeded(null) : isNeeded(last);
     return !isAutomatic() && indexed && isOutdated
         ? Optional.of(
             INDEX_OUTDATED
                 .of(
-                    "its index has not been computed again since key %s became active",
+                    "its index %s computed again since key %s became active",
+                    // an unfinished run does not record whether an earlier run was complete
+                    isUnfinished ? "may not have been" : "has not been",
                     keyset.metadata().active().id())
                 .send(Request.reencrypt()))
         : Optional.empty();

@@ -60,7 +60,7 @@ public record WayBack(
     return Optional.of(
         Remedy.act(
             Text.of(
-                "To continue the way back, save a migration with `latchkey encrypt-column --decrypt --migration FILE`, and run it. Then deploy the version without @Encrypted.")));
+                "To continue the way back, save a migration with `latchkey encrypt-column --decrypt --migration FILE` for this profile, and run it. Then deploy the version without @Encrypted. If a converter has written the column, that version needs the converter.")));
   }
 
   private boolean hasCiphertext(String data) {
