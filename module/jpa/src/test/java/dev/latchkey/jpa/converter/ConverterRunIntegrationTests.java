@@ -20,6 +20,7 @@ import dev.latchkey.jpa.converter.Converters.Habit;
 import dev.latchkey.jpa.converter.Converters.OldKey;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus;
+import dev.latchkey.key.rotation.internal.Rotator;
 import dev.latchkey.key.rotation.internal.column.ColumnStatus;
 import dev.latchkey.reencryption.Reencryption;
 import dev.latchkey.reencryption.ReencryptionSource;
@@ -141,7 +142,7 @@ class ConverterRunIntegrationTests {
         moving("accept", WRONG, habit),
         application -> {
           for (String keyset : List.of("customers", "index")) {
-            assertThat(application.reencrypt(keyset).problem())
+            assertThat(refusal(application.keyset(keyset)))
                 .contains("Nothing was written", "Cbc", LACKS_KEY, "Supply the key")
                 .doesNotContain("secret");
           }
@@ -149,6 +150,14 @@ class ConverterRunIntegrationTests {
 
     assertThat(digest(schema)).isEqualTo(before);
     assertThat(output).doesNotContainPattern("secret[ \\d]\\S");
+  }
+
+  /** The run may have started automatically. A request then resumes it, and starts no new run. */
+  private static String refusal(Rotator keyset) {
+    keyset.perform(KeyAction.REENCRYPT, null, false, "unknown");
+    return await()
+        .until(() -> keyset.status().reencryption(), run -> run.complete() || run.problem() != null)
+        .problem();
   }
 
   @Test
