@@ -36,7 +36,7 @@ record ReencryptAll(Batch batch, UncountedData uncounted, ActionProcess process)
     keysets.sort(Comparator.comparing(it -> !it.definition().template().family().outputsChange()));
     boolean isPaused = false;
     for (KeysetOwner each : keysets) {
-      if (isPaused && each.data().isReencrypted()) { // the next run would bring the load back
+      if (isPaused && each.data().isReencrypted()) { // the next run would restore the load
         batch.skip(
             each.name(),
             "Its run was not started, because an operator has paused the run before it.",
