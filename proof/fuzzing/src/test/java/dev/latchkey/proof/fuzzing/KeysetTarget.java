@@ -168,7 +168,8 @@ final class KeysetTarget implements Target {
     }
     ReflectionTestUtils.invokeMethod(requireNonNull(state), "isClaimable", Duration.ZERO);
     Object skipped = requireNonNull(ReflectionTestUtils.invokeMethod(state, "skipped"));
-    return ReflectionTestUtils.invokeMethod(state, "status", skipped, false) != null;
+    Object rate = ReflectionTestUtils.invokeMethod(state, "rate");
+    return ReflectionTestUtils.invokeMethod(state, "status", skipped, false, rate) != null;
   }
 
   private static boolean tink(byte[] content) {
