@@ -249,7 +249,7 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
         left == null
             ? ""
             : ", %s per second, about %s left".formatted(rows.perSecond(), PageText.of(left)),
-        RunText.limit(run),
+        RunText.limit(notes.rate()),
         run.problem() == null || RunPause.holds(run) ? "" : ". " + run.problem(),
         run.complete() ? Markup.NONE : TimeLine.share(share, 1, left),
         run.triggers().isEmpty()

@@ -31,7 +31,6 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -204,7 +203,7 @@ class RotationPageTests {
             new ColumnStatus(
                 "rows of a.d", Mode.REFUSE, new Count(0, NOW, true), Text.of("Done."), null));
 
-    assertThat(pageWith(new KeysetNotes(columns, null, null, Set.of(), false)))
+    assertThat(pageWith(KeysetNotes.ofColumns(columns)))
         .containsSubsequence(
             "a.&lt;b&gt;", "WRITE", "not counted", "<code>&lt;accept&gt;</code>", "a.c")
         .containsSubsequence(

@@ -40,7 +40,8 @@ record RunWatch(KeysetOwner keyset, AttendedRun run) {
             "The run has stopped, since keyset %s is frozen".formatted(keyset.name()),
             String.valueOf(status.problem()));
       }
-      String progress = StatusText.of(Objects.requireNonNull(status.reencryption()));
+      String progress =
+          StatusText.of(Objects.requireNonNull(status.reencryption()), keyset.data().rate());
       if (!progress.equals(shown)) {
         System.err.println(Printable.text(progress)); // whatever the application's log level is
         shown = progress;

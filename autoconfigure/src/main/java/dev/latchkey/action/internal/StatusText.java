@@ -140,7 +140,7 @@ final class StatusText {
   private void progress(String name, Keyset keyset) {
     Reencryption run = keyset.reencryption();
     if (run != null && !run.complete() && !run.outdated()) {
-      line(name + ": " + of(run));
+      line(name + ": " + of(run, operations.notes(name).rate()));
     }
     if (keyset.next().blockedBy() != null
         && keyset.next().at() != null
@@ -172,7 +172,7 @@ final class StatusText {
                   TimeText.of(run.startedAt()),
                   run.key() == null ? "" : " with key " + run.key(),
                   run.by(),
-                  of(run)));
+                  of(run, operations.notes(name).rate())));
     }
   }
 
@@ -288,7 +288,7 @@ final class StatusText {
   }
 
   /** The progress of a run, in one line. */
-  static String of(Reencryption run) {
+  static String of(Reencryption run, @Nullable Long rate) {
     Reencryption.Rows rows =
         Objects.requireNonNullElse(
             run.rows(),
@@ -297,7 +297,7 @@ final class StatusText {
     String figures =
         "%s rows read, %s changed, %s failed".formatted(rows.read(), rows.changed(), rows.failed());
     if (run.complete() || run.outdated()) {
-      return "%s %s: %s%s".formatted(kindOf(run), stateOf(run), figures, RunText.limit(run));
+      return "%s %s: %s%s".formatted(kindOf(run), stateOf(run), figures, RunText.limit(rate));
     }
     Long remaining = rows.remaining();
     return "%s %s: %s%s%s%s%s"
@@ -310,7 +310,7 @@ final class StatusText {
                 ? ""
                 : ", about %s left"
                     .formatted(PageText.of(Duration.ofSeconds(1 + remaining / rows.perSecond()))),
-            RunText.limit(run),
+            RunText.limit(rate),
             run.problem() == null || RunPause.holds(run) ? "" : "; " + run.problem());
   }
 

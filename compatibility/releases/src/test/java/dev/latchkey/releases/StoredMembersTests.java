@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.latchkey.actuate.RotationEndpoint;
+import dev.latchkey.actuate.RotationOperations;
 import dev.latchkey.releases.members.FillRecording;
 import dev.latchkey.releases.members.Member;
 import dev.latchkey.releases.members.MemberApplication;
@@ -117,12 +118,10 @@ class StoredMembersTests {
 
         endpoint.perform("phone-index", "reencrypt", null, null);
 
-        assertThat(
-                await()
-                    .until(
-                        () -> endpoint.rotation().keysets().get("phone-index").reencryption(),
-                        it -> it.complete())
-                    .rate())
+        await()
+            .until(
+                () -> endpoint.rotation().keysets().get("phone-index").reencryption().complete());
+        assertThat(application.getBean(RotationOperations.class).notes("phone-index").rate())
             .isEqualTo(500);
         assertThat(database.queryForObject("select count(phone_hash) from member", Long.class))
             .isEqualTo(FillRecording.MEMBERS);

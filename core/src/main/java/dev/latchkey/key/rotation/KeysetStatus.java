@@ -361,7 +361,6 @@ public record KeysetStatus(
    * @param rows the same figures for whole rows; null if the version that ran it did not store them
    * @param failures the first rows that were left unchanged
    * @param triggers the triggers that its updates fire, which may copy the old values elsewhere
-   * @param rate the most rows per second, as an operator has set it; null if no limit applies
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Reencryption(
@@ -381,8 +380,7 @@ public record KeysetStatus(
       String action,
       @Nullable Rows rows,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Failure> failures,
-      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> triggers,
-      @Nullable Long rate) {
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> triggers) {
 
     public Reencryption {
       action = action == null ? KeyAction.REENCRYPT.text() : action;
@@ -406,46 +404,6 @@ public record KeysetStatus(
      * @param reason never contains the value
      */
     public record Failure(String data, String id, String reason) {}
-
-    /** A re-encryption without a limit on its rate. */
-    public Reencryption(
-        String by,
-        Instant startedAt,
-        @Nullable String instance,
-        @Nullable String data,
-        boolean complete,
-        long read,
-        long reencrypted,
-        long failed,
-        @Nullable Long remaining,
-        long perSecond,
-        @Nullable String problem,
-        @Nullable String key,
-        boolean outdated,
-        String action,
-        @Nullable Rows rows,
-        List<Failure> failures,
-        List<String> triggers) {
-      this(
-          by,
-          startedAt,
-          instance,
-          data,
-          complete,
-          read,
-          reencrypted,
-          failed,
-          remaining,
-          perSecond,
-          problem,
-          key,
-          outdated,
-          action,
-          rows,
-          failures,
-          triggers,
-          null);
-    }
 
     /** A re-encryption about whose rows nothing more is known. */
     public Reencryption(

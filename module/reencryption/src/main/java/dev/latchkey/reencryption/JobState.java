@@ -326,9 +326,8 @@ record JobState(
   /**
    * @param skipped the data that is still left out
    * @param hasChanged whether its key or the mode of a column has changed since it began
-   * @param limit the rate that applies to it, or null
    */
-  KeysetStatus.Reencryption status(List<String> skipped, boolean hasChanged, @Nullable Long limit) {
+  KeysetStatus.Reencryption status(List<String> skipped, boolean hasChanged) {
     boolean outdated = progress.complete() && hasChanged;
     boolean waits = progress.complete() && !skipped.isEmpty();
     Position position = progress.position();
@@ -356,8 +355,7 @@ record JobState(
         progress.columns().stream()
             .flatMap(column -> column.triggers().stream())
             .distinct()
-            .toList(),
-        limit);
+            .toList());
   }
 
   String write() {

@@ -384,8 +384,7 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
         .status(
             triggers.skipped(state),
             (!state.decryptsData() && triggers.precedesRotation(state))
-                || (scope != null && data.encryptsAnyOf(scope.plain())),
-            urgency.rateOf(known.state()));
+                || (scope != null && data.encryptsAnyOf(scope.plain())));
   }
 
   @Override
@@ -444,6 +443,11 @@ final class ReencryptionJob implements DataReencryption, AttendedRun, Followed {
   @Override
   public List<Problem> attention() {
     return problems.of(last(), looked, advances());
+  }
+
+  @Override
+  public Optional<Long> rate() {
+    return Optional.ofNullable(stored).map(Stored::state).map(urgency::rateOf);
   }
 
   @Override

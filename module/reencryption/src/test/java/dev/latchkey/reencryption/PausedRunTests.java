@@ -145,10 +145,12 @@ class PausedRunTests {
 
     operator.start("bob", 1_000_000L);
 
-    assertThat(end(worker).rate()).isEqualTo(1_000_000);
+    end(worker);
+    assertThat(worker.rate()).contains(1_000_000L);
     assertThat(shelf.read).hasSize(ROWS);
     operator.start("bob");
-    assertThat(end(operator).rate()).isEqualTo(1_000_000);
+    end(operator);
+    assertThat(operator.rate()).contains(1_000_000L);
     operator.start("bob", 0L);
     assertThat(stored().write()).doesNotContain("\"rate");
   }
@@ -166,6 +168,7 @@ class PausedRunTests {
     worker.start("alice");
 
     assertThat(worker.reasonToIgnoreRate()).contains("searches fail or miss rows");
+    assertThat(worker.rate()).isEmpty();
     await().until(() -> !thread(worker).isAlive());
     assertThat(operator.pause("bob").risk()).contains("Searches keep failing");
     assertThat(stored().rate()).isOne();

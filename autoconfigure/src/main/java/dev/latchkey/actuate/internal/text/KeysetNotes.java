@@ -19,21 +19,27 @@ import org.jspecify.annotations.Nullable;
  * @param steps where the rotation of an index with a next column is; or null
  * @param imported the IDs of the keys that are known to be imported
  * @param runProceeds whether a re-encryption is under way, or starts without a request
+ * @param rate the limit of the last run in rows per second; or null
  */
 public record KeysetNotes(
     List<ColumnStatus> columns,
     @Nullable String obstacle,
     @Nullable String steps,
     Set<Long> imported,
-    boolean runProceeds) {
+    boolean runProceeds,
+    @Nullable Long rate) {
 
-  public static final KeysetNotes NONE =
-      new KeysetNotes(List.of(), /* obstacle= */ null, /* steps= */ null, Set.of(), false);
+  public static final KeysetNotes NONE = ofColumns(List.of());
+
+  public static KeysetNotes ofColumns(List<ColumnStatus> columns) {
+    return new KeysetNotes(
+        columns, /* obstacle= */ null, /* steps= */ null, Set.of(), false, /* rate= */ null);
+  }
 
   public static KeysetNotes of(Rotator keyset, ColumnStatusSource source) {
     List<ColumnStatus> columns = source.columns(keyset.name());
     if (!(keyset instanceof KeysetOwner owner)) {
-      return new KeysetNotes(columns, /* obstacle= */ null, /* steps= */ null, Set.of(), false);
+      return ofColumns(columns);
     }
     Set<Long> imported = new HashSet<>(ImportedKeyIds.in(owner.data().metadata()));
     imported.addAll(owner.definition().origin().importedKeys());
@@ -42,7 +48,8 @@ public record KeysetNotes(
         owner.data().obstacleToRotating().map(it -> it.reason() + ".").orElse(null),
         owner.data().rotatesInSteps() ? steps(owner.data()) : null,
         imported,
-        owner.data().reencryptionProceeds());
+        owner.data().reencryptionProceeds(),
+        owner.data().rate());
   }
 
   private static String steps(KeysetData data) {

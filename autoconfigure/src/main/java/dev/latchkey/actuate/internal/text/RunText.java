@@ -5,6 +5,7 @@ import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus;
 import dev.latchkey.key.rotation.internal.data.KeysetData;
 import dev.latchkey.key.rotation.internal.data.RunPause;
+import org.jspecify.annotations.Nullable;
 
 /** Says what a pause or a rate has done to the run of a keyset. */
 public final class RunText {
@@ -34,8 +35,7 @@ public final class RunText {
 
   /** The sentences on the rate of a run, after a space; empty if no rate is stored. */
   public static String rate(KeysetData data) {
-    KeysetStatus.Reencryption run = data.reencryptionStatus();
-    Long rate = run == null ? null : run.rate();
+    Long rate = data.rate();
     return rate != null
         ? " This run and later runs are limited to %s rows per second.".formatted(Text.number(rate))
         : data.reasonToIgnoreRate()
@@ -44,7 +44,7 @@ public final class RunText {
   }
 
   /** The rate as a further item in a run's figures; empty if the run has no limit. */
-  public static String limit(KeysetStatus.Reencryption run) {
-    return run.rate() == null ? "" : ", limited to %s rows per second".formatted(run.rate());
+  public static String limit(@Nullable Long rate) {
+    return rate == null ? "" : ", limited to %s rows per second".formatted(rate);
   }
 }

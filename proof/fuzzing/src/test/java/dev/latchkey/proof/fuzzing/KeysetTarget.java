@@ -168,8 +168,7 @@ final class KeysetTarget implements Target {
     }
     ReflectionTestUtils.invokeMethod(requireNonNull(state), "isClaimable", Duration.ZERO);
     Object skipped = requireNonNull(ReflectionTestUtils.invokeMethod(state, "skipped"));
-    Object rate = ReflectionTestUtils.invokeMethod(state, "rate");
-    return ReflectionTestUtils.invokeMethod(state, "status", skipped, false, rate) != null;
+    return ReflectionTestUtils.invokeMethod(state, "status", skipped, false) != null;
   }
 
   private static boolean tink(byte[] content) {

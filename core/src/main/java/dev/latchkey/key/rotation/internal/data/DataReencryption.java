@@ -41,6 +41,11 @@ public interface DataReencryption {
     return RunPause.NO_RUN;
   }
 
+  /** The limit of the last run in rows per second, if one applies. Does not access the store. */
+  default Optional<Long> rate() {
+    return Optional.empty();
+  }
+
   /** Why the unfinished run ignores the rate of earlier runs. Does not access the store. */
   default Optional<String> reasonToIgnoreRate() {
     return Optional.empty();

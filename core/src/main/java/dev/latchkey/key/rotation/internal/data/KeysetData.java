@@ -387,6 +387,11 @@ public final class KeysetData implements DataReencryption.Keyset {
     return job != null && job.advances();
   }
 
+  /** The limit of the last run in rows per second; null if no limit applies. */
+  public @Nullable Long rate() {
+    return Optional.ofNullable(reencryption).flatMap(DataReencryption::rate).orElse(null);
+  }
+
   /** Why the unfinished run ignores the rate of earlier runs. */
   public Optional<String> reasonToIgnoreRate() {
     return Optional.ofNullable(reencryption).flatMap(DataReencryption::reasonToIgnoreRate);
