@@ -9,6 +9,7 @@ import dev.latchkey.annotation.RotatingKey;
 import dev.latchkey.key.KeysetId;
 import dev.latchkey.key.rotation.KeyReferences;
 import jakarta.annotation.Resource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -19,6 +20,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.actuate.audit.listener.AuditApplicationEvent;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Lazy;
 import tools.jackson.databind.JsonNode;
 
@@ -208,6 +212,24 @@ class AllKeysetsActionTests {
   }
 
   @Test
+  void auditsEachKeyLikeASingleCommand() {
+    shop.sources.add(CountedOrders.class);
+    long needed = shop.deploy();
+    act(0, "action=compromise", ALL);
+    shop.properties.add("needed-key=" + needed);
+
+    List<Map<String, Object>> single =
+        audited("action=schedule-destroy", "keyset=orders", "key=" + needed);
+
+    assertThat(single).hasSize(1);
+    assertThat(audited("action=schedule-destroy", ALL, COMPROMISED))
+        .hasSize(4)
+        .doesNotHaveDuplicates()
+        .filteredOn(it -> !"performed".equals(it.get("outcome")))
+        .isEqualTo(single);
+  }
+
+  @Test
   void takesNoKeyThatIsNotCompromised() {
     long retired = shop.deploy();
     act(0, "action=rotate", "keyset=orders");
@@ -223,6 +245,22 @@ class AllKeysetsActionTests {
     Result result = shop.act(options);
     assertThat(result.code()).as(result.out()).isEqualTo(code);
     return result;
+  }
+
+  private List<Map<String, Object>> audited(String... options) {
+    List<Map<String, Object>> actions = new ArrayList<>();
+    ApplicationListener<ApplicationEvent> trail =
+        event -> {
+          if (event instanceof AuditApplicationEvent audit
+              && audit.getAuditEvent().getType().equals("LATCHKEY_ACTION")) {
+            actions.add(audit.getAuditEvent().getData());
+          }
+        };
+    Shop.run(
+        shop.application().listeners(trail),
+        "",
+        Stream.of(options).map("--latchkey."::concat).toArray(String[]::new));
+    return actions;
   }
 
   private void follow(String command) {
