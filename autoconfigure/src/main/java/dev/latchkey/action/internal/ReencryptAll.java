@@ -92,7 +92,11 @@ record ReencryptAll(Batch batch, UncountedData uncounted, ActionProcess process)
     if (end.code() == ExitCode.DONE) {
       batch.say(
           keyset.name(), end.message(), uncounted.of(keyset).map(it -> it + MOVE).orElse(null));
-      batch.done();
+      if (keyset.data().metadata().active().compromised()) {
+        batch.skipUnreplaced(keyset); // with a next column, the run has only prepared the step
+      } else {
+        batch.done();
+      }
     } else {
       batch.leave(end.code(), new Batch.Left(keyset.name(), null, end.message(), again));
     }

@@ -244,6 +244,28 @@ class RunActionsIntegrationTests {
     assertThat(act(4, "action=status")).contains("If you are removing this column, deploy without");
   }
 
+  @Test
+  void leavesAnIndexWithANextColumnUntilTheInstancesHaveReplacedItsKey() {
+    serve(it -> it.save(account(1, "ann@x")));
+    entity = TwoColumnAccount.class;
+    schema.execute(
+        "alter table account add email_next bytea",
+        "create unique index on account (email_next) where email_next is not null");
+    act(0, "action=reencrypt all-keysets=true");
+    act(0, "action=compromise all-keysets=true");
+
+    assertThat(
+            List.of(
+                act(4, "action=reencrypt all-keysets=true"),
+                act(4, "action=schedule-destroy all-keysets=true key=compromised")))
+        .allSatisfy(
+            it ->
+                assertThat(it)
+                    .contains(
+                        "Left: keyset index: The active key", "Finish the items that are left")
+                    .doesNotContain("Left: keyset customers", "force"));
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {"reencrypt rate=-1", "reencrypt rate=fast", "rotate rate=5", "pause rate=5"})
