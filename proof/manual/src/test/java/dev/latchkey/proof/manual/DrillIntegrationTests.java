@@ -16,7 +16,9 @@ import dev.latchkey.key.live.Reencryptor;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.reencryption.JdbcColumn;
 import dev.latchkey.reencryption.Reencryption;
+import dev.latchkey.reencryption.Tenants;
 import dev.latchkey.store.Backend;
+import dev.latchkey.test.BaoServer;
 import java.io.File;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -25,6 +27,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.PreparedStatement;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -210,6 +213,69 @@ class DrillIntegrationTests {
     @Bean
     Reencryption<Long> bodies(@RotatingKey("notes") Reencryptor keys, DataSource database) {
       return Reencryption.of(keys, JdbcColumn.of(database, "note", "id", Long.class, "body"));
+    }
+  }
+
+  @Test
+  @Tag("thorough")
+  void listsKeysInAKmsAndSecretsOfOtherSourcesAsNotChecked() throws IOException {
+    Files.writeString(shop.home.resolve("db"), ShopWithBackups.PASSWORD);
+    Written file;
+    try (BaoServer vault = BaoServer.start()) {
+      vault.post("sys/mounts/transit", Map.of("type", "transit"));
+      shop.properties
+          .keySet()
+          .removeAll(List.of("latchkey.sealed-file", "latchkey.master-key-file"));
+      shop.configure(
+          "latchkey.vault.uri=" + vault.uri(),
+          "latchkey.vault.token=" + vault.rootToken(),
+          "latchkey.kms.type=transit",
+          "latchkey.keysets.tokens.private-keys=kms",
+          "latchkey.directory.root=" + shop.home,
+          "spring.datasource.password=${dir@db#}");
+      file = deployAndBackUp();
+    }
+
+    assertThat(drill(file).exitingWith(0))
+        .contains(
+            "Checked: keyset customers has",
+            "Not checked: keyset tokens has private keys that stay in the KMS.",
+            "Not checked: secret dir@db comes from another source.")
+        .doesNotContain("Note:");
+  }
+
+  @Test
+  void readsTheRowsOfEachTenant() {
+    Written older;
+    Written newer;
+    try (ConfigurableApplicationContext instance = shop.start()) {
+      register(instance);
+      older = shop.backUp(instance);
+      force(KeyAction.COMPROMISE, "customers", instance);
+      register(instance);
+      newer = shop.backUp(instance);
+    }
+    shop.sql.execute(
+        "alter table customer enable row level security, force row level security; create policy own on customer using (id::text = current_setting('app.tenant', true))");
+    shop.sources.add(TwoTenants.class);
+
+    assertThat(drill(newer).exitingWith(0)).contains("customers has the keys of all 2 values");
+    assertThat(drill(older).exitingWith(4))
+        .contains("1 of the rows of customer.email cannot be used without key");
+  }
+
+  static class TwoTenants {
+    @Bean
+    Tenants tenants() {
+      return Tenants.perTransaction(
+          () -> List.of("1", "2"),
+          (tenant, connection) -> {
+            try (PreparedStatement select =
+                connection.prepareStatement("select set_config('app.tenant', ?, true)")) {
+              select.setString(1, tenant);
+              select.execute();
+            }
+          });
     }
   }
 
