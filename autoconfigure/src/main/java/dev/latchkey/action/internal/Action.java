@@ -98,7 +98,10 @@ final class Action {
       start();
       if (arguments.isDrill()) {
         inspect();
-        return DrillLaunch.report(Drill.in(context).orElseThrow().judge(context));
+        return DrillLaunch.report(
+            Drill.in(context)
+                .orElseThrow()
+                .judge(context, new UncountedData(context.getBeanFactory())::of));
       }
       if (arguments.isStatus()) {
         return status();

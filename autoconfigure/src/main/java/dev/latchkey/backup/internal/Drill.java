@@ -8,6 +8,7 @@ import dev.latchkey.key.internal.KeysetEditor;
 import dev.latchkey.key.internal.KeysetSnapshot;
 import dev.latchkey.key.rotation.internal.KeysetDefinition;
 import dev.latchkey.key.rotation.internal.KeysetOpener;
+import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.store.Backend;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.bootstrap.BootstrapRegistry;
@@ -173,9 +175,14 @@ public final class Drill {
     standIns.add(keyset.id().name());
   }
 
-  /** Judges an application whose data has been counted. */
-  public DrillVerdict judge(ConfigurableApplicationContext context) {
-    return new DrillJudge(recovery, standIns, context).verdict();
+  /**
+   * Judges an application whose data has been counted.
+   *
+   * @param uncounted why a keyset may have further data, in a sentence
+   */
+  public DrillVerdict judge(
+      ConfigurableApplicationContext context, Function<KeysetOwner, Optional<String>> uncounted) {
+    return new DrillJudge(recovery, standIns, context, uncounted).verdict();
   }
 
   /** Returns a verdict if startup has failed because the file lacks a keyset or a secret. */

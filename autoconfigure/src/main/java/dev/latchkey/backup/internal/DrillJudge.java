@@ -2,6 +2,7 @@ package dev.latchkey.backup.internal;
 
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemList;
+import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.key.rotation.internal.data.StoredDataCheck;
 import dev.latchkey.key.rotation.internal.data.StoredDataCheck.Result;
@@ -12,7 +13,9 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.springframework.context.ConfigurableApplicationContext;
 
@@ -26,19 +29,27 @@ final class DrillJudge {
   private static final Set<String> OF_ROWS =
       Set.of("rows-undecryptable", "rows-unknown", "key-unusable");
 
+  private static final int NAMED_TENANTS = 10;
+
   private final Recovery recovery;
   private final Set<String> standIns;
   private final ConfigurableApplicationContext context;
+  private final Function<KeysetOwner, Optional<String>> uncounted;
   private final RotationService rotation;
   private final List<String> checked = new ArrayList<>();
   private final List<String> notChecked = new ArrayList<>();
   private final Set<String> problems = new LinkedHashSet<>();
   private final List<String> notes = new ArrayList<>();
 
-  DrillJudge(Recovery recovery, Set<String> standIns, ConfigurableApplicationContext context) {
+  DrillJudge(
+      Recovery recovery,
+      Set<String> standIns,
+      ConfigurableApplicationContext context,
+      Function<KeysetOwner, Optional<String>> uncounted) {
     this.recovery = recovery;
     this.standIns = standIns;
     this.context = context;
+    this.uncounted = uncounted;
     this.rotation = context.getBean(RotationService.class);
   }
 
@@ -48,9 +59,7 @@ final class DrillJudge {
             .flatMap(each -> each.check(standIns).stream())
             .toList();
     data.forEach(each -> problems.addAll(each.problems()));
-    if (problems.isEmpty()
-        && !data.isEmpty()
-        && data.stream().allMatch(it -> it.usable() + it.skipped() == 0)) {
+    if (problems.isEmpty() && provesNothing(data)) {
       problems.add(
           "All encrypted columns are empty or have no value that Latchkey has encrypted, so they prove nothing. Check that the copy of the database is recent, and was restored with its rows.");
     }
@@ -66,6 +75,7 @@ final class DrillJudge {
         name ->
             notChecked.add(
                 "keyset %s and its columns, because only its owner backs it up.".formatted(name)));
+    notChecked.add("any keyset that only another profile declares, and that the file lacks.");
     listSecrets();
     return new DrillVerdict(
         recovery.summary(),
@@ -74,6 +84,15 @@ final class DrillJudge {
         notChecked,
         List.copyOf(problems),
         notes);
+  }
+
+  /** An anonymized copy may keep its blind indexes, which do not show that a value decrypts. */
+  private boolean provesNothing(List<Result> data) {
+    List<Result> values =
+        data.stream().filter(it -> rotation.registry().encrypts(it.keyset())).toList();
+    return !data.isEmpty()
+        && (values.isEmpty() ? data : values)
+            .stream().allMatch(it -> it.usable() + it.skipped() == 0);
   }
 
   private void judgeKeyset(String name, List<Result> data) {
@@ -94,9 +113,11 @@ final class DrillJudge {
                     name,
                     usable,
                     rotation.registry().encrypts(name) ? ", and a sample decrypts" : ""));
-        data.stream()
-            .filter(it -> it.rows() == 0)
-            .forEach(it -> notChecked.add("the %s, because there are none.".formatted(it.what())));
+        data.forEach(this::listAbsent);
+        rotation
+            .owned(name)
+            .flatMap(uncounted)
+            .ifPresent(why -> notChecked.add("other data of keyset %s. %s".formatted(name, why)));
       }
     }
     data.stream()
@@ -114,6 +135,18 @@ final class DrillJudge {
                 notChecked.add(
                     "%s of keyset %s, which Latchkey counts, but cannot read."
                         .formatted(it.name(), name)));
+  }
+
+  private void listAbsent(Result data) {
+    data.absent().stream()
+        .limit(NAMED_TENANTS)
+        .forEach(it -> notChecked.add("the %s, because there are none.".formatted(it)));
+    int further = data.absent().size() - NAMED_TENANTS;
+    if (further > 0) {
+      notChecked.add(
+          "the %s of %s more of the tenants, because there are none."
+              .formatted(data.what(), further));
+    }
   }
 
   /** The problems of other owners' keysets and of keys in a KMS exist only in the drill. */

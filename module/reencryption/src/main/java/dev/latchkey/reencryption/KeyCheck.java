@@ -39,6 +39,7 @@ final class KeyCheck {
   private final List<String> otherKeysets;
   private final boolean mayHaveUnavailableKeys;
   private final Map<Long, Long> failed = new TreeMap<>();
+  private final List<String> absent = new ArrayList<>();
   private long read;
   private long usable;
   private long skipped;
@@ -80,7 +81,13 @@ final class KeyCheck {
     failed.forEach(
         (key, rows) -> problems.add("%s of the %s %s.".formatted(rows, data.what(), why(key))));
     return new StoredDataCheck.Result(
-        data.keyset(), data.what(), database, read, usable, skipped, problems);
+        data.keyset(),
+        data.what(),
+        database,
+        read == 0 ? List.of(data.what()) : absent,
+        usable,
+        skipped,
+        problems);
   }
 
   private void read(Rows<?> rows) {
@@ -88,12 +95,16 @@ final class KeyCheck {
     if (hidden.isPresent()) {
       throw hidden.get();
     }
+    long before = read;
     if (registry.encrypts(data.keyset())) {
       Reencryptor values = rows.routed(data.reencryptor());
       Map<Long, Long> seen = new HashMap<>();
       rows.alongIndex().after(null, BATCH).forEachRemaining(row -> takeValue(row, values, seen));
     } else {
       rows.alongIndex().toCount(BATCH).forEachRemaining(row -> takeIndex(row.bytes()));
+    }
+    if (read == before) {
+      absent.add(rows.what());
     }
   }
 

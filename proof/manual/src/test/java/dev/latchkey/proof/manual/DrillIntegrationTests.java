@@ -144,8 +144,10 @@ class DrillIntegrationTests {
               "Database: postgres",
               "Checked: keyset customers has the keys of all 2 values, and a sample decrypts.",
               "Not checked: keyset tokens has no counted data.",
+              "Not checked: any keyset that only another profile declares",
               "Not checked: secret vault@secret/optional",
-              "Note: ");
+              "Note: ")
+          .doesNotContain("other data of keyset", "because there are none");
 
       assertThat(log.getAll().substring(logged))
           .doesNotContain("--latchkey.action", ShopWithBackups.PASSWORD);
@@ -262,6 +264,27 @@ class DrillIntegrationTests {
     assertThat(drill(newer).exitingWith(0)).contains("customers has the keys of all 2 values");
     assertThat(drill(older).exitingWith(4))
         .contains("1 of the rows of customer.email cannot be used without key");
+
+    shop.sql.execute(
+        "alter table customer disable row level security; delete from customer where id = 2; alter table customer enable row level security");
+    assertThat(drill(older).exitingWith(0))
+        .containsPattern("Not checked: the rows of customer.email .*2.*, because there are none")
+        .doesNotContainPattern("1.*, because there are none");
+  }
+
+  @Test
+  void namesABeanThatMayEncryptOtherDataWithACheckedKeyset() {
+    Written file = deployAndBackUp();
+    shop.sources.add(Contracts.class);
+
+    assertThat(drill(file).exitingWith(0))
+        .contains("Checked: keyset customers has")
+        .containsPattern("Not checked: other data of keyset customers\\..*Contracts");
+  }
+
+  static class Contracts {
+    @RotatingKey("customers")
+    Aead keys;
   }
 
   static class TwoTenants {
@@ -282,8 +305,12 @@ class DrillIntegrationTests {
   @Test
   void failsForADumpFromBeforeTheEncryption() {
     Written file = deployAndBackUp();
-    shop.sql.update("update customer set email = 'plain@example.org', email_index = null");
+    shop.sql.update("update customer set email = 'plain@example.org'");
+    assertThat(drill(file).exitingWith(4))
+        .as("with its blind index")
+        .contains("no value that Latchkey has encrypted");
 
+    shop.sql.update("update customer set email_index = null");
     assertThat(drill(file).exitingWith(4)).contains("no value that Latchkey has encrypted");
   }
 

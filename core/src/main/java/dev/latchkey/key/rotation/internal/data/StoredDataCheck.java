@@ -19,7 +19,7 @@ public interface StoredDataCheck {
    *
    * @param what a plural noun, such as {@code rows of customer.email}
    * @param database the name of its database, if that is known
-   * @param rows how many rows were read, including those with plaintext
+   * @param absent the data, or its share of each tenant, that has no row at all
    * @param usable how many values have a key of this keyset
    * @param skipped how many values may belong to an unavailable keyset
    * @param problems sentences without a value and without a command
@@ -28,7 +28,7 @@ public interface StoredDataCheck {
       String keyset,
       String what,
       @Nullable String database,
-      long rows,
+      List<String> absent,
       long usable,
       long skipped,
       List<String> problems) {}
