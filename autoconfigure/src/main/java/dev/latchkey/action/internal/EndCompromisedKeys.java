@@ -72,15 +72,10 @@ record EndCompromisedKeys(Batch batch, UncountedData uncounted, Clock clock) {
     }
     if (batch.hasLeftItems()) {
       batch.next("Repeat this command until each key has a receipt.", command(KeyAction.DESTROY));
-    } else if (batch.keysets().stream().anyMatch(EndCompromisedKeys::hasDestroyedKey)) {
+    } else {
       batch.note(
           "Next: Restart the instances, whose memory may still hold destroyed keys. Older backups hold those keys too.");
     }
-  }
-
-  private static boolean hasDestroyedKey(KeysetOwner keyset) {
-    return keyset.data().metadata().keys().stream()
-        .anyMatch(key -> key.compromised() && key.state() == KeyState.DESTROYED);
   }
 
   private void leaveUnscheduled(KeysetOwner keyset, List<KeyMetadata> keys) {

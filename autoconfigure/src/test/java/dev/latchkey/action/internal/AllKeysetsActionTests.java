@@ -235,7 +235,7 @@ class AllKeysetsActionTests {
     act(0, "action=rotate", "keyset=orders");
     act(0, "action=schedule-destroy", "keyset=orders", "key=" + retired);
 
-    assertThat(act(0, "action=destroy", ALL, COMPROMISED).out()).doesNotContain("Restart");
+    act(0, "action=destroy", ALL, COMPROMISED);
     act(0, "action=cancel-destroy", ALL, COMPROMISED);
 
     assertThat(keysetsOfKeys("DESTROY_SCHEDULED")).containsExactly("orders");

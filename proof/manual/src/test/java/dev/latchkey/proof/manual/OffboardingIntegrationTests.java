@@ -328,6 +328,7 @@ class OffboardingIntegrationTests {
 
     assertThat(last.code()).as(last.out()).isEqualTo(kept.isEmpty() ? 0 : 4);
     assertThat(left(last.out())).isEqualTo(kept.isEmpty() ? List.of() : List.of("files"));
+    assertThat(last.out()).contains(kept.isEmpty() ? "Restart the instances" : "Repeat this");
     expected.values().removeIf("DESTROY_SCHEDULED"::equals);
     assertThat(storedKeys(KEYSETS)).isEqualTo(expected);
     shop.deploy();
