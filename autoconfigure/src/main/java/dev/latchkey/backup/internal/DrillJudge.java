@@ -61,7 +61,7 @@ final class DrillJudge {
     data.forEach(each -> problems.addAll(each.problems()));
     if (problems.isEmpty() && provesNothing(data)) {
       problems.add(
-          "All encrypted columns are empty or have no value that Latchkey has encrypted, so they prove nothing. Check that the copy of the database is recent, and was restored with its rows.");
+          "All encrypted columns are empty or have no value that Latchkey has encrypted, so they prove nothing. Check that the copy of the database is recent, and was restored with its rows. If your columns still have only plaintext, repeat the drill once they are encrypted.");
     }
     List<Problem> ofStatus = context.getBean(ProblemList.class).peek();
     ofStatus.forEach(this::judgeProblem);
@@ -144,7 +144,7 @@ final class DrillJudge {
     int further = data.absent().size() - NAMED_TENANTS;
     if (further > 0) {
       notChecked.add(
-          "the %s of %s more of the tenants, because there are none."
+          "the %s of %s more of the tenants, because those tenants have no rows."
               .formatted(data.what(), further));
     }
   }
