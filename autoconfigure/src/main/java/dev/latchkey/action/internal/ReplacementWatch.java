@@ -5,6 +5,7 @@ import dev.latchkey.internal.TimeText;
 import dev.latchkey.key.document.KeysetStore;
 import dev.latchkey.key.rotation.KeyAction;
 import dev.latchkey.key.rotation.KeysetStatus.NextStep;
+import dev.latchkey.key.rotation.RotationRefusedException;
 import dev.latchkey.key.rotation.internal.KeysetOwner;
 import java.time.Clock;
 import java.time.Duration;
@@ -26,6 +27,13 @@ record ReplacementWatch(KeysetOwner keyset, KeysetStore store, Clock clock) {
   /** How long a promotion may be overdue, until it is left to the instances. */
   private static final Duration GRACE = Duration.ofMinutes(1);
 
+  private enum Promotion {
+    DONE,
+    /** The step was due by an estimate of the store's time, but not yet by the store's answer. */
+    TOO_EARLY,
+    FAILED
+  }
+
   /** Waits for the promotion, and tries it. Returns false if it is left to the instances. */
   boolean attempt(String by) throws InterruptedException {
     NextStep next = keyset.status().next();
@@ -36,9 +44,8 @@ record ReplacementWatch(KeysetOwner keyset, KeysetStore store, Clock clock) {
         || keyset.data().rotatesInSteps()) {
       return false;
     }
-    if (keyset.isStepDue()) { // on the embedded store, no instance runs now
-      tryToPromote(by);
-      return true;
+    if (keyset.isStepDue() && tryToPromote(by) != Promotion.TOO_EARLY) {
+      return true; // on the embedded store, no instance runs now
     }
     if (instancesKnowAsMuch() && due.isAfter(clock.instant().plus(SOON))) {
       return false;
@@ -48,7 +55,7 @@ record ReplacementWatch(KeysetOwner keyset, KeysetStore store, Clock clock) {
         TimeText.of(due, clock.instant()), next.key());
     while (isCompromised() && clock.instant().isBefore(due.plus(GRACE))) {
       Thread.sleep(INTERVAL.toMillis());
-      if (keyset.isStepDue() && tryToPromote(by)) {
+      if (keyset.isStepDue() && tryToPromote(by) == Promotion.DONE) {
         break;
       }
     }
@@ -62,17 +69,20 @@ record ReplacementWatch(KeysetOwner keyset, KeysetStore store, Clock clock) {
         .isPresent();
   }
 
-  private boolean tryToPromote(String by) {
+  private Promotion tryToPromote(String by) {
     keyset.refreshKeys();
     try {
       if (isCompromised()) {
         Optional<String> ignored = keyset.perform(KeyAction.ROTATE, null, false, by);
       }
-      return true;
+      return Promotion.DONE;
     } catch (LatchkeyException ex) {
       LoggerFactory.getLogger(ReplacementWatch.class)
           .warn("The new key is not active yet: {}", ex.getMessage());
-      return false; // the compromise itself has succeeded, and the status shows what is open
+      // the compromise itself has succeeded, and the status shows what is open
+      return ex instanceof RotationRefusedException refusal && refusal.allowedFrom() != null
+          ? Promotion.TOO_EARLY
+          : Promotion.FAILED;
     }
   }
 

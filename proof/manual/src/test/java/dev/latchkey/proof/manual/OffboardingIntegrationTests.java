@@ -255,7 +255,7 @@ class OffboardingIntegrationTests {
   private String replaceTheKeys() {
     assertThat(accounts().emailOf(stolenToken)).isEqualTo("engineer@example.org");
     String output = shop.jar(commands(5, 1).get(0), 4);
-    assertThat(left(output)).containsExactly("customers-index");
+    assertThat(left(output)).as(output).containsExactly("customers-index");
     assertThat(output)
         .contains("vault@secret/shop/prod", options(commands(7, 3).get(0)), "action=backup");
     await()
@@ -272,7 +272,7 @@ class OffboardingIntegrationTests {
     shop.jar(commands.get(0), 0);
     assertThat(shop.jar(commands.get(1), 0)).contains(options(commands.get(2)));
     String output = shop.jar(commands.get(2), 4);
-    assertThat(left(output)).containsExactly("files");
+    assertThat(left(output)).as(output).containsExactly("files");
     assertThat(output)
         .contains("keyset customers-index is complete", options(commands(9, 2).get(0)))
         .doesNotContain("old-documents");
