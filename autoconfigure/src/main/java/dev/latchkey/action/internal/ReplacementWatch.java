@@ -29,7 +29,7 @@ record ReplacementWatch(KeysetOwner keyset, KeysetStore store, Clock clock) {
 
   private enum Promotion {
     DONE,
-    /** The step was due by an estimate of the store's time, but not yet by the store's answer. */
+    /** The step was due by an estimate of the store's time, but not yet by the store's clock. */
     TOO_EARLY,
     FAILED
   }
