@@ -8,6 +8,7 @@ import dev.latchkey.test.MotoServer;
 import dev.latchkey.test.TcpProxy;
 import dev.latchkey.test.internal.database.PostgresServer;
 import dev.latchkey.test.internal.process.JavaProcess;
+import dev.latchkey.test.internal.process.Suspension;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -85,9 +86,9 @@ final class FleetIntegrationTests {
       fleet.start("two-again", server.uri());
       fleet.awaitRotations(1);
 
-      three.signal("STOP");
+      three.suspend();
       one.awaitRotations(2);
-      three.signal("CONT");
+      three.resume();
       fleet.awaitRotations(ROTATIONS);
       fleet.end(3);
     }
@@ -156,9 +157,9 @@ final class FleetIntegrationTests {
       fleet.awaitRotations(1);
 
       two.kill();
-      three.signal("STOP");
+      three.suspend();
       one.awaitRotations(2);
-      three.signal("CONT");
+      three.resume();
       fleet.start("two-again", vault.uri());
       fleet.awaitRotations(ROTATIONS);
       fleet.end(3);
@@ -331,18 +332,12 @@ final class FleetIntegrationTests {
       await(() -> generation >= goal);
     }
 
-    void signal(String name) {
-      try {
-        assertThat(
-                new ProcessBuilder("kill", "-" + name, String.valueOf(process.pid()))
-                    .start()
-                    .waitFor())
-            .isZero();
-      } catch (IOException ex) {
-        throw new UncheckedIOException(ex);
-      } catch (InterruptedException ex) {
-        Thread.currentThread().interrupt();
-      }
+    void suspend() {
+      Suspension.suspend(process.toHandle());
+    }
+
+    void resume() {
+      Suspension.resume(process.toHandle());
     }
 
     void kill() {

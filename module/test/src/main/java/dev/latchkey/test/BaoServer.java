@@ -1,6 +1,7 @@
 package dev.latchkey.test;
 
 import dev.latchkey.test.internal.process.ServerProcess;
+import dev.latchkey.test.internal.process.Suspension;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;
@@ -308,11 +309,11 @@ public final class BaoServer implements AutoCloseable {
 
   /** Pauses the process: connections stay open, and requests get no response. */
   public void pause() {
-    process.signal("STOP");
+    Suspension.suspend(process.handle());
   }
 
   public void resume() {
-    process.signal("CONT");
+    Suspension.resume(process.handle());
   }
 
   /** Kills the process: connections are refused. */

@@ -1,14 +1,20 @@
 package dev.latchkey.test;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.latchkey.test.internal.process.JavaProcess;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -47,6 +53,44 @@ final class BaoServerIntegrationTests {
       server.unseal();
       assertThat(server.exchange(server.rootToken(), "GET", "secret/data/x", null).statusCode())
           .isEqualTo(404);
+    }
+  }
+
+  @Test
+  @Tag("thorough")
+  void answersNothingFromTheMomentItIsPaused() throws Exception {
+    byte[] request = "GET /v1/sys/health HTTP/1.0\r\n\r\n".getBytes(US_ASCII);
+    AtomicBoolean done = new AtomicBoolean();
+    try (BaoServer server = BaoServer.start()) {
+      occupyProcessorsUntil(done); // a signal takes effect late only on a busy machine
+      for (int round = 0; round < 150; round++) {
+        try (Socket client =
+            new Socket(InetAddress.getByName(server.uri().getHost()), server.uri().getPort())) {
+          server.pause();
+          client.getOutputStream().write(request);
+          client.setSoTimeout(20);
+          assertThatThrownBy(client.getInputStream()::read)
+              .isInstanceOf(SocketTimeoutException.class);
+
+          server.resume();
+          client.setSoTimeout(60_000);
+          assertThat(client.getInputStream()).asString(US_ASCII).startsWith("HTTP/1.0 200");
+        }
+      }
+    } finally {
+      done.set(true);
+    }
+  }
+
+  private static void occupyProcessorsUntil(AtomicBoolean done) {
+    Runnable spin =
+        () -> {
+          while (!done.get()) {
+            Thread.onSpinWait();
+          }
+        };
+    for (int i = 0; i < 3 * Runtime.getRuntime().availableProcessors(); i++) {
+      new Thread(spin).start();
     }
   }
 

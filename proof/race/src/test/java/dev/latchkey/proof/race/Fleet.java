@@ -63,18 +63,18 @@ final class Fleet implements AutoCloseable {
   }
 
   /** Suspends the second process. */
-  void freeze() throws IOException {
+  void freeze() {
     Instance instance = serving().get(1);
     instance.perform(new Request.ReachStore(false));
-    instance.signal("STOP");
+    instance.suspend();
     frozen = instance;
     missed = Duration.ZERO;
   }
 
   /** Resumes the frozen process, which keeps its old keys until {@link #reconnect}. */
-  void thaw() throws IOException {
+  void thaw() {
     Instance instance = requireNonNull(frozen);
-    instance.signal("CONT");
+    instance.resume();
     instance.perform(new Request.Advance(missed));
     frozen = null;
   }

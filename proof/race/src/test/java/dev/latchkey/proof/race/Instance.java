@@ -8,7 +8,7 @@ import dev.latchkey.proof.race.shop.Request;
 import dev.latchkey.proof.race.shop.Response;
 import dev.latchkey.proof.race.shop.ShopApplication;
 import dev.latchkey.test.internal.process.JavaProcess;
-import dev.latchkey.test.internal.process.Programs;
+import dev.latchkey.test.internal.process.Suspension;
 import dev.latchkey.test.internal.process.Watchdog;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -120,8 +120,12 @@ final class Instance {
     return false;
   }
 
-  void signal(String name) throws IOException {
-    Programs.run(new ProcessBuilder("kill", "-" + name, String.valueOf(process.pid())));
+  void suspend() {
+    Suspension.suspend(process.toHandle());
+  }
+
+  void resume() {
+    Suspension.resume(process.toHandle());
   }
 
   void kill() {

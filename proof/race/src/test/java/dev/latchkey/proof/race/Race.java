@@ -69,7 +69,7 @@ record Race(Databases databases, Fleet fleet, Traffic traffic) {
   }
 
   /** One instance misses a step and its run, and then serves requests with its old keys. */
-  void withFrozenInstance(Runnable step) throws IOException {
+  void withFrozenInstance(Runnable step) {
     Keys before = keys();
     fleet.freeze();
     step.run();

@@ -3,7 +3,6 @@ package dev.latchkey.test.internal.process;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.BufferedReader;
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -131,18 +130,6 @@ public final class ServerProcess implements AutoCloseable {
       return condition.getAsBoolean();
     } catch (UncheckedIOException ex) {
       return false;
-    }
-  }
-
-  /** Sends a signal, such as {@code STOP}. */
-  public void signal(String name) {
-    if (File.separatorChar == '\\') { // the 'kill' of Git for Windows does not know the process
-      throw new MissingSoftwareException("signals: run them on Linux or macOS", "Windows");
-    }
-    try {
-      Programs.run(new ProcessBuilder("kill", "-" + name, String.valueOf(process.pid())));
-    } catch (IOException ex) {
-      throw new UncheckedIOException(ex);
     }
   }
 
