@@ -8,6 +8,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
@@ -18,13 +19,15 @@ import java.util.stream.Stream;
 public final class TcpProxy implements AutoCloseable {
 
   private volatile ServerSocket listener;
+  private volatile CompletableFuture<?> accepting;
   private final List<InetSocketAddress> targets;
   private final Set<Socket> open = ConcurrentHashMap.newKeySet();
   private volatile boolean cut;
 
   private TcpProxy(List<InetSocketAddress> targets) throws IOException {
     this.targets = targets;
-    this.listener = serve(BaoServer.listenOnFreePort("127.0.0.1"));
+    this.listener = BaoServer.listenOnFreePort("127.0.0.1");
+    this.accepting = serve(listener);
   }
 
   /** Starts a proxy for ports of the loopback interface. */
@@ -54,6 +57,7 @@ public final class TcpProxy implements AutoCloseable {
   /** Refuses connections, as if nothing listened, until {@link #up()}. */
   public void down() {
     close(listener);
+    accepting.join(); // the port stays open while a thread is blocked in accept()
     cut();
   }
 
@@ -61,15 +65,15 @@ public final class TcpProxy implements AutoCloseable {
     int port = port();
     join();
     try {
-      listener = serve(new ServerSocket(port, 50, listener.getInetAddress()));
+      listener = new ServerSocket(port, 50, listener.getInetAddress());
+      accepting = serve(listener);
     } catch (IOException ex) {
       throw new UncheckedIOException(ex);
     }
   }
 
-  private ServerSocket serve(ServerSocket socket) {
-    start(() -> accept(socket));
-    return socket;
+  private CompletableFuture<?> serve(ServerSocket socket) {
+    return CompletableFuture.runAsync(() -> accept(socket), TcpProxy::start);
   }
 
   private void accept(ServerSocket socket) {
