@@ -20,9 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.annotation.Value;
-import org.springframework.boot.actuate.audit.listener.AuditApplicationEvent;
-import org.springframework.context.ApplicationEvent;
-import org.springframework.context.ApplicationListener;
+import org.springframework.boot.actuate.audit.AuditEvent;
 import org.springframework.context.annotation.Lazy;
 import tools.jackson.databind.JsonNode;
 
@@ -248,19 +246,12 @@ class AllKeysetsActionTests {
   }
 
   private List<Map<String, Object>> audited(String... options) {
-    List<Map<String, Object>> actions = new ArrayList<>();
-    ApplicationListener<ApplicationEvent> trail =
-        event -> {
-          if (event instanceof AuditApplicationEvent audit
-              && audit.getAuditEvent().getType().equals("LATCHKEY_ACTION")) {
-            actions.add(audit.getAuditEvent().getData());
-          }
-        };
+    List<AuditEvent> actions = new ArrayList<>();
     Shop.run(
-        shop.application().listeners(trail),
+        shop.auditedIn(actions),
         "",
         Stream.of(options).map("--latchkey."::concat).toArray(String[]::new));
-    return actions;
+    return actions.stream().map(AuditEvent::getData).toList();
   }
 
   private void follow(String command) {

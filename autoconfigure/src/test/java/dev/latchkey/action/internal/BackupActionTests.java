@@ -37,11 +37,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.actuate.audit.AuditEvent;
-import org.springframework.boot.actuate.audit.listener.AuditApplicationEvent;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
-import org.springframework.context.ApplicationEvent;
-import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Lazy;
 
 final class BackupActionTests {
@@ -98,22 +95,15 @@ final class BackupActionTests {
     String[] job = {
       "--latchkey.action=backup", "--latchkey.output=" + volume, "--latchkey.actor=nightly"
     };
-    ApplicationListener<ApplicationEvent> trail =
-        event -> {
-          if (event instanceof AuditApplicationEvent audit) {
-            events.add(audit.getAuditEvent());
-          }
-        };
 
     for (int night = 0; night < 2; night++) {
-      assertThat(Shop.run(shop.application().listeners(trail), "", job).code()).isZero();
+      assertThat(Shop.run(shop.auditedIn(events), "", job).code()).isZero();
     }
 
     assertThat(volume.toFile().list())
         .hasSize(2)
         .allMatch(it -> it.matches("shop-\\d{8}T\\d{6}Z-\\w{8}\\.backup"));
     assertThat(events)
-        .filteredOn(it -> it.getType().equals("LATCHKEY_ACTION"))
         .hasSize(2)
         .allSatisfy(
             event -> {

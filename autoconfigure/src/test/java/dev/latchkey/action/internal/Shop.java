@@ -31,9 +31,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.actuate.audit.AuditEvent;
+import org.springframework.boot.actuate.audit.listener.AuditApplicationEvent;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.bootstrap.BootstrapRegistry.InstanceSupplier;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import tools.jackson.databind.JsonNode;
@@ -94,6 +98,18 @@ final class Shop {
     } finally {
       written.clear();
     }
+  }
+
+  /** An application that adds the audit event of each action to a list. */
+  SpringApplicationBuilder auditedIn(List<AuditEvent> actions) {
+    ApplicationListener<ApplicationEvent> trail =
+        event -> {
+          if (event instanceof AuditApplicationEvent audit
+              && audit.getAuditEvent().getType().equals("LATCHKEY_ACTION")) {
+            actions.add(audit.getAuditEvent());
+          }
+        };
+    return application().listeners(trail);
   }
 
   /** Runs the jar with options that are written without {@code --latchkey.}. */
