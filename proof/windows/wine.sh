@@ -44,9 +44,11 @@ install_windows() {
   [[ -e $WINDOWS_WORK/powershell/bin/pwsh ]] || micromamba create -q -y -p "$WINDOWS_WORK/powershell" -c conda-forge powershell
   [[ -e $SUREFIRE_JDK/release ]] || patch_jdk "$jdk"
 
-  # Surefire accepts only a program whose path ends in bin/java.
-  printf '#!/usr/bin/env bash\nsource %q\nexec_windows %q --patch-module %q "$@"\n' "$(realpath "${BASH_SOURCE[0]}")" \
-    "$WINDOWS_JDK\\bin\\java.exe" 'java.base=C:\surefire\classes' >"$SUREFIRE_JDK/bin/java"
+  # Surefire accepts only a program whose path ends in bin/java. The JVM's own errors go to a file: Wine's desktop
+  # inherits that stream from the first JVM, and Surefire would wait for the end of a pipe forever.
+  printf '#!/usr/bin/env bash\nsource %q\nexec_windows %q --patch-module %q "$@" 2>>%q\n' \
+    "$(realpath "${BASH_SOURCE[0]}")" "$WINDOWS_JDK\\bin\\java.exe" 'java.base=C:\surefire\classes' \
+    "$WINDOWS_WORK/jvm.log" >"$SUREFIRE_JDK/bin/java"
   chmod +x "$SUREFIRE_JDK/bin/java"
 }
 
