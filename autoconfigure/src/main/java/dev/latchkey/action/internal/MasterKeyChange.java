@@ -181,8 +181,8 @@ record MasterKeyChange(
             it ->
                 lines.add(
                     DO
-                        + "The active profiles do not own the keyset %s. Unless it is abandoned, run 'rewrap' with its profile too."
-                            .formatted(it.name)));
+                        + "The active profiles do not own the keyset %s. Run 'rewrap' with its profile too. %s."
+                            .formatted(it.name, OtherKeysets.IF_UNUSED)));
     return lines;
   }
 

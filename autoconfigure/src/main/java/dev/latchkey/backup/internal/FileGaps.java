@@ -130,8 +130,8 @@ record FileGaps(Backup backup, ConfigurableEnvironment project) {
                   .formatted(lacks, lastCopy),
               Verdict.MISSING)
           : new RecoveryStep(
-              "%s, and its stored document does not open (%s). %s Unless it is abandoned, look for a newer backup, or for its key-encryption key."
-                  .formatted(lacks, ex.getMessage(), lastCopy),
+              "%s, and its stored document does not open (%s). %s Look for a newer backup, or for its key-encryption key. %s."
+                  .formatted(lacks, ex.getMessage(), lastCopy, OtherKeysets.IF_UNUSED),
               Verdict.LOST);
     }
   }

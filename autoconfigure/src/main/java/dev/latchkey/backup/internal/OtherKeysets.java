@@ -32,6 +32,10 @@ import org.springframework.util.StringUtils;
  */
 public record OtherKeysets(List<KeysetId> ids, boolean isComplete) {
 
+  /** Has no command, because the keyset of a worker looks the same as an unused keyset. */
+  public static final String IF_UNUSED =
+      "If nothing uses the keyset, see Latchkey's docs/operate/destroy.md#remove-a-keyset";
+
   private static final Logger logger = LoggerFactory.getLogger(OtherKeysets.class);
 
   /** Finds the keysets that an action misses, because its process does not own them. */
@@ -108,8 +112,8 @@ public record OtherKeysets(List<KeysetId> ids, boolean isComplete) {
     return ids.stream()
         .map(
             id ->
-                "keyset %s (the store has it, but the active profiles do not own it: unless it is abandoned, run '%s' with its profile too)"
-                    .formatted(id.name(), action))
+                "keyset %s (the store has it, but the active profiles do not own it: run '%s' with its profile too. %s)"
+                    .formatted(id.name(), action, IF_UNUSED))
         .toList();
   }
 
