@@ -57,6 +57,7 @@ class GettingStartedIntegrationTests {
           case "properties" -> addProperties(shop, block.text());
           case "java" -> Sources.write(shop.project, "Block" + i, block.text());
           case "xml" -> shop.append("pom.xml", Shop.pom(block.text()));
+          case "groovy" -> assertThat(block.text()).contains(coordinates(page.first("xml")));
           case "sh" -> assertShows(blocks.get(++i), run(shop, block.text().strip()), shop);
           case "sql" -> awaitRow(database, block, blocks.get(++i), shop);
           default -> throw new AssertionError("No step leads to " + block);
@@ -70,6 +71,15 @@ class GettingStartedIntegrationTests {
           .doesNotContain(PASSWORD, "ERROR")
           .containsOnlyOnce("for development");
     }
+  }
+
+  /** Returns Maven's dependencies as Gradle writes them. */
+  private static List<String> coordinates(String xml) {
+    return Pattern.compile("<groupId>(.+)</.+\\s+<artifactId>(.+)</.+\\s+<version>(.+)</")
+        .matcher(xml)
+        .results()
+        .map(each -> String.join(":", each.group(1), each.group(2), each.group(3)))
+        .toList();
   }
 
   /** The first line is a comment with the name of the file. */

@@ -30,34 +30,14 @@ final class Shop implements AutoCloseable {
 
   private static final String APPLICATION =
       """
-      import jakarta.persistence.EntityManager;
-      import java.util.List;
       import org.springframework.boot.SpringApplication;
       import org.springframework.boot.autoconfigure.SpringBootApplication;
-      import org.springframework.web.bind.annotation.GetMapping;
-      import org.springframework.web.bind.annotation.RestController;
 
       @SpringBootApplication
-      @RestController
       public class Shop {
-
-        record Shown(String name, String iban) {}
-
-        private final EntityManager entities;
-
-        Shop(EntityManager entities) {
-          this.entities = entities;
-        }
 
         public static void main(String[] args) {
           SpringApplication.run(Shop.class, args);
-        }
-
-        @GetMapping("/customers")
-        List<Shown> customers() {
-          return entities.createQuery("from Customer", Customer.class).getResultList().stream()
-              .map(each -> new Shown(each.name, each.iban))
-              .toList();
         }
       }
       """;
