@@ -56,7 +56,8 @@ record Page(Path path, String text) {
                 ROOT,
                 ROOT.resolve("benchmarks"),
                 ROOT.resolve("compatibility"),
-                ROOT.resolve("proof"))
+                ROOT.resolve("proof"),
+                ROOT.resolve("samples"))
             .filter(Files::isDirectory)
             .flatMap(directory -> markdown(directory, 1))
             .map(Page::of),
