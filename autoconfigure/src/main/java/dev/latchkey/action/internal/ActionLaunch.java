@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.Banner;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.SpringBootExceptionReporter;
-import org.springframework.boot.bootstrap.BootstrapRegistry;
+import org.springframework.boot.bootstrap.ConfigurableBootstrapContext;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.LifecycleProcessor;
@@ -88,7 +88,7 @@ final class ActionLaunch {
   }
 
   /** Marks the environment, and keeps the options from becoming properties. */
-  void prepare(ConfigurableEnvironment environment, BootstrapRegistry bootstrap) {
+  void prepare(ConfigurableEnvironment environment, ConfigurableBootstrapContext bootstrap) {
     prepared = environment;
     ProcessPurpose.set(arguments.purpose(), environment);
     arguments.traits().forEach(each -> ProcessPurpose.add(each, environment));

@@ -19,7 +19,12 @@ import org.springframework.core.Ordered;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
-/** Turns the startup of an application into an action, if its command line asks for one. */
+/**
+ * Turns the startup of an application into an action, if its command line asks for one.
+ *
+ * <p>Spring Boot 3 creates this class before Latchkey can refuse that version. So it passes no type
+ * of Spring Boot 4 as a supertype, which the JVM would load to verify the call.
+ */
 final class ActionRunListener implements SpringApplicationRunListener, Ordered {
 
   private final SpringApplication application;
