@@ -84,8 +84,7 @@ final class CheckCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     project.requireApplication();
-    ConfigurableEnvironment environment =
-        Build.in(project.directory()).expandedFiles().readReferences(project, console);
+    ConfigurableEnvironment environment = project.readReferences();
 
     namespace = project.applicationNamespace(environment);
     ConfiguredReferences references =

@@ -6,7 +6,7 @@ import dev.latchkey.command.init.internal.InitCommand;
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.Invocation;
 import dev.latchkey.command.internal.Launcher;
-import dev.latchkey.command.internal.Version;
+import dev.latchkey.command.internal.build.Version;
 import dev.latchkey.command.migrate.MigrateCommand;
 import dev.latchkey.internal.StandardStreams;
 import java.io.PrintWriter;

@@ -7,7 +7,6 @@ import dev.latchkey.command.internal.Environments;
 import dev.latchkey.command.internal.PolicyKind;
 import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.SecretStore;
-import dev.latchkey.command.internal.build.Build;
 import dev.latchkey.secret.SecretReference;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,8 +52,7 @@ final class PolicyCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     project.requireApplication();
-    ConfigurableEnvironment environment =
-        Build.in(project.directory()).expandedFiles().readReferences(project, console);
+    ConfigurableEnvironment environment = project.readReferences();
     project.sharedKeysets(environment).forEach(each -> console.note("Warning: " + each));
     if (needsNone(environment)) {
       console.note("The sealed file and the master key need no policy.");

@@ -1,7 +1,7 @@
 package dev.latchkey.maven;
 
 import dev.latchkey.command.internal.Launcher;
-import dev.latchkey.command.internal.Version;
+import dev.latchkey.command.internal.build.Version;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;

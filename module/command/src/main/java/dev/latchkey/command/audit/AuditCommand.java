@@ -4,15 +4,18 @@ import dev.latchkey.command.audit.internal.Audit;
 import dev.latchkey.command.audit.internal.Baseline;
 import dev.latchkey.command.audit.internal.Report;
 import dev.latchkey.command.audit.internal.Table;
+import dev.latchkey.command.internal.ApplicationResources;
 import dev.latchkey.command.internal.Console;
 import dev.latchkey.command.internal.Progress;
 import dev.latchkey.command.internal.Project;
+import dev.latchkey.command.internal.build.Build;
 import dev.latchkey.command.internal.rule.PropertyMetadata;
 import dev.latchkey.command.internal.rule.SecretRules;
 import dev.latchkey.command.internal.scan.Finding;
 import dev.latchkey.command.internal.scan.GitHistory;
 import dev.latchkey.command.internal.scan.Hit;
 import dev.latchkey.command.internal.scan.Scan;
+import dev.latchkey.internal.Printable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -116,11 +119,7 @@ public final class AuditCommand implements Callable<Integer> {
       audit = audit(directory, scan, progress);
     }
     if (writeBaseline) {
-      if (format == Report.TABLE || output != null) {
-        console.line("Wrote %s", BASELINE);
-      } else {
-        console.note("Wrote " + BASELINE);
-      }
+      tell("Wrote " + BASELINE);
     }
     if (output == null) {
       console.print(format.render(audit));
@@ -133,7 +132,33 @@ public final class AuditCommand implements Callable<Integer> {
     if (fails && output != null) {
       console.print(Table.closing(audit));
     }
+    nameOtherModules(directory);
     return fails ? 1 : 0;
+  }
+
+  private void nameOtherModules(Path directory) throws IOException {
+    ApplicationResources resources = project.resources();
+    String names =
+        resources.names(
+            resources.libraries().possible().stream().filter(it -> !it.startsWith(directory)),
+            ", ");
+    if (names.isEmpty()) {
+      return;
+    }
+    String root = Build.in(directory).root().toString();
+    tell(
+        Printable.text(
+            "Left out: the modules on which this one depends (%s). To audit the whole build, run:\n\n    %s"
+                .formatted(names, project.advice().with("--project", root).command("audit"))));
+  }
+
+  /** Keeps a text out of a report that a program reads. */
+  private void tell(String text) {
+    if (format == Report.TABLE || output != null) {
+      console.line("%s", text);
+    } else {
+      console.note(text);
+    }
   }
 
   private Audit audit(Path directory, Scan scan, Progress progress) throws IOException {

@@ -7,9 +7,9 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -33,26 +33,44 @@ final class FilteredResources extends DefaultResourceLoader {
 
   private final Path project;
 
+  private final ApplicationResources resources;
+
   private String lastRead = "the configuration";
 
-  FilteredResources(Path project, ClassLoader classes) {
+  FilteredResources(ApplicationResources resources, ClassLoader classes) {
     super(classes);
-    this.project = project;
+    this.project = resources.application();
+    this.resources = resources;
   }
 
   @Override
   public Resource getResource(String location) {
     Resource found = super.getResource(location);
-    if (found instanceof ClassPathResource resource) {
-      return new Limited(resource.getPath(), getClassLoader());
-    }
     try {
-      return found instanceof FileUrlResource
-          ? new Filtered(project.resolve(found.getFile().toPath()).toUri().toURL())
-          : found;
+      if (found instanceof ClassPathResource resource) {
+        return inLibrary(resource.getPath())
+            .orElseGet(() -> new Limited(resource.getPath(), getClassLoader()));
+      }
+      if (!(found instanceof FileUrlResource)) {
+        return found;
+      }
+      // the application's resources stand for its whole class path
+      Path own = ApplicationResources.in(project, "");
+      Path file = found.getFile().toPath();
+      Resource plain = new Filtered(project.resolve(file), project);
+      return file.startsWith(own)
+          ? inLibrary(own.relativize(file).toString().replace('\\', '/')).orElse(plain)
+          : plain;
     } catch (IOException ex) {
       return found; // which does not exist
     }
+  }
+
+  private Optional<Resource> inLibrary(String name) throws IOException {
+    Path module = resources.moduleOf(name);
+    return module.equals(project)
+        ? Optional.empty()
+        : Optional.of(new Filtered(ApplicationResources.in(module, name), module));
   }
 
   /** The file that was opened last, which is the one that Spring Boot failed to parse. */
@@ -60,19 +78,21 @@ final class FilteredResources extends DefaultResourceLoader {
     return lastRead;
   }
 
-  private String filtered(String text) {
+  private static String filtered(String text, Path module) {
     return NAME.matcher(text)
         .replaceAll(
             name ->
-                name.group(1).matches("(?:project|pom)\\.(?:artifactId|name)") ? artifact() : "");
+                name.group(1).matches("(?:project|pom)\\.(?:artifactId|name)")
+                    ? artifact(module)
+                    : "");
   }
 
-  private String artifact() {
+  private static String artifact(Path module) {
     try {
-      Path pom = project.resolve("pom.xml");
+      Path pom = module.resolve("pom.xml");
       Matcher artifact =
           ARTIFACT.matcher(Files.exists(pom) ? Files.readString(pom, ISO_8859_1) : "");
-      return artifact.find() ? artifact.group("name") : String.valueOf(project.getFileName());
+      return artifact.find() ? artifact.group("name") : String.valueOf(module.getFileName());
     } catch (IOException ex) {
       throw new UncheckedIOException(ex);
     }
@@ -80,17 +100,20 @@ final class FilteredResources extends DefaultResourceLoader {
 
   private final class Filtered extends FileUrlResource {
 
-    private Filtered(URL file) {
-      super(file);
+    private final Path module;
+
+    private Filtered(Path file, Path module) throws IOException {
+      super(file.toUri().toURL());
+      this.module = module;
     }
 
     @Override
     public InputStream getInputStream() throws IOException {
       Path file = getFile().toPath();
-      lastRead = (file.startsWith(project) ? project.relativize(file) : file).toString();
+      lastRead = (file.startsWith(module) ? project.relativize(file) : file).toString();
       // any byte is a character in ISO 8859-1
       String text = new String(FileLimit.read(super.getInputStream(), lastRead), ISO_8859_1);
-      return new ByteArrayInputStream(filtered(text).getBytes(ISO_8859_1));
+      return new ByteArrayInputStream(filtered(text, module).getBytes(ISO_8859_1));
     }
   }
 

@@ -79,7 +79,11 @@ public record MissingProviders(Path project) {
   }
 
   private boolean registers(Class<?> port) {
-    Path factories = project.resolve("src/main/resources/META-INF/spring.factories");
+    return ApplicationResources.of(project).modules().anyMatch(each -> registers(port, each));
+  }
+
+  private static boolean registers(Class<?> port, Path module) {
+    Path factories = module.resolve("src/main/resources/META-INF/spring.factories");
     try {
       return Files.exists(factories)
           && Files.readString(factories, ISO_8859_1).contains(port.getName());

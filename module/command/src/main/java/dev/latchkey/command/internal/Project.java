@@ -6,6 +6,10 @@ import static java.util.Objects.requireNonNull;
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.autoconfigure.internal.SourceRegistry;
 import dev.latchkey.command.internal.VaultVariables.Role;
+import dev.latchkey.command.internal.build.Build;
+import dev.latchkey.command.internal.build.ExpandedFiles;
+import dev.latchkey.command.internal.file.MainClass;
+import dev.latchkey.env.internal.ConfiguredReferences;
 import dev.latchkey.internal.Printable;
 import dev.latchkey.secret.SecretSource;
 import dev.latchkey.store.Backend;
@@ -75,6 +79,8 @@ public final class Project {
 
   private @Nullable VaultVariables shell;
 
+  private @Nullable ApplicationResources resources;
+
   public Path directory() {
     if (!Files.isDirectory(directory)) {
       throw new InvalidArgumentException(
@@ -97,6 +103,26 @@ public final class Project {
     return names.isEmpty() ? List.of(configured.strip().split("\\s*,\\s*", -1)) : names;
   }
 
+  /** The resources of the application and its libraries. Warns of unreadable build files. */
+  public ApplicationResources resources() {
+    if (resources == null) {
+      resources = ApplicationResources.of(directory());
+      resources.libraries().warnings().forEach(this::warn);
+    }
+    return resources;
+  }
+
+  /** The profiles that have a file or a document, in the application or in a library. */
+  public List<String> configuredProfiles() {
+    ProjectLayout layout = new ProjectLayout(configurationNames());
+    return resources()
+        .modules()
+        .flatMap(it -> layout.profiles(it).stream())
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
   public Advice advice() {
     return Advice.of(requireNonNull(command));
   }
@@ -108,7 +134,8 @@ public final class Project {
   public void requireApplication() {
     ProjectLayout layout = new ProjectLayout(configurationNames());
     requireModule();
-    if (layout.hasOnlyOtherNames(directory())) {
+    if (layout.hasOnlyOtherNames(directory())
+        && resources().modules().noneMatch(layout::hasConfiguration)) {
       warn(
           "no configuration file is named %s. If the files have another name, name it with --config-name."
               .formatted(String.join(" or ", configurationNames())));
@@ -125,7 +152,7 @@ public final class Project {
   /** Fails in the root of a build whose applications are in its modules. */
   public void requireModule() {
     List<String> modules = new ProjectLayout(configurationNames()).applicationsBelow(directory());
-    if (!modules.isEmpty()) {
+    if (!modules.isEmpty() && !(MainClass.isIn(directory()) && resources().modules().count() > 1)) {
       throw new LatchkeyException(
           "There is no configuration of an application in %s itself".formatted(directory()),
           String.join("\n", modules.stream().map(advice()::forModule).toList()));
@@ -167,10 +194,38 @@ public final class Project {
   public ConfigurableEnvironment environment(Selection selection) {
     try {
       return new ProjectConfiguration(directory(), configurationNames(), variables())
-          .read(selection);
+          .read(
+              selection,
+              selection.equals(selection()) ? resources().reportingTo(this::warn) : resources());
     } catch (IOException ex) {
       throw new UncheckedIOException(ex);
     }
+  }
+
+  /** Reads the configuration files of another application of the build, and prints no warning. */
+  public ConfigurableEnvironment environment(Path module, Selection selection) {
+    try {
+      return new ProjectConfiguration(module, configurationNames(), variables()).read(selection);
+    } catch (IOException ex) {
+      throw new UncheckedIOException(ex);
+    }
+  }
+
+  /** Reads the configuration for a subcommand that needs its references, and warns of templates. */
+  public ConfigurableEnvironment readReferences() {
+    ExpandedFiles expanded = Build.in(directory()).expandedFiles();
+    ConfigurableEnvironment environment = expanded.explaining(this::environment);
+    List<String> loaded =
+        expanded.templates("$").stream()
+            .filter(it -> Environments.hasFile(it.replaceAll(".*/|\\.\\w+$", ""), environment))
+            .toList();
+    if (!loaded.isEmpty()) {
+      expanded.explaining(() -> ConfiguredReferences.in(environment));
+      warn(
+          "%s, so the application can have other values than the command reads. Use the filter ReplaceTokens instead."
+              .formatted(ExpandedFiles.describe(String.join(", ", loaded))));
+    }
+    return environment;
   }
 
   /** Opens the store that the application is configured to use. Creates none. */

@@ -1,5 +1,6 @@
 package dev.latchkey.command.internal;
 
+import dev.latchkey.command.internal.file.Directories;
 import dev.latchkey.command.internal.file.FileLimit;
 import dev.latchkey.internal.UserPaths;
 import dev.latchkey.property.internal.EffectiveProperty;
@@ -35,6 +36,11 @@ record ProjectConfiguration(Path directory, List<String> names, Map<String, Stri
       StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
 
   ConfigurableEnvironment read(Selection selection) throws IOException {
+    return read(selection, ApplicationResources.of(directory));
+  }
+
+  ConfigurableEnvironment read(Selection selection, ApplicationResources classPath)
+      throws IOException {
     String root = directory.toUri().toString();
     URL resources = directory.toUri().resolve("src/main/resources/").toURL();
     Map<String, Object> settings = new HashMap<>();
@@ -61,7 +67,7 @@ record ProjectConfiguration(Path directory, List<String> names, Map<String, Stri
     environment.getPropertySources().addFirst(new MapPropertySource("project", settings));
     FilteredResources files =
         new FilteredResources(
-            directory, new URLClassLoader(new URL[] {resources}, getClass().getClassLoader()));
+            classPath, new URLClassLoader(new URL[] {resources}, getClass().getClassLoader()));
     checkFilesOfWildcard();
     try {
       ConfigDataEnvironmentPostProcessor.applyTo(environment, files, null, List.of());
@@ -69,7 +75,9 @@ record ProjectConfiguration(Path directory, List<String> names, Map<String, Stri
       throw ConfigurationErrors.explain(ex, files.lastRead());
     }
     new TokenFiles(variables).refuseImports(environment);
-    environment.getPropertySources().addFirst(new MapPropertySource("paths", paths(environment)));
+    environment
+        .getPropertySources()
+        .addFirst(new MapPropertySource("paths", paths(environment, classPath)));
     Map<String, Object> standIns = new MissingProviders(directory).standIns(environment);
     environment.getPropertySources().addFirst(new MapPropertySource("standIns", standIns));
     ConfigurationPropertySources.attach(environment);
@@ -78,14 +86,15 @@ record ProjectConfiguration(Path directory, List<String> names, Map<String, Stri
 
   /** Spring Boot opens the files in the directories below {@code config} without our loader. */
   private void checkFilesOfWildcard() {
-    ProjectLayout.children(directory.resolve("config"))
-        .flatMap(each -> ProjectLayout.children(each.toPath()))
+    Directories.children(directory.resolve("config"))
+        .flatMap(each -> Directories.children(each.toPath()))
         .filter(file -> new ProjectLayout(names).isConfiguration(file.getName()))
         .forEach(file -> FileLimit.check(file.length(), file.getPath()));
   }
 
   /** The application runs in its directory, and the command may not. */
-  private Map<String, Object> paths(ConfigurableEnvironment environment) {
+  private Map<String, Object> paths(
+      ConfigurableEnvironment environment, ApplicationResources classPath) {
     Map<String, Object> paths = new HashMap<>();
     for (ConfigurationProperty each : Environments.below("latchkey", environment)) {
       String name = each.getName().toString();
@@ -100,7 +109,7 @@ record ProjectConfiguration(Path directory, List<String> names, Map<String, Stri
     for (ConfigurationProperty each : Environments.below("spring.ssl.bundle", environment)) {
       String name = each.getName().toString();
       if (name.matches(".*\\.(?:certificate|private-?key|location)")) {
-        inProject(Environments.text(each, environment), Environments.isOfUser(each))
+        inProject(Environments.text(each, environment), Environments.isOfUser(each), classPath)
             .ifPresent(file -> paths.put(name, "file:" + file));
       }
     }
@@ -119,13 +128,13 @@ record ProjectConfiguration(Path directory, List<String> names, Map<String, Stri
   }
 
   /** The file of a location that the application finds on its class path or in its directory. */
-  private Optional<Path> inProject(String location, boolean isOfUser) {
-    String path =
-        location.replaceFirst("^classpath:/?", "src/main/resources/").replaceFirst("^file:", "");
-    return Optional.of(path)
-        .filter(each -> !isOfUser || location.startsWith("classpath:"))
+  private Optional<Path> inProject(
+      String location, boolean isOfUser, ApplicationResources classPath) {
+    boolean isResource = location.startsWith("classpath:");
+    return Optional.of(location.replaceFirst("^(?:classpath:/?|file:)", ""))
+        .filter(each -> !isOfUser || isResource)
         .filter(each -> each.matches("[^/\\\\:$\\n][^:$\\n]*"))
-        .map(directory::resolve)
+        .map(each -> isResource ? classPath.file(each) : directory.resolve(each))
         .filter(Files::isRegularFile);
   }
 

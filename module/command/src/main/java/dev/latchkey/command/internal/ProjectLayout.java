@@ -1,12 +1,14 @@
 package dev.latchkey.command.internal;
 
+import static dev.latchkey.command.internal.file.Directories.children;
+
+import dev.latchkey.command.internal.file.Directories;
 import dev.latchkey.command.internal.file.TextFile;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -23,8 +25,6 @@ public record ProjectLayout(List<String> names) {
 
   private static final List<String> BUILDS =
       List.of("pom.xml", "settings.gradle", "settings.gradle.kts");
-
-  private static final int MAX_DEPTH = 4;
 
   /** Whether Spring Boot would find a configuration file for the application in a directory. */
   public boolean hasConfiguration(Path directory) {
@@ -83,24 +83,10 @@ public record ProjectLayout(List<String> names) {
   List<String> applicationsBelow(Path root) {
     return hasConfiguration(root) || BUILDS.stream().map(root::resolve).noneMatch(Files::exists)
         ? List.of()
-        : below(root, MAX_DEPTH)
+        : Directories.forModules(root)
             .filter(each -> Files.isDirectory(each.resolve("src/main")) && hasConfiguration(each))
             .map(each -> root.relativize(each).toString().replace('\\', '/'))
             .sorted()
             .toList();
-  }
-
-  private static Stream<Path> below(Path directory, int depth) {
-    return depth == 0
-        ? Stream.empty()
-        : children(directory)
-            .filter(File::isDirectory)
-            .filter(each -> !each.getName().matches("\\..*|src|target|build|node_modules"))
-            .map(File::toPath)
-            .flatMap(each -> Stream.concat(Stream.of(each), below(each, depth - 1)));
-  }
-
-  static Stream<File> children(Path directory) {
-    return Stream.of(Objects.requireNonNullElse(directory.toFile().listFiles(), new File[0]));
   }
 }

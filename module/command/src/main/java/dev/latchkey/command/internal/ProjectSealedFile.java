@@ -33,10 +33,20 @@ public record ProjectSealedFile(Path project, ConfigurableEnvironment environmen
           location.startsWith(ResourceUtils.FILE_URL_PREFIX)
               ? UserPaths.in(project, ResourceUtils.getFile(location).getPath())
               : Path.of(location.replaceFirst("^classpath:/*", "src/main/resources/"));
-      return project.resolve(path).normalize();
+      return (location.startsWith("classpath:") && Files.notExists(project.resolve(path))
+              ? ApplicationResources.of(project).file(location.replaceFirst("^classpath:/*", ""))
+              : project.resolve(path))
+          .normalize();
     } catch (IOException ex) {
       throw new UncheckedIOException(ex);
     }
+  }
+
+  public boolean isOfLibrary() {
+    return SealedSettings.location(environment)
+        .filter(each -> each.startsWith("classpath:"))
+        .filter(each -> !file().startsWith(ApplicationResources.in(project, "")))
+        .isPresent();
   }
 
   /** Names the file in messages. */

@@ -19,10 +19,9 @@ record SharedKeysets(Project project, ConfigurableEnvironment selected) {
   private static final String ON_PURPOSE = "latchkey.rotation.several-databases";
 
   List<String> warnings() {
-    return new ProjectLayout(project.configurationNames())
-        .profiles(project.directory()).stream()
-            .flatMap(profile -> warning(profile).stream())
-            .toList();
+    return project.configuredProfiles().stream()
+        .flatMap(profile -> warning(profile).stream())
+        .toList();
   }
 
   private Optional<String> warning(String profile) {

@@ -239,6 +239,14 @@ public final class MigrateCommand implements Callable<Integer> {
   /** Returns the next step, and adds to the steps to do by hand. */
   private String apply(Plan plan, ConfigurableEnvironment environment, List<String> manual) {
     failWithoutStore(plan, environment);
+    if (SecretStore.of(environment) == SecretStore.sealed
+        && project.sealed(environment).isOfLibrary()) {
+      throw new LatchkeyException(
+          "The %s belongs to a library, which other applications may use"
+              .formatted(project.sealed(environment).description()),
+          "Nothing was changed. Move that file to this application's src/main/resources, or add each secret to it with `%s`."
+              .formatted(project.advice().command("secret", "put", "PATH", "FIELD")));
+    }
     Consumer<String> progress = line -> console.print(line + "\n");
     try (OperatorStore store = project.open(null, true, progress)) {
       printTarget(project.describe(null, environment), environment);

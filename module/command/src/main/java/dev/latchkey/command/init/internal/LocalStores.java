@@ -7,10 +7,8 @@ import static dev.latchkey.property.internal.InMemory.SAME_KEYS;
 
 import dev.latchkey.command.internal.ImportedProfiles;
 import dev.latchkey.command.internal.Project;
-import dev.latchkey.command.internal.ProjectLayout;
 import dev.latchkey.command.internal.SecretStore;
 import dev.latchkey.command.internal.Selection;
-import dev.latchkey.command.internal.build.Build;
 import dev.latchkey.command.internal.edit.NewProperties;
 import dev.latchkey.command.internal.file.FileKind;
 import dev.latchkey.command.internal.file.ProjectFiles;
@@ -103,11 +101,8 @@ record LocalStores(Project project, Profile deployed) {
                 + lines);
   }
 
-  private Set<String> allProfiles() throws IOException {
+  private Set<String> allProfiles() {
     Set<String> names = new TreeSet<>(Profile.namesIn(project));
-    for (Path module : Build.in(project.directory()).modules()) {
-      names.addAll(new ProjectLayout(project.configurationNames()).profiles(module));
-    }
     names.removeIf(each -> !new ImportedProfiles(project).toActivate(each).contains(each));
     names.addAll(activeByDefault());
     Binder.get(deployed.shared())

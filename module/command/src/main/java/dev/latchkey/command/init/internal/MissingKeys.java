@@ -36,7 +36,7 @@ final class MissingKeys {
   }
 
   void addSealedFile(String resource, Path key) throws IOException {
-    if (isAbsent(resource(resource))) {
+    if (lacks(resource)) {
       addPrivate(key, "the master key", file -> MasterKey.generate().save(file));
       addResource(
           resource, "the sealed file", file -> SealedFileWriter.create(file, masterKeyIn(key)));
@@ -44,7 +44,7 @@ final class MissingKeys {
   }
 
   void addBackupKey(String resource, Path key) throws IOException {
-    if (isAbsent(resource(resource))) {
+    if (lacks(resource)) {
       addPrivate(key, "the private key of backups", Recovery::generatePrivateKey);
       addResource(
           resource, "the public key of backups", file -> Recovery.derivePublicKey(key, file));
@@ -58,7 +58,7 @@ final class MissingKeys {
           "Invalid --vault-ca: expected only certificates in " + source,
           "Name a PEM file with the certificate of the CA, and without a private key.");
     }
-    if (isAbsent(resource(resource))) {
+    if (lacks(resource)) {
       addResource(
           resource, "a copy of " + source, file -> Files.writeString(file, text, ISO_8859_1));
     }
@@ -100,6 +100,10 @@ final class MissingKeys {
   private void addResource(String name, String content, Writing writing) {
     missing.put(resource(name), writing);
     diff.addAll(List.of("src/main/resources/" + name, "      + " + content));
+  }
+
+  private boolean lacks(String resource) throws IOException {
+    return isAbsent(resource(resource)) && !project.resources().wouldHide(resource);
   }
 
   private Path resource(String name) {

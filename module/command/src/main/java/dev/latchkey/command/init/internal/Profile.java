@@ -4,7 +4,6 @@ import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.internal.Environments;
 import dev.latchkey.command.internal.PolicyName;
 import dev.latchkey.command.internal.Project;
-import dev.latchkey.command.internal.ProjectLayout;
 import dev.latchkey.command.internal.Selection;
 import dev.latchkey.property.internal.EffectiveProperty;
 import dev.latchkey.sealed.internal.SealedSettings;
@@ -47,7 +46,7 @@ record Profile(String name, ConfigurableEnvironment environment, ConfigurableEnv
 
   /** The profiles that have a file or a document. */
   static List<String> namesIn(Project project) {
-    return new ProjectLayout(project.configurationNames()).profiles(project.directory());
+    return project.configuredProfiles();
   }
 
   private static ConfigurableEnvironment files(Project project, String profile) {

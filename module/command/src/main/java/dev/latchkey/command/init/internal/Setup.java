@@ -100,7 +100,7 @@ final class Setup {
     }
     addLogin(login, isOther);
     if (authority != null && !profile.owns(BUNDLE)) {
-      String resource = profile.name() + "-vault-ca.pem";
+      String resource = resource("-vault-ca.pem");
       keys.addCertificate(resource, authority);
       add(BUNDLE, "vault");
       add("spring.ssl.bundle.pem.vault.truststore.certificate", "classpath:" + resource);
@@ -176,7 +176,7 @@ final class Setup {
   void addSealedFile() throws IOException {
     refuse(VAULT, "a sealed file");
     add(OWNER, name());
-    String resource = profile.name() + ".sealed";
+    String resource = resource(".sealed");
     add(SEALED, "classpath:" + resource);
     if (text(SEALED).equals("classpath:" + resource)) {
       keys.addSealedFile(resource, masterKey());
@@ -196,11 +196,17 @@ final class Setup {
    * @param isNew whether no backup can exist, so that a missing file is not a lost key
    */
   void addBackupKey(boolean isNew) throws IOException {
-    String resource = profile.name() + "-backup-key.json";
+    String resource = resource("-backup-key.json");
     if (!profile.has(BACKUP) || (isNew && text(BACKUP).equals("classpath:" + resource))) {
       add(BACKUP, "classpath:" + resource);
       keys.addBackupKey(resource, offlineKey());
     }
+  }
+
+  /** Names a new resource, which must neither hide a library's file nor share its key. */
+  private String resource(String ending) {
+    return (project.resources().wouldHide(profile.name() + ending) ? name() : profile.name())
+        + ending;
   }
 
   List<String> diff() {

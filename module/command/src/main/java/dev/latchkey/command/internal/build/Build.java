@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -19,7 +20,7 @@ public final class Build {
 
   private static final Pattern JAR = Pattern.compile("[/\\\\]spring-boot-(\\d[\\w.-]*)\\.jar");
 
-  static final String RESOURCES = "src/main/resources/";
+  public static final String RESOURCES = "src/main/resources/";
 
   /** The properties with which {@code init} names the files that it creates. */
   private static final List<String> LOCATIONS =
@@ -43,7 +44,49 @@ public final class Build {
     return BuildFile.in(directory);
   }
 
-  /** The directories of the modules on which the project depends at run time, also indirectly. */
+  /** The directories of all modules of the whole build, with this one and the parents. */
+  public List<Path> allModules() throws IOException {
+    return BuildModules.around(directory);
+  }
+
+  /** The directory that contains the whole build. */
+  public Path root() throws IOException {
+    List<Path> all = Stream.concat(allModules().stream(), modules().stream()).toList();
+    return Stream.iterate(directory, Objects::nonNull, Path::getParent)
+        .filter(root -> all.stream().allMatch(each -> each.startsWith(root)))
+        .findFirst()
+        .orElse(directory);
+  }
+
+  /** The directories of the other modules on the project's runtime class path. */
+  public List<Path> runtimeModules() throws IOException {
+    return runtime().certain();
+  }
+
+  public RuntimeModules runtime() {
+    return BuildModules.atRunTime(directory);
+  }
+
+  /** Whether the project's jar has a file of its resources, as far as the build files tell. */
+  public boolean packages(String resource) {
+    MavenBuild maven = MavenBuild.in(directory);
+    Stream<String> excluded =
+        maven.poms().isEmpty()
+            ? GradleBuild.statements(
+                    GradleModules.configurationOf(directory), "jar|processResources")
+                .stream()
+                .filter(each -> !each.matches("(?s).*\\b(?:from|if)\\b.*"))
+                .flatMap(each -> GradleBuild.statements(each, "exclude").stream())
+                .flatMap(GradleBuild::literals)
+            : maven
+                .plugin("maven-jar-plugin")
+                .flatMap(each -> PomXml.at(each, "configuration/excludes/exclude"))
+                .map(maven::textOf);
+    return new ResourceSet(List.of(), excluded.toList()).contains(resource)
+        && new MavenResources(maven.poms()).howToPackage(List.of(resource)).isEmpty();
+  }
+
+  /** The runtime modules, the parents, and the modules that the project needs only to compile. */
   public List<Path> modules() throws IOException {
     return BuildModules.of(directory);
   }

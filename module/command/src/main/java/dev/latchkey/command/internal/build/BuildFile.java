@@ -1,6 +1,5 @@
 package dev.latchkey.command.internal.build;
 
-import dev.latchkey.command.internal.Version;
 import dev.latchkey.command.internal.file.Comments;
 import dev.latchkey.command.internal.file.TextFile;
 import java.io.IOException;
@@ -40,6 +39,13 @@ public record BuildFile(TextFile file) {
     return dependency + Version.current().map(":"::concat).orElse("");
   }
 
+  /** The starter, with a version unless the script of {@code add-to} sets it. */
+  public String starter() {
+    return !isMaven() && GradleBuild.in(file.path().resolveSibling("")).appliesLatchkey()
+        ? LATCHKEY
+        : withVersion(LATCHKEY);
+  }
+
   /** Whether this file itself gives the application a dependency. */
   public boolean has(String dependency) {
     Stream<Dependency> all =
@@ -77,14 +83,14 @@ public record BuildFile(TextFile file) {
                 + Version.current()
                     .map(each -> found.group("space") + element("version", each))
                     .orElse("")
-            : withVersion(LATCHKEY);
+            : starter();
     long line = text.substring(0, found.start()).lines().count();
     return new Replaced(
         text.substring(0, found.start()) + replacement + text.substring(found.end()),
         List.of(
             file.name(),
             "%5s - %s".formatted(Math.max(1, line), dependency),
-            "      + %s".formatted(withVersion(LATCHKEY))));
+            "      + %s".formatted(starter())));
   }
 
   private Matcher find(String dependency) {

@@ -8,24 +8,97 @@ import static dev.latchkey.command.internal.build.PomXml.text;
 import dev.latchkey.command.internal.file.FileKind;
 import dev.latchkey.command.internal.file.ProjectFiles;
 import dev.latchkey.command.internal.file.TextFile;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.w3c.dom.Element;
 
-/** Finds the modules of a Maven or Gradle build on which an application depends at run time. */
+/** Finds the modules of a Maven or Gradle build, and those on which an application depends. */
 final class BuildModules {
 
   private final Map<Path, Element> poms = new LinkedHashMap<>();
 
+  private final Set<String> warnings = new LinkedHashSet<>();
+
+  private final Map<Path, List<ModuleDependency>> ofLibraries = new HashMap<>();
+
   private BuildModules() {}
+
+  /** The modules of the largest build that contains a module. */
+  static List<Path> around(Path module) {
+    BuildModules build = new BuildModules();
+    upFrom(module).forEach(build::addPom);
+    return Stream.concat(
+            build.poms.keySet().stream().map(build::aggregatedBy),
+            GradleModules.around(module).map(GradleModules::all).stream())
+        .filter(each -> each.contains(module))
+        .max(Comparator.comparing(List::size))
+        .orElse(List.of(module));
+  }
+
+  private List<Path> aggregatedBy(Path top) {
+    List<Path> found = new ArrayList<>(List.of(top));
+    for (int i = 0; i < found.size(); i++) {
+      named(found.get(i), "module", "subproject")
+          .filter(each -> Files.isDirectory(each) && !found.contains(each))
+          .forEachOrdered(found::add);
+    }
+    return found;
+  }
+
+  static RuntimeModules atRunTime(Path application) {
+    BuildModules build = new BuildModules();
+    upFrom(application).forEach(build::addPom);
+    return new RuntimeModules(
+        build.reached(application, ModuleDependency::isCertain),
+        build.reached(application, each -> true),
+        List.copyOf(build.warnings));
+  }
+
+  /** An exclusion applies only on the way through the dependency that declares it. */
+  private List<Path> reached(Path application, Predicate<ModuleDependency> counts) {
+    record Way(Path module, Set<String> excluded) {}
+    List<Way> ways = new ArrayList<>(List.of(new Way(application, Set.of())));
+    for (int i = 0; i < ways.size(); i++) {
+      Way way = ways.get(i);
+      for (ModuleDependency each :
+          i == 0
+              ? declaredBy(application, true)
+              : ofLibraries.computeIfAbsent(way.module(), it -> declaredBy(it, false))) {
+        Set<String> excluded = new HashSet<>(way.excluded());
+        if (counts.test(each) && !excluded.contains("*") && !excluded.contains(each.name())) {
+          excluded.addAll(each.exclusions());
+          if (ways.stream()
+              .noneMatch(
+                  it -> it.module().equals(each.module()) && excluded.containsAll(it.excluded()))) {
+            ways.add(new Way(each.module(), excluded));
+          }
+        }
+      }
+    }
+    return ways.stream().map(Way::module).distinct().skip(1).toList();
+  }
+
+  private List<ModuleDependency> declaredBy(Path module, boolean isApplication) {
+    return poms.containsKey(module)
+        ? new MavenDependencies(MavenBuild.in(module), this::find).list(isApplication)
+        : GradleModules.around(module)
+            .map(build -> new GradleDependencies(build, warnings::add).of(module))
+            .orElse(List.of());
+  }
 
   /** The directories of its direct and transitive dependencies. */
   static List<Path> of(Path application) throws IOException {
@@ -51,7 +124,8 @@ final class BuildModules {
           .filter(each -> !found.contains(each))
           .forEachOrdered(found::add);
     }
-    return found.subList(1, found.size());
+    found.addAll(reached(application, each -> true));
+    return found.stream().distinct().skip(1).toList();
   }
 
   /** The main sources and resources of those modules, named relative to the application. */
@@ -73,16 +147,30 @@ final class BuildModules {
     return files;
   }
 
-  private void addPom(Path path) {
-    Path directory = (Files.isRegularFile(path) ? path.resolve("..") : path).normalize();
-    Element pom =
-        poms.containsKey(directory) ? null : read(directory.resolve("pom.xml")).orElse(null);
-    if (pom != null) {
-      poms.put(directory, pom);
-      Stream.of("module", "subproject", "relativePath")
-          .flatMap(name -> all(pom.getElementsByTagName(name)))
-          .forEach(each -> addPom(directory.resolve(each.getTextContent().strip())));
+  private void addPom(Path directory) {
+    Path file = directory.resolve("pom.xml");
+    if (poms.containsKey(directory) || !Files.isRegularFile(file)) {
+      return;
     }
+    read(file)
+        .ifPresentOrElse(
+            pom -> poms.put(directory, pom),
+            () ->
+                warnings.add(
+                    "%s cannot be read as XML, so the command may miss modules and their configuration. To find the cause, run `mvn validate`."
+                        .formatted(file)));
+    named(directory, "module", "subproject", "relativePath").forEach(this::addPom);
+  }
+
+  /**
+   * The directories that some elements of a POM name. Plugins use the same tags for other texts.
+   */
+  private Stream<Path> named(Path directory, String... tags) {
+    return Stream.ofNullable(poms.get(directory))
+        .flatMap(pom -> Stream.of(tags).flatMap(tag -> all(pom.getElementsByTagName(tag))))
+        .map(each -> new File(directory.toFile(), each.getTextContent().strip()))
+        .filter(File::exists)
+        .map(each -> each.toPath().resolve(each.isFile() ? ".." : "").normalize());
   }
 
   /** A parent counts too, since its dependencies are inherited. */
@@ -91,17 +179,23 @@ final class BuildModules {
             children(pom, "parent"),
             children(pom, "dependencies").flatMap(each -> children(each, "dependency")))
         .filter(each -> !text(each, "scope").orElse("").equals("test"))
-        .flatMap(each -> poms.entrySet().stream().filter(it -> names(each, it.getValue())).limit(1))
-        .map(Map.Entry::getKey);
+        .flatMap(
+            it -> find(text(it, "groupId").orElse(""), text(it, "artifactId").orElse("")).stream());
   }
 
-  private static boolean names(Element dependency, Element pom) {
-    String wanted = text(dependency, "groupId").orElse("");
+  private Optional<Path> find(String group, String artifact) {
+    return poms.entrySet().stream()
+        .filter(each -> names(group, artifact, each.getValue()))
+        .map(Map.Entry::getKey)
+        .findFirst();
+  }
+
+  private static boolean names(String wanted, String artifact, Element pom) {
     Optional<String> group =
         text(pom, "groupId")
             .or(() -> children(pom, "parent").findFirst().flatMap(it -> text(it, "groupId")));
-    return text(dependency, "artifactId").equals(text(pom, "artifactId"))
-        && (wanted.contains("${") || wanted.equals(group.orElse("")));
+    return Optional.of(artifact).equals(text(pom, "artifactId"))
+        && ((wanted + group.orElse("")).contains("${") || wanted.equals(group.orElse("")));
   }
 
   private static Stream<Path> upFrom(Path directory) {

@@ -1,18 +1,13 @@
 package dev.latchkey.command.internal.build;
 
 import dev.latchkey.LatchkeyException;
-import dev.latchkey.command.internal.Console;
-import dev.latchkey.command.internal.Environments;
-import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.file.ProjectFiles;
-import dev.latchkey.env.internal.ConfiguredReferences;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.util.PlaceholderResolutionException;
 
 /**
@@ -80,7 +75,7 @@ public final class ExpandedFiles {
   }
 
   /** The expanded files with properties that contain a text. */
-  private List<String> templates(String text) {
+  public List<String> templates(String text) {
     List<String> names = new ArrayList<>();
     Path resources = directory.resolve(Build.RESOURCES);
     if (!expanded.isEmpty() && Files.isDirectory(resources)) {
@@ -94,21 +89,5 @@ public final class ExpandedFiles {
               });
     }
     return names;
-  }
-
-  /** Reads the configuration for a subcommand that needs its references, and warns of templates. */
-  public ConfigurableEnvironment readReferences(Project project, Console console) {
-    ConfigurableEnvironment environment = explaining(project::environment);
-    List<String> loaded =
-        templates("$").stream()
-            .filter(it -> Environments.hasFile(it.replaceAll(".*/|\\.\\w+$", ""), environment))
-            .toList();
-    if (!loaded.isEmpty()) {
-      explaining(() -> ConfiguredReferences.in(environment));
-      console.note(
-          "Warning: %s, so the application can have other values than the command reads. Use the filter ReplaceTokens instead."
-              .formatted(describe(String.join(", ", loaded))));
-    }
-    return environment;
   }
 }

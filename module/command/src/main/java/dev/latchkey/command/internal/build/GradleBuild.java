@@ -7,9 +7,11 @@ import dev.latchkey.command.internal.file.Comments;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -51,6 +53,8 @@ record GradleBuild(String text) {
           "(?i:spring[._-]?cloud(?:[._-]?version|-dependencies)?)[\"'\\]\\s=:,]++(\\w++\\.[\\w.]++)");
 
   private static final Pattern WORD = Pattern.compile("\\d+\\.[\\w.+-]+|[A-Za-z][\\w-]*");
+
+  private static final Pattern LITERAL = Pattern.compile("[\"']([^\"'\\n]+)[\"']");
 
   /** The whole text is searched for each word that may name the version. */
   private static final int MAX_WORDS = 100;
@@ -113,6 +117,39 @@ record GradleBuild(String text) {
         .filter(each -> !word.equals("version")) // that of the project itself
         .map(each -> each.group(1))
         .findFirst();
+  }
+
+  /** The arguments and the block of each call of some methods, which can span several lines. */
+  static List<String> statements(String script, String methods) {
+    List<String> found = new ArrayList<>();
+    Matcher call =
+        Pattern.compile(
+                "(?m)(?:^|[{;)]|\\badd\\(|\\btasks\\.(?:named(?:<\\w+>)?\\()?)[ \\t]*+[\"']?(?:%s)(?:[\"']\\)?)?(?=[\\s(,{\"'])"
+                    .formatted(methods))
+            .matcher(script);
+    while (call.find()) {
+      int end = call.end();
+      char last = ' ';
+      for (int depth = 0; depth >= 0 && end < script.length(); end++) {
+        char next = script.charAt(end);
+        if (depth == 0 && (next == ';' || (next == '\n' && last != ','))) {
+          break;
+        }
+        depth += "([{".indexOf(next) >= 0 ? 1 : ")]}".indexOf(next) >= 0 ? -1 : 0;
+        last = Character.isWhitespace(next) ? last : next;
+      }
+      found.add(script.substring(call.end(), end));
+    }
+    return found;
+  }
+
+  static Stream<String> literals(String statement) {
+    return LITERAL.matcher(statement).results().map(each -> each.group(1));
+  }
+
+  /** Whether the build applies the script of {@code add-to}, which sets repository and version. */
+  boolean appliesLatchkey() {
+    return text.contains("latchkey/latchkey.gradle");
   }
 
   private static Stream<Path> withParents(Path directory) {

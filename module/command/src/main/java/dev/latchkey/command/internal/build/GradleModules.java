@@ -1,5 +1,6 @@
 package dev.latchkey.command.internal.build;
 
+import dev.latchkey.command.internal.file.Directories;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +30,8 @@ record GradleModules(Path root, String settings) {
       Pattern.compile("(?m)^[ \\t]*(?:" + PROJECT + "|subprojects|(allprojects))\\s*\\{");
 
   private static final Pattern DIRECTORY =
-      Pattern.compile(PROJECT + "\\.projectDir\\s*=[^\"'\\n]*[\"'](?:\\$[\\w.{}]+/)?([\\w. /-]+)");
+      Pattern.compile(
+          PROJECT + "\\.projectDir\\s*=[^\"'\\n]*[\"'](?:\\$[\\w.{}]+/)?([\\w. /-]++)(?!\\$)");
 
   private static final Pattern TEST = Pattern.compile("(?m)^ *+\\w*[tT]est[^{}\\n]*");
 
@@ -75,26 +77,44 @@ record GradleModules(Path root, String settings) {
             .collect(Collectors.joining("\n", "\n", ""));
   }
 
-  private static Optional<GradleModules> around(Path module) {
+  static Optional<GradleModules> around(Path module) {
     return Stream.iterate(module, Objects::nonNull, Path::getParent)
         .flatMap(root -> script(root, "settings").map(it -> new GradleModules(root, it)).stream())
         .findFirst();
   }
 
-  private String scriptsFor(Path module) {
-    return (root.equals(module) ? "" : script(module, "build").orElse(""))
-        + "\n"
-        + inRootScript(module);
+  /** The root and the included projects. If the settings compute those, all that have a script. */
+  List<Path> all() {
+    List<String> includes = GradleBuild.statements(settings, "include");
+    Stream<Path> included =
+        includes.stream().allMatch(it -> it.matches("(?:[\\s(),]|[\"'][\\w.:/-]+[\"'])*+"))
+            ? includes.stream().flatMap(GradleBuild::literals).map(this::directory)
+            : withScript();
+    return Stream.concat(Stream.of(root), included).filter(Files::isDirectory).distinct().toList();
   }
 
-  private String inRootScript(Path module) {
-    return partsFor(module, script(root, "build").orElse(""), module.equals(root));
+  private Stream<Path> withScript() {
+    return Directories.forModules(root)
+        .filter(each -> buildScript(each).isPresent() && !each.endsWith("buildSrc"))
+        .filter(each -> around(each).equals(Optional.of(this)))
+        .sorted();
+  }
+
+  /** The module's own script, and the parts for the module in the scripts above it. */
+  private String scriptsFor(Path module) {
+    return Stream.iterate(module, it -> it != null && it.startsWith(root), Path::getParent)
+        .map(it -> partsFor(module, it, buildScript(it).orElse(""), it.equals(module)))
+        .collect(Collectors.joining("\n"));
+  }
+
+  private static Optional<String> buildScript(Path module) {
+    return script(module, "build").or(() -> script(module, module.toFile().getName()));
   }
 
   /**
    * @param applies whether the text outside of further blocks configures the module
    */
-  private String partsFor(Path module, String script, boolean applies) {
+  private String partsFor(Path module, Path owner, String script, boolean applies) {
     StringBuilder parts = new StringBuilder();
     Matcher block = BLOCK.matcher(script);
     int end = 0;
@@ -107,20 +127,30 @@ record GradleModules(Path root, String settings) {
       boolean isForModule =
           block.group(1) != null
               ? directory(block.group(1)).equals(module)
-              : block.group(2) != null || !module.equals(root);
-      parts.append(partsFor(module, script.substring(block.end(), end), isForModule));
+              : block.group(2) != null || !module.equals(owner);
+      parts.append(partsFor(module, owner, script.substring(block.end(), end), isForModule));
     }
     return parts + (applies ? script.substring(end) : "");
   }
 
-  private Path directory(String project) {
+  Path directory(String project) {
+    Path usual = defaultDirectory(project);
     return DIRECTORY
         .matcher(settings)
         .results()
         .filter(each -> letters(each.group(1)).equalsIgnoreCase(letters(project)))
         .map(each -> root.resolve(each.group(2)).normalize())
+        .filter(Files::isDirectory)
         .findFirst()
-        .orElseGet(() -> defaultDirectory(project));
+        .orElseGet(() -> Files.isDirectory(usual) ? usual : moved(project).orElse(usual));
+  }
+
+  /** Settings that compute the directory of a project usually keep its name. */
+  private Optional<Path> moved(String project) {
+    String name = letters(project.replaceFirst(".*:", ""));
+    List<Path> found =
+        withScript().filter(it -> letters(it.toFile().getName()).equalsIgnoreCase(name)).toList();
+    return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
   }
 
   private static String letters(String project) {

@@ -51,6 +51,34 @@ record MavenBuild(List<Element> poms) {
     return new MavenBuild(poms);
   }
 
+  /** The elements at a path in the project, and then in its parents. */
+  Stream<Element> at(String path) {
+    return poms.stream().flatMap(pom -> PomXml.at(pom, path));
+  }
+
+  Stream<Element> plugin(String artifact) {
+    return at("build/plugins/plugin")
+        .filter(each -> text(each, "artifactId").orElse("").equals(artifact));
+  }
+
+  /** The text of an element, with the values of the properties that are known. */
+  String textOf(Element element) {
+    return PROPERTY
+        .matcher(element.getTextContent().strip())
+        .replaceAll(
+            it ->
+                Matcher.quoteReplacement(
+                    resolved(it.group(), MAX_DEPTH)
+                        .or(() -> ofModel(it.group(1)))
+                        .orElse(it.group())));
+  }
+
+  private Optional<String> ofModel(String property) {
+    return at(property.replaceFirst("^project\\.", "").replace('.', '/'))
+        .map(each -> each.getTextContent().strip())
+        .findFirst();
+  }
+
   /** Spring Boot's own parent says all that is needed by its version. */
   private static Optional<Element> downloaded(Element parent) {
     String group = text(parent, "groupId").orElse("");

@@ -1,6 +1,5 @@
 package dev.latchkey.command.internal.build;
 
-import dev.latchkey.command.internal.Version;
 import dev.latchkey.command.internal.file.FileKind;
 import dev.latchkey.command.internal.file.ProjectFiles;
 import java.io.IOException;
@@ -76,18 +75,19 @@ public final class MissingDependencies {
     List<String> steps = new ArrayList<>();
     for (Map.Entry<Path, List<String>> each : missing.entrySet()) {
       Path module = each.getKey();
-      String gradle = GradleBuild.in(module).text();
+      GradleBuild gradle = GradleBuild.in(module);
       String file =
           Build.in(module)
               .file()
               .map(it -> it.file().name())
-              .orElse(gradle.isBlank() ? "pom.xml" : "build.gradle");
+              .orElse(gradle.text().isBlank() ? "pom.xml" : "build.gradle");
       boolean isMaven = file.equals("pom.xml");
       // next to the BOM, an upgrade would miss a second version
       boolean hasBom =
           isMaven
               ? importsBom(MavenBuild.in(module))
-              : GradleBuild.withoutComments(module.resolve(file)).contains(BOM);
+              : gradle.appliesLatchkey()
+                  || GradleBuild.withoutComments(module.resolve(file)).contains(BOM);
       Optional<String> version = hasBom ? Optional.empty() : own;
       steps.add(
           "Add to the dependencies in %s%s:\n\n%s"
@@ -108,8 +108,8 @@ public final class MissingDependencies {
   }
 
   /** Gradle would first ask a public repository, in which others can own Latchkey's group. */
-  private static String repository(String gradle, String version) {
-    if (EXCLUSIVE.matcher(gradle).find()) {
+  private static String repository(GradleBuild gradle, String version) {
+    if (gradle.appliesLatchkey() || EXCLUSIVE.matcher(gradle.text()).find()) {
       return "";
     }
     return ", with %s as the exclusiveContent for dev.latchkey (see Latchkey's docs/reference/modules.md)"

@@ -1,8 +1,10 @@
 package dev.latchkey.command.internal.build;
 
+import dev.latchkey.LatchkeyException;
 import dev.latchkey.command.internal.file.TextFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -30,6 +32,13 @@ final class PomXml {
     return all(parent.getChildNodes()).filter(each -> each.getTagName().equals(name));
   }
 
+  /** The elements at a path such as {@code build/plugins/plugin}. */
+  static Stream<Element> at(Element parent, String path) {
+    String[] names = path.split("/", 2);
+    return children(parent, names[0])
+        .flatMap(each -> names.length == 1 ? Stream.of(each) : at(each, names[1]));
+  }
+
   static Stream<Element> all(NodeList nodes) {
     return IntStream.range(0, nodes.getLength())
         .mapToObj(nodes::item)
@@ -39,13 +48,21 @@ final class PomXml {
 
   /** The root element; empty if the file is missing or cannot be read. */
   static Optional<Element> read(Path file) {
-    return Files.isRegularFile(file)
-        ? read(new InputSource(file.toFile().toURI().toASCIIString()))
-        : Optional.empty();
+    try {
+      return Files.isRegularFile(file) ? read(TextFile.read(file, "pom.xml")) : Optional.empty();
+    } catch (IOException | LatchkeyException ex) {
+      return Optional.empty();
+    }
   }
 
+  /** Maven accepts more than XML does: the entities of HTML, and bytes in another encoding. */
   static Optional<Element> read(TextFile file) {
-    return read(new InputSource(new ByteArrayInputStream(file.text().getBytes(file.charset()))));
+    String lenient =
+        TextFile.withoutMark(file.text())
+            .strip()
+            .replaceAll("&(?!(?:amp|lt|gt|quot|apos);)(?=\\w+;)", "&amp;");
+    return read(new InputSource(new ByteArrayInputStream(file.text().getBytes(file.charset()))))
+        .or(() -> read(new InputSource(new StringReader(lenient))));
   }
 
   private static Optional<Element> read(InputSource source) {

@@ -1,12 +1,14 @@
 package dev.latchkey.command.internal.file;
 
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Recognizes the directories that tools write. */
-final class Directories {
+/** Recognizes the directories that tools write, and lists the others. */
+public final class Directories {
 
   private static final Set<String> OF_TOOLS =
       Set.of(
@@ -14,7 +16,28 @@ final class Directories {
               .concat(" node_modules bower_components __pycache__")
               .split(" "));
 
+  private static final int MAX_DEPTH = 4;
+
   private Directories() {}
+
+  /** The directories in which a build can have modules. */
+  public static Stream<Path> forModules(Path root) {
+    return below(root, MAX_DEPTH);
+  }
+
+  private static Stream<Path> below(Path directory, int depth) {
+    return depth == 0
+        ? Stream.empty()
+        : children(directory)
+            .filter(File::isDirectory)
+            .filter(each -> !each.getName().matches("\\..*|src|target|build|node_modules"))
+            .map(File::toPath)
+            .flatMap(each -> Stream.concat(Stream.of(each), below(each, depth - 1)));
+  }
+
+  public static Stream<File> children(Path directory) {
+    return Stream.of(Objects.requireNonNullElse(directory.toFile().listFiles(), new File[0]));
+  }
 
   /**
    * Whether a directory holds dependencies or the output of a build. Its name alone does not say

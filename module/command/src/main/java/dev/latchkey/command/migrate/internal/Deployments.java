@@ -4,6 +4,7 @@ import dev.latchkey.command.internal.Activation;
 import dev.latchkey.command.internal.Environments;
 import dev.latchkey.command.internal.ImportedProfiles;
 import dev.latchkey.command.internal.Project;
+import dev.latchkey.command.internal.ProjectLayout;
 import dev.latchkey.command.internal.SecretStore;
 import dev.latchkey.command.internal.Selection;
 import dev.latchkey.command.internal.file.Setting;
@@ -58,9 +59,21 @@ public final class Deployments {
           .filter(Matcher::matches)
           .forEach(group -> selections.add(new Selection(List.of(group.group(1)), null)));
     }
-    for (Selection each : selections) {
+    Set<Selection> all = new LinkedHashSet<>(selections);
+    ProjectLayout layout = new ProjectLayout(project.configurationNames());
+    project.resources().libraries().certain().stream()
+        .flatMap(library -> layout.profiles(library).stream())
+        .forEach(profile -> all.add(new Selection(List.of(profile), null)));
+    for (Selection each : all) {
       try {
-        readable.add(Deployment.of(project, each, local));
+        Deployment deployment = Deployment.of(project, each, local);
+        // most profiles of a library only add a feature
+        if (selections.contains(each)
+            || (deployment.isServer()
+                && readable.stream().noneMatch(it -> it.store().equals(deployment.store())))) {
+          selections.add(each);
+          readable.add(deployment);
+        }
       } catch (RuntimeException ex) {
         // it does not start on this machine, so that its store is unknown
       }

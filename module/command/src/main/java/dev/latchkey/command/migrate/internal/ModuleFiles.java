@@ -60,6 +60,9 @@ final class ModuleFiles {
       if (Files.isDirectory(module.resolve(MAIN))) {
         Scan scan = Scan.of(module, false, ModuleFiles::isNotPackaged, own.rules(), step -> {});
         modules.put(module, scan);
+        if (!project.resources().libraries().possible().contains(module)) {
+          continue;
+        }
         for (Map.Entry<String, Path> each : scan.files().entrySet()) {
           String name = each.getKey();
           if (name.startsWith(RESOURCES) && files.putIfAbsent(name, each.getValue()) == null) {

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
-import org.springframework.core.env.Environment;
+import org.springframework.core.env.ConfigurableEnvironment;
 
 /** Decides which variables of one environment move to the path of its profile. */
 final class MovedVariables {
@@ -75,7 +75,7 @@ final class MovedVariables {
   }
 
   /** The configuration with the profiles that the file activates, or else with the advised ones. */
-  private Environment deployed(Project project) {
+  private ConfigurableEnvironment deployed(Project project) {
     Variable active = file.variables().get("SPRING_PROFILES_ACTIVE");
     String list = active == null ? "" : active.value().replaceAll("\\s#.*|[\\s\"']", "");
     if (active == null || !list.matches("[\\w.-]++(?:,[\\w.-]++)*+")) {
@@ -83,7 +83,7 @@ final class MovedVariables {
           new Selection(
               List.of(profilesToActivate.split(",", -1)), project.selection().platform()));
     }
-    Environment environment =
+    ConfigurableEnvironment environment =
         project.environment(
             new Selection(List.of(list.split(",", -1)), project.selection().platform()));
     if (!environment.matchesProfiles(profile)) {

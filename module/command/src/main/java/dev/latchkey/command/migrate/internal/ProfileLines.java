@@ -37,6 +37,7 @@ final class ProfileLines {
   private final Place ownFile;
   private final List<ConfigurationFile> configuration;
   private final Environment environment;
+  private final LibraryLines libraries;
   private final Map<String, String> references = new LinkedHashMap<>();
 
   /**
@@ -46,7 +47,7 @@ final class ProfileLines {
       Project project,
       String profile,
       List<ConfigurationFile> configuration,
-      Environment environment)
+      ConfigurableEnvironment environment)
       throws IOException {
     NewProperties properties = new NewProperties(project);
     this.project = project;
@@ -55,6 +56,7 @@ final class ProfileLines {
     this.ownFile = properties.ownFile(profile);
     this.configuration = configuration;
     this.environment = environment;
+    this.libraries = new LibraryLines(project, environment);
   }
 
   /** Why the profile's file cannot give a property this reference. */
@@ -78,7 +80,13 @@ final class ProfileLines {
         }
       }
     }
-    return Optional.empty();
+    return libraries
+        .outranking(name, profile, ownFile.file())
+        .filter(each -> ownFile.isPackaged())
+        .map(
+            each ->
+                "the line for %s in the module %s would take precedence; remove that line, and run the command again"
+                    .formatted(name, each));
   }
 
   private boolean mayOutrank(ConfigurationFile other) {
@@ -167,7 +175,9 @@ final class ProfileLines {
 
   private Place place() {
     return configuration.stream()
-            .anyMatch(file -> file.settings().stream().anyMatch(it -> mayOutrankDocument(file, it)))
+                .anyMatch(
+                    file -> file.settings().stream().anyMatch(it -> mayOutrankDocument(file, it)))
+            || references.keySet().stream().anyMatch(libraries::define)
         ? ownFile
         : usual;
   }

@@ -1,4 +1,4 @@
-package dev.latchkey.command.internal;
+package dev.latchkey.command.internal.build;
 
 import java.io.IOException;
 import java.io.InputStream;
