@@ -40,8 +40,8 @@ start_from_archive() {
 upgrade_with_add_to() {
   "$1/add-to" "$author" >"$work/printed"
   python3 "$proof/paste.py" "$work/printed" "$author"
-  # The printed lines differ from the earlier ones in the version alone.
-  diff <(git -C "$author" diff --numstat build.gradle pom.xml) <(printf '1\t1\t%s\n' build.gradle pom.xml)
+  # Maven's lines differ from the earlier ones in the version alone, and Gradle's do not change.
+  diff <(git -C "$author" diff --numstat settings.gradle build.gradle pom.xml) <(printf '1\t1\t%s\n' pom.xml)
   commit "Upgrade Latchkey"
   build_as_colleague "$(ls "$author/.mvn/latchkey/dev/latchkey/latchkey-core")"
 }

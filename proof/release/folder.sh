@@ -7,11 +7,7 @@ build_lines() {
   case $1 in
     pom.xml) cat "$lines/maven.md" ;;
     build.gradle) cat "$lines/gradle.md" ;;
-    build.gradle.kts)
-      # shellcheck disable=SC2016
-      sed 's/build\.gradle/&.kts/; s/ def / val /; s/("latchkey", JavaExec)/<JavaExec>("latchkey")/; s/System\.in/System.`in`/' \
-        "$lines/gradle.md"
-      ;;
+    build.gradle.kts) sed -E 's/(build|settings)\.gradle/&.kts/g; s/apply from: (.*)/apply(from = \1)/' "$lines/gradle.md" ;;
   esac | sed "s/@latchkey@/$2/"
 }
 
@@ -26,6 +22,7 @@ fill_folder() {
   done
   rm -rf "$3/dev/latchkey"
   mv "$staged" "$3/dev/latchkey"
+  sed "s/@latchkey@/$2/" "$lines/latchkey.gradle" >"$3/latchkey.gradle"
   # Projects ignore *.jar, convert line ends, or send jars to Git LFS. Each would break the build of another clone.
   echo '!*' >"$3/.gitignore"
   echo '* -text -filter linguist-vendored' >"$3/.gitattributes"

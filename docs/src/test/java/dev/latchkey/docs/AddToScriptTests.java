@@ -90,6 +90,17 @@ class AddToScriptTests {
   }
 
   @Test
+  void upgradesAGradleBuildWithinItsFolder() throws IOException {
+    run("mv 'my shop/pom.xml' 'my shop/build.gradle'");
+    run(ADD + " | grep '^    apply' >line; mv line 'my shop/settings.gradle'");
+    commit("my shop");
+    commit("clone");
+
+    assertThat(run(ADD)).doesNotContain("Add this line", "The old version is in");
+    assertThat(run("cat 'my shop/gradle/latchkey/latchkey.gradle'")).contains(version());
+  }
+
+  @Test
   void changesNothingWhenTheBuildFails() throws IOException {
     run(ADD);
     commit("my shop");
@@ -108,8 +119,8 @@ class AddToScriptTests {
   @ParameterizedTest
   @CsvSource({
     "pom.xml, pom.xml, .mvn, <latchkey.version>",
-    "settings.gradle, build.gradle, gradle, def latchkeyVersion",
-    "settings.gradle.kts, build.gradle.kts, gradle, val latchkeyVersion"
+    "settings.gradle, build.gradle, gradle, apply from:",
+    "settings.gradle.kts, build.gradle.kts, gradle, apply(from ="
   })
   void usesTheRootOfTheBuildWhenGivenAModule(String root, String own, String folder, String line)
       throws IOException {
