@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.support.AbstractBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
 import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
 import org.springframework.boot.bootstrap.BootstrapContext;
@@ -173,6 +174,9 @@ public final class BackendHolder implements AutoCloseable {
             lookups.hidden().close();
             close();
           });
+    }
+    if (context.getBeanFactory() instanceof AbstractBeanFactory beans) {
+      beans.addBeanPostProcessor(new FinalBeans(beans));
     }
     context.addApplicationListener(new ReadyListener(lookups.hidden()));
     return LookupsPostProcessor.join(
