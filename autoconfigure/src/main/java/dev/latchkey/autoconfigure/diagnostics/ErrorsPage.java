@@ -13,6 +13,11 @@ final class ErrorsPage {
 
   private ErrorsPage() {}
 
+  /** Whether an analysis is one of Latchkey's own. */
+  static boolean isNamedBy(FailureAnalysis analysis) {
+    return String.valueOf(analysis.getAction()).contains(ALL);
+  }
+
   /** Returns an analysis whose action ends with the name of the page. */
   static FailureAnalysis analysis(String page, String description, String action, Throwable cause) {
     return new FailureAnalysis(

@@ -2,6 +2,7 @@ package dev.latchkey.env.internal;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.env.internal.imports.ImportedPropertySource;
+import dev.latchkey.env.internal.raw.JasyptWrappers;
 import dev.latchkey.env.internal.raw.NotEmptyProperties;
 import dev.latchkey.env.internal.raw.RawProperties;
 import dev.latchkey.env.internal.raw.ReferenceUse;
@@ -114,8 +115,9 @@ public record ConfiguredReferences(
 
   private static ConfigurableEnvironment withoutSecrets(ConfigurableEnvironment environment) {
     AbstractEnvironment known = new AbstractEnvironment() {};
-    for (PropertySource<?> source : new RawProperties(environment)) {
-      if (!(source instanceof ImportedPropertySource)
+    for (PropertySource<?> source : environment.getPropertySources()) {
+      if (!source.getName().equals(RawProperties.REFERENCES)
+          && !(JasyptWrappers.unwrap(source) instanceof ImportedPropertySource)
           && !ConfigurationPropertySources.isAttachedConfigurationPropertySource(source)) {
         known.getPropertySources().addLast(source);
       }

@@ -54,7 +54,7 @@ public final class PropertyLookups implements ImportedFields {
 
   private final HiddenLookups hidden;
 
-  private final SecretTexts secrets = new SecretTexts();
+  private final SecretTexts secrets = new SecretTexts(this::propertiesWith);
 
   private final Fallbacks fallbacks = new Fallbacks();
 
@@ -142,8 +142,26 @@ public final class PropertyLookups implements ImportedFields {
     return reader;
   }
 
-  SecretTexts secrets() {
+  public SecretTexts secrets() {
     return secrets;
+  }
+
+  /** Returns the properties that lead to a reference. Reads nothing. */
+  private List<String> propertiesWith(String reference) {
+    RawProperties properties = reader.properties();
+    try {
+      Map<String, String> texts = ReferenceUses.in(properties).texts();
+      texts
+          .values()
+          .removeIf(
+              text ->
+                  properties.references(text).stream()
+                      .map(properties::resolve)
+                      .noneMatch(reference::equals));
+      return List.copyOf(texts.keySet());
+    } catch (RuntimeException ex) {
+      return List.of(); // the caller reports another failure, and names the reference instead
+    }
   }
 
   /** Notes that text in annotations is parsed again after its placeholders are resolved. */
@@ -173,6 +191,30 @@ public final class PropertyLookups implements ImportedFields {
    * @throws LatchkeyException if the reference cannot be resolved and has no fallback
    */
   @Nullable String answer(String name) {
+    try {
+      return lookUp(name);
+    } catch (SecretLookupException failure) {
+      if (failure.failures().get(0).property() == null && isOnlyInspected()) {
+        return Placeholders.quote("${" + name + "}");
+      }
+      throw failure;
+    }
+  }
+
+  /**
+   * Whether the caller also resolves overridden values, whose secrets need not exist, and passes no
+   * result to the application: jasypt looks for encrypted values, and the endpoint masks the text.
+   */
+  private static boolean isOnlyInspected() {
+    Set<String> inspectors =
+        Set.of(
+            "com.ulisesbocchio.jasyptspringboot.resolver.DefaultPropertyResolver",
+            "org.springframework.boot.actuate.env.EnvironmentEndpoint");
+    return StackWalker.getInstance()
+        .walk(frames -> frames.anyMatch(frame -> inspectors.contains(frame.getClassName())));
+  }
+
+  private @Nullable String lookUp(String name) {
     if (StartupReader.isAheadOfTime()) {
       return Placeholders.quote("${" + name + "}");
     }
@@ -186,7 +228,7 @@ public final class PropertyLookups implements ImportedFields {
     try {
       SecretReference reference = SecretReference.parse(name);
       String override = properties.override(reference);
-      return override != null ? override : quote(get(reference));
+      return override != null ? override : quote(name, get(reference));
     } catch (AbsentSecretException absent) {
       ReferenceUses uses = ReferenceUses.in(properties);
       List<ReferenceUse> all = uses.all();
@@ -195,6 +237,7 @@ public final class PropertyLookups implements ImportedFields {
         return null;
       }
       return quote(
+          name,
           reader.get(
               reader
                   .insteadOf(SecretReference.parse(name), all)
@@ -235,7 +278,7 @@ public final class PropertyLookups implements ImportedFields {
       return text.text();
     }
     followed().ifPresent(following -> following.got(resource, name, text.text()));
-    return quote(text.text());
+    return quote(name, text.text());
   }
 
   private Map<String, Imports.Text> propertiesOf(SecretConfigDataResource resource) {
@@ -318,9 +361,9 @@ public final class PropertyLookups implements ImportedFields {
     return Optional.ofNullable(reader.found(path)).map(SecretValue::kind);
   }
 
-  private String quote(String text) {
+  private String quote(String name, String text) {
     requireQuotable(text);
-    secrets.givenOut(text);
+    secrets.givenOut(name, text);
     return Placeholders.quote(text);
   }
 

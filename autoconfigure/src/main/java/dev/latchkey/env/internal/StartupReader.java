@@ -38,6 +38,8 @@ final class StartupReader {
 
   private volatile ConfigurableEnvironment environment;
 
+  private volatile RawProperties properties;
+
   private volatile Phase phase = Phase.ON_DEMAND;
 
   /** A failure to read, which fails startup even if the first caller ignores it. */
@@ -45,6 +47,7 @@ final class StartupReader {
 
   StartupReader(ConfigurableEnvironment environment, Function<String, SecretSource> sources) {
     this.environment = environment;
+    this.properties = new RawProperties(environment);
     this.lookups = new LazyLookups(sources);
   }
 
@@ -53,12 +56,13 @@ final class StartupReader {
   }
 
   RawProperties properties() {
-    return new RawProperties(environment);
+    return properties;
   }
 
   /** Continues with the environment of the application context, which may be a new one. */
   void use(ConfigurableEnvironment environment) {
     this.environment = environment;
+    this.properties = new RawProperties(environment);
   }
 
   /** Forgets what was read on demand, and the sources that it came from. */

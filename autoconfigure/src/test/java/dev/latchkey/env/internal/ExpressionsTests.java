@@ -44,13 +44,17 @@ class ExpressionsTests {
     try (ConfigurableApplicationContext context = run(AutoConfigured.class)) {
       EmbeddedValueResolver value = new EmbeddedValueResolver(context.getBeanFactory());
 
-      Throwable quoted = catchThrowable(() -> value.resolveStringValue("#{'${app.secret}'}"));
+      String quoted = "#{'${app.secret}'}";
       Throwable bare = catchThrowable(() -> value.resolveStringValue("x #{${app.secret}} y"));
 
-      assertThat(quoted)
-          .isInstanceOf(LatchkeyException.class)
-          .hasMessage(
-              "A placeholder in the SpEL expression of '#{'${app.secret}'}' resolves to a secret");
+      if (secret.contains("'")) {
+        assertThat(catchThrowable(() -> value.resolveStringValue(quoted)))
+            .isInstanceOf(LatchkeyException.class)
+            .hasMessage(
+                "A placeholder in the SpEL expression of '#{'${app.secret}'}' resolves to a secret");
+      } else {
+        assertThat(value.resolveStringValue(quoted)).isEqualTo(secret);
+      }
       assertThat(bare).isInstanceOf(LatchkeyException.class);
     }
   }
@@ -82,13 +86,39 @@ class ExpressionsTests {
       for (int i = 0; i < 500; i++) {
         String text = context.getEnvironment().getRequiredProperty("vault@secret/db#f" + i);
         String expression = "#{'${vault@secret/db#f" + i + "}'}";
-        if (text.isEmpty()) {
-          assertThat(value.resolveStringValue(expression)).isEmpty();
-        } else {
+        assertThat(value.resolveStringValue(expression)).isEqualTo(text);
+        if (!text.isEmpty()) {
           assertThatException()
               .as("Secret %s", text)
-              .isThrownBy(() -> value.resolveStringValue(expression))
+              .isThrownBy(() -> value.resolveStringValue(expression.replace("'", " ")))
               .isInstanceOf(LatchkeyException.class);
+        }
+      }
+    }
+  }
+
+  @Test
+  void refusesExactlyTheSecretsThatContainTheirQuote() {
+    Random random = new Random(20270103);
+    for (int i = 0; i < 200; i++) {
+      secrets.with(
+          "secret/db", "f" + i, RandomTexts.next(random).replace('@', '\'').replace(':', '"'));
+    }
+    try (ConfigurableApplicationContext context = run(AutoConfigured.class)) {
+      EmbeddedValueResolver value = new EmbeddedValueResolver(context.getBeanFactory());
+      for (int i = 0; i < 200; i += 2) {
+        String first = "vault@secret/db#f" + i;
+        String second = "vault@secret/db#f" + (i + 1);
+        String single = context.getEnvironment().getRequiredProperty(first);
+        String twice = context.getEnvironment().getRequiredProperty(second);
+        String expression = "<#{'it''s ${%s}' + \"${%s}\"}>".formatted(first, second);
+        if (single.contains("'") || twice.contains("\"")) {
+          assertThatException()
+              .isThrownBy(() -> value.resolveStringValue(expression))
+              .withMessageEndingWith("resolves to a secret");
+        } else {
+          assertThat(value.resolveStringValue(expression))
+              .isEqualTo("<it's " + single + twice + ">");
         }
       }
     }

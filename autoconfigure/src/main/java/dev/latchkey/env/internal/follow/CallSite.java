@@ -17,10 +17,10 @@ record CallSite(String type, String method) {
 
   private static final String OUR_PACKAGES = LatchkeyException.class.getPackageName() + ".";
 
-  /** Code of the JDK and Spring that passes a value on to its caller. */
+  /** Code of the JDK, Spring and jasypt that passes a value on to its caller. */
   private static final Pattern RESOLVERS =
       Pattern.compile(
-          "(java|jdk|sun)\\..*"
+          "(java|jdk|sun|com\\.ulisesbocchio)\\..*"
               + "|org\\.springframework\\.(core|util|expression|context\\.(support|expression)"
               + "|boot\\.(origin|context\\.properties\\.(source|bind)))\\..*");
 

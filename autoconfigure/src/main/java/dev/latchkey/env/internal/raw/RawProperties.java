@@ -24,20 +24,24 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.origin.Origin;
+import org.springframework.boot.origin.PropertySourceOrigin;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.PropertySource;
 import org.springframework.util.PlaceholderResolutionException;
+import org.springframework.util.PropertyPlaceholderHelper;
 
 /**
  * The property sources of an environment without ours, and their raw texts including placeholders.
- * Reading them does not look up secrets.
+ * Reading them does not look up secrets, so they are also without {@link JasyptWrappers}.
  */
 public final class RawProperties implements Iterable<PropertySource<?>> {
 
@@ -75,6 +79,8 @@ public final class RawProperties implements Iterable<PropertySource<?>> {
 
   private final ConfigurableEnvironment environment;
 
+  private volatile @Nullable Iterable<ConfigurationPropertySource> unwrapped;
+
   public RawProperties(ConfigurableEnvironment environment) {
     this.environment = environment;
   }
@@ -84,21 +90,63 @@ public final class RawProperties implements Iterable<PropertySource<?>> {
     List<PropertySource<?>> sources = new ArrayList<>();
     for (PropertySource<?> source : environment.getPropertySources()) {
       if (!source.getName().equals(REFERENCES)) {
-        sources.add(source);
+        sources.add(JasyptWrappers.unwrap(source));
       }
     }
     return sources.iterator();
   }
 
+  /** Returns the sources as Spring Boot binds them, which find a name in any spelling. */
+  Iterable<ConfigurationPropertySource> relaxed() {
+    if (!areWrapped()) {
+      return ConfigurationPropertySources.get(environment);
+    }
+    if (unwrapped == null) {
+      unwrapped = ConfigurationPropertySources.from(this);
+    }
+    return unwrapped;
+  }
+
+  private boolean areWrapped() {
+    for (PropertySource<?> source : environment.getPropertySources()) {
+      if (JasyptWrappers.isWrapper(source)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Returns a raw text as the application gets it from its source, which may decrypt it. */
+  public String decrypted(String text, @Nullable Origin origin) {
+    if (origin instanceof PropertySourceOrigin entry) {
+      PropertySource<?> source =
+          environment.getPropertySources().get(entry.getPropertySource().getName());
+      if (source != null && JasyptWrappers.isWrapper(source) && !mayLeadToSecret(text)) {
+        return Objects.toString(source.getProperty(entry.getPropertyName()), text);
+      }
+    }
+    return text;
+  }
+
   /** Returns the raw text of a property, or null if it is not set. */
   public @Nullable String raw(String name) {
     for (PropertySource<?> source : this) {
-      Object value = source.getProperty(name);
+      Object value =
+          ConfigurationPropertySources.isAttachedConfigurationPropertySource(source) && areWrapped()
+              ? inAnySpelling(name)
+              : source.getProperty(name);
       if (value != null) {
         return value.toString();
       }
     }
     return null;
+  }
+
+  private @Nullable Object inAnySpelling(String name) {
+    return Optional.ofNullable(ConfigurationPropertyName.ofIfValid(name))
+        .flatMap(valid -> EffectiveProperty.find(valid, relaxed()))
+        .map(ConfigurationProperty::getValue)
+        .orElse(null);
   }
 
   /** Whether a name has the form of another library's secret, such as {@code sm@name}. */
@@ -168,7 +216,7 @@ public final class RawProperties implements Iterable<PropertySource<?>> {
         .filter(
             source ->
                 source instanceof EnumerablePropertySource
-                    && !(source instanceof ImportedPropertySource))
+                    && !(JasyptWrappers.unwrap(source) instanceof ImportedPropertySource))
         .map(source -> (EnumerablePropertySource<?>) source);
   }
 
@@ -186,7 +234,7 @@ public final class RawProperties implements Iterable<PropertySource<?>> {
   }
 
   public List<ImportedPropertySource> imports() {
-    return environment.getPropertySources().stream()
+    return StreamSupport.stream(spliterator(), false)
         .filter(ImportedPropertySource.class::isInstance)
         .map(ImportedPropertySource.class::cast)
         .toList();
@@ -295,7 +343,15 @@ public final class RawProperties implements Iterable<PropertySource<?>> {
     if (raw != null && leadsToSecret(raw)) {
       throw ownProperty(raw, new Place(ENABLED, null));
     }
-    return environment.getProperty(ENABLED, Boolean.class, true);
+    if (!areWrapped()) {
+      return environment.getProperty(ENABLED, Boolean.class, true);
+    }
+    // A wrapper first needs jasypt's password, whose lookup may be the caller.
+    String text =
+        new PropertyPlaceholderHelper("${", "}", ":", null, false)
+            .replacePlaceholders(Objects.toString(raw, ""), this::raw);
+    return Objects.requireNonNullElse(
+        environment.getConversionService().convert(text, Boolean.class), true);
   }
 
   private void refuseMistyped(Placeholder placeholder, Place place) {

@@ -80,7 +80,7 @@ final class Resolution {
   private String use(Value value) {
     properties.refuseMisuse(value.text(), Place.OUTSIDE_PROPERTIES);
     values.add(value);
-    return value.text();
+    return properties.decrypted(value.text(), value.origin());
   }
 
   NotComparableException unresolved() {

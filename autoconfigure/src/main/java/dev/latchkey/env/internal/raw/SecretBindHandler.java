@@ -1,6 +1,7 @@
 package dev.latchkey.env.internal.raw;
 
 import dev.latchkey.LatchkeyException;
+import dev.latchkey.env.internal.text.MisplacedContent;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +12,9 @@ import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.boot.context.properties.bind.validation.BindValidationException;
+import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.core.io.Resource;
 import org.springframework.validation.FieldError;
 import org.springframework.validation.ObjectError;
 
@@ -29,6 +32,20 @@ public final class SecretBindHandler extends AbstractBindHandler {
   }
 
   @Override
+  public @Nullable Object onSuccess(
+      ConfigurationPropertyName name, Bindable<?> target, BindContext context, Object result) {
+    ConfigurationProperty property = context.getConfigurationProperty();
+    Object bound = result;
+    if (result instanceof Resource resource
+        && target.getType().toClass() == Resource.class
+        && property != null
+        && secrets.contain(name)) {
+      bound = MisplacedContent.insteadOf(resource, secrets.textOf(property), "'" + name + "'");
+    }
+    return super.onSuccess(name, target, context, bound);
+  }
+
+  @Override
   public @Nullable Object onFailure(
       ConfigurationPropertyName name, Bindable<?> target, BindContext context, Exception error)
       throws Exception {
@@ -41,7 +58,8 @@ public final class SecretBindHandler extends AbstractBindHandler {
       throw new LatchkeyException(
           "Failed to bind '%s': its secret cannot be converted to %s"
               .formatted(name, target.getType()),
-          "Correct the secret, or refer to another one.");
+          "Correct the secret, or refer to another one."
+              + MisplacedContent.adviceFor(target.getType()));
     }
     return super.onFailure(name, target, context, error);
   }

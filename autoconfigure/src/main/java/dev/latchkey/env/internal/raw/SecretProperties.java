@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
-import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.PropertySource;
@@ -44,6 +43,7 @@ public final class SecretProperties {
           "pin");
 
   private final ConfigurableEnvironment environment;
+  private final RawProperties properties;
   private final Predicate<String> gaveOut;
   private final Predicate<String> mayHold;
 
@@ -54,16 +54,18 @@ public final class SecretProperties {
   public SecretProperties(
       ConfigurableEnvironment environment, Predicate<String> gaveOut, Predicate<String> mayHold) {
     this.environment = environment;
+    this.properties = new RawProperties(environment);
     this.gaveOut = gaveOut;
     this.mayHold = mayHold;
   }
 
   /** Returns whether a property is masked since it contains a secret. */
   public boolean contain(@Nullable PropertySource<?> source, String name, @Nullable Object value) {
+    PropertySource<?> raw = source != null ? JasyptWrappers.unwrap(source) : null;
     return isCredential(name)
         || value instanceof CharSequence text && isSecretText(text.toString())
-        || source instanceof ImportedPropertySource
-        || source != null && leadsToSecret(source.getProperty(name))
+        || raw instanceof ImportedPropertySource
+        || raw != null && leadsToSecret(raw.getProperty(name))
         || isSecret(ConfigurationPropertyName.adapt(name, '.'))
         || value != null && mayHold.test(value.toString()) && isSecretInAnySpelling(name);
   }
@@ -84,9 +86,14 @@ public final class SecretProperties {
     return mayHold.test(ObjectUtils.nullSafeToString(bound)) && containBelow(name);
   }
 
+  /** Returns the text of a property, including its secrets. */
+  String textOf(ConfigurationProperty property) {
+    return environment.resolvePlaceholders(property.getValue().toString());
+  }
+
   private boolean isSecret(ConfigurationPropertyName name) {
     for (ConfigurationPropertyName each = name; !each.isEmpty(); each = each.getParent()) {
-      if (EffectiveProperty.find(each, environment)
+      if (EffectiveProperty.find(each, properties.relaxed())
           .filter(property -> isImported(property) || leadsToSecret(property.getValue()))
           .isPresent()) {
         return true;
@@ -104,7 +111,7 @@ public final class SecretProperties {
   }
 
   private boolean anyIsSecret(Predicate<String> plainName) {
-    for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
+    for (ConfigurationPropertySource source : properties.relaxed()) {
       if (source instanceof IterableConfigurationPropertySource names
           && names.stream()
               .filter(each -> plainName.test(plain(each.toString())))
@@ -133,8 +140,7 @@ public final class SecretProperties {
   }
 
   private boolean leadsToSecret(@Nullable Object raw) {
-    return raw instanceof CharSequence text
-        && new RawProperties(environment).mayLeadToSecret(text.toString());
+    return raw instanceof CharSequence text && properties.mayLeadToSecret(text.toString());
   }
 
   /** Returns whether text is a secret, or sets a credential as a command line or JSON does. */

@@ -13,6 +13,7 @@ public interface SuppliedSecrets {
   /** Returns what an environment supplies, which is nothing outside of tests. */
   static SuppliedSecrets in(ConfigurableEnvironment environment) {
     return environment.getPropertySources().stream()
+        .map(JasyptWrappers::unwrap)
         .filter(SuppliedSecrets.class::isInstance)
         .map(SuppliedSecrets.class::cast)
         .findFirst()

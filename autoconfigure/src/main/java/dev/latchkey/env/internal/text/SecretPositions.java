@@ -2,12 +2,20 @@ package dev.latchkey.env.internal.text;
 
 import dev.latchkey.env.internal.text.SecretTexts.Resolution;
 import java.util.BitSet;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 
 /** Determines which characters of a resolved text are from a secret. */
 final class SecretPositions {
+
+  /** A text that the rest of an expression may contain by coincidence, such as {@code 0}. */
+  private static final Pattern SHORT = Pattern.compile("[^'\"]{1,7}");
 
   private final SecretTexts secrets;
   private final ConfigurableBeanFactory beanFactory;
@@ -28,10 +36,11 @@ final class SecretPositions {
     if (exact != null) {
       return exact;
     }
-    Stream<String> resolved = resolution.secrets().stream();
-    return occurrences(
-        text,
-        SecretTexts.isForCondition() ? resolved : Stream.concat(resolved, secrets.moreThanWords()));
+    BitSet positions = ofResolved(text, resolution.secrets());
+    if (!SecretTexts.isForCondition()) {
+      positions.or(occurrences(text, secrets.moreThanWords()));
+    }
+    return positions;
   }
 
   /** Returns which characters are from a secret that could start an expression. */
@@ -45,11 +54,35 @@ final class SecretPositions {
     StringBuilder resolved = new StringBuilder();
     for (String piece : Placeholders.split(original)) {
       String value = String.valueOf(beanFactory.resolveEmbeddedValue(piece));
-      occurrences(value, secrets.stopResolving().secrets().stream()).stream()
+      ofResolved(value, secrets.stopResolving().secrets()).stream()
           .forEach(position -> positions.set(resolved.length() + position));
       resolved.append(value);
     }
     return resolved.toString().equals(text) ? positions : null;
+  }
+
+  /**
+   * Every occurrence of a secret counts, unless the secret is short, and each of its lookups is
+   * accounted for by quotes that contain nothing else, as in {@code '0'.length() > 0}.
+   */
+  private static BitSet ofResolved(String text, List<String> resolved) {
+    BitSet positions = new BitSet(text.length());
+    for (String secret : Set.copyOf(resolved)) {
+      List<MatchResult> literals =
+          SHORT.matcher(secret).matches()
+              ? Pattern.compile("(?<=(['\"]))" + Pattern.quote(secret) + "(?=\\1)")
+                  .matcher(text)
+                  .results()
+                  .toList()
+              : List.of();
+      if (literals.size() >= Collections.frequency(resolved, secret)) {
+        literals.forEach(each -> positions.set(each.start(), each.end()));
+      } else {
+        positions.or(
+            occurrences(text, Stream.of(secret, secret.trim()).filter(it -> !it.isEmpty())));
+      }
+    }
+    return positions;
   }
 
   private static BitSet occurrences(String text, Stream<String> secrets) {

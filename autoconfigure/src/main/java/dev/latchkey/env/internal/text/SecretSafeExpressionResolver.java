@@ -2,17 +2,26 @@ package dev.latchkey.env.internal.text;
 
 import dev.latchkey.LatchkeyException;
 import dev.latchkey.env.internal.text.SecretTexts.Resolution;
+import dev.latchkey.internal.Causes;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Deque;
+import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeansException;
+import org.springframework.beans.factory.BeanCreationException;
 import org.springframework.beans.factory.config.BeanExpressionContext;
 import org.springframework.beans.factory.config.BeanExpressionResolver;
+import org.springframework.expression.spel.SpelEvaluationException;
+import org.springframework.expression.spel.SpelParseException;
 
 /**
  * Prevents the evaluation of secrets as SpEL. Spring evaluates {@code #{…}} in a text after
  * resolving its placeholders, so that a secret could contain or complete an expression. This
- * resolver evaluates only expressions that do not contain characters of a secret.
+ * resolver evaluates an expression only if its secrets are inside string literals that they neither
+ * begin nor end. Its errors show no value, since that may be a piece of a secret.
  */
 public final class SecretSafeExpressionResolver implements BeanExpressionResolver {
 
@@ -36,9 +45,32 @@ public final class SecretSafeExpressionResolver implements BeanExpressionResolve
     BitSet inside = positions.in(text, resolution);
     BitSet quoted = positions.ofOpeners(text);
     quoted.or(inside);
-    return quoted.isEmpty()
-        ? delegate.evaluate(text, context)
-        : evaluate(text, context, quoted, inside, resolution.original());
+    List<String> used = new ArrayList<>();
+    if (!inside.isEmpty()) {
+      used.addAll(
+          resolution.secrets().isEmpty()
+              ? secrets.moreThanWords().filter(text::contains).toList()
+              : resolution.secrets());
+    }
+    secrets.startResolving(""); // the expression may read more secrets from the environment
+    try {
+      Object value =
+          quoted.isEmpty()
+              ? delegate.evaluate(text, context)
+              : evaluate(
+                  text, context, quoted, inside, new Resolution(resolution.original(), used));
+      if (!inside.isEmpty() || !secrets.stopResolving().secrets().isEmpty()) {
+        secrets.derive(value);
+      }
+      return value;
+    } catch (BeansException ex) {
+      if (!ex.contains(BeanCreationException.class)) { // that bean has read them, and has failed
+        used.addAll(secrets.stopResolving().secrets());
+      }
+      throw used.isEmpty() ? ex : failed(ex, used);
+    } finally {
+      secrets.stopResolving();
+    }
   }
 
   private @Nullable Object evaluate(
@@ -46,7 +78,7 @@ public final class SecretSafeExpressionResolver implements BeanExpressionResolve
       BeanExpressionContext context,
       BitSet quoted,
       BitSet inside,
-      @Nullable String original) {
+      Resolution resolution) {
     StringBuilder result = new StringBuilder();
     int position = 0;
     for (int start = text.indexOf(PREFIX); start >= 0; start = text.indexOf(PREFIX, position)) {
@@ -56,10 +88,10 @@ public final class SecretSafeExpressionResolver implements BeanExpressionResolve
         position = body;
         continue;
       }
-      int end = end(text, body);
-      int firstSecret = inside.nextSetBit(body);
-      if (firstSecret >= 0 && firstSecret < end) {
-        throw refused(original);
+      BitSet asCode = (BitSet) inside.clone();
+      int end = end(text, body, asCode);
+      if (!asCode.get(body, end).isEmpty()) {
+        throw refused(resolution);
       }
       String expression = text.substring(start, end);
       if (expression.length() == text.length()) {
@@ -76,21 +108,49 @@ public final class SecretSafeExpressionResolver implements BeanExpressionResolve
     return String.valueOf(delegate.evaluate(" " + expression, context)).substring(1);
   }
 
-  private static LatchkeyException refused(@Nullable String original) {
+  private LatchkeyException failed(BeansException failure, List<String> used) {
+    String reasons =
+        Causes.of(failure)
+            .map(SecretSafeExpressionResolver::reason)
+            .distinct()
+            .collect(Collectors.joining(", caused by "));
+    return new LatchkeyException(
+        "A SpEL expression with the secret of %s failed".formatted(secrets.placesOf(used)),
+        "Correct the expression or the secret. The error, without its values, was %s."
+            .formatted(reasons));
+  }
+
+  private static String reason(Throwable failure) {
+    if (failure instanceof SpelEvaluationException evaluation) {
+      return evaluation.getMessageCode().name();
+    }
+    if (failure instanceof SpelParseException syntax) {
+      return syntax.getMessageCode().name();
+    }
+    return failure.getClass().getSimpleName()
+        + (failure instanceof BeanCreationException bean ? " of " + bean.getBeanName() : "");
+  }
+
+  private LatchkeyException refused(Resolution resolution) {
+    String original = resolution.original();
     return new LatchkeyException(
         original != null
             ? "A placeholder in the SpEL expression of '%s' resolves to a secret"
                 .formatted(original)
             : "A placeholder in a SpEL expression resolves to a secret",
-        "Secrets are never parsed, so they cannot be part of an expression. Use the value instead:"
-            + " #{environment['the.property']}, or @Value(\"${the.property}\") without #{}.");
+        ("The secret of %s would become code. Put its placeholder between quotes that the secret"
+                + " does not contain, as in #{'${the.property}'}, or write"
+                + " #{environment['the.property']}, which works for every secret.")
+            .formatted(secrets.placesOf(resolution.secrets())));
   }
 
   /**
    * Returns the end of an expression by the rules of Spring's template parser: brackets are paired,
    * and those in quotes do not count. An expression without an end extends to the end of the text.
+   *
+   * @param asCode the positions of secrets, from which those between quotes are removed
    */
-  private static int end(String text, int body) {
+  private static int end(String text, int body, BitSet asCode) {
     Deque<Character> open = new ArrayDeque<>();
     for (int i = body; i < text.length(); i++) {
       char c = text.charAt(i);
@@ -107,6 +167,7 @@ public final class SecretSafeExpressionResolver implements BeanExpressionResolve
           if (literalEnd < 0) {
             return text.length();
           }
+          asCode.clear(i + 1, literalEnd);
           i = literalEnd;
         }
         default -> {}

@@ -2,14 +2,17 @@ package dev.latchkey.env.internal.text;
 
 import dev.latchkey.LatchkeyException;
 import java.lang.reflect.Field;
+import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.SimpleTypeConverter;
 import org.springframework.beans.TypeConverter;
-import org.springframework.beans.TypeMismatchException;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.core.MethodParameter;
+import org.springframework.core.ResolvableType;
 import org.springframework.core.convert.TypeDescriptor;
+import org.springframework.core.io.Resource;
 
 /**
  * Converts the texts of {@code @Value} annotations as Spring does, but does not show a secret that
@@ -59,10 +62,23 @@ public final class SecretSafeTypeConverter implements TypeConverter {
       @Nullable Object target,
       Function<TypeConverter, @Nullable T> conversion) {
     try {
-      return conversion.apply(delegate());
-    } catch (TypeMismatchException ex) {
+      T converted = conversion.apply(delegate());
+      if (converted instanceof Resource resource
+          && type != null
+          && type.equals(Resource.class)
+          && value instanceof String location
+          && secrets.mayBeShownBy(location)) {
+        return type.cast(MisplacedContent.insteadOf(resource, location, placeOf(location, target)));
+      }
+      return converted;
+    } catch (RuntimeException ex) {
       throw withoutSecret(ex, value, type, target);
     }
+  }
+
+  private String placeOf(String text, @Nullable Object target) {
+    String properties = secrets.placesOf(List.of(text));
+    return properties.isEmpty() ? Objects.toString(target, "a bean") : "'" + properties + "'";
   }
 
   /** A new one for each conversion, as in Spring's bean factory: property editors have state. */
@@ -74,11 +90,11 @@ public final class SecretSafeTypeConverter implements TypeConverter {
   }
 
   private RuntimeException withoutSecret(
-      TypeMismatchException failure,
+      RuntimeException failure,
       @Nullable Object value,
       @Nullable Class<?> type,
       @Nullable Object target) {
-    if (!(value instanceof String text) || !secrets.mayBeIn(text)) {
+    if (!secrets.mayBeShownBy(value)) {
       return failure;
     }
     return new LatchkeyException(
@@ -86,6 +102,7 @@ public final class SecretSafeTypeConverter implements TypeConverter {
             .formatted(
                 type == null ? "the required type" : type.getName(),
                 target == null ? "" : " for " + target),
-        "Correct the value, which is not shown, or use a type that can hold it.");
+        "Correct the value, which is not shown, or use a type that can hold it."
+            + MisplacedContent.adviceFor(ResolvableType.forClass(type)));
   }
 }

@@ -1,9 +1,15 @@
 package dev.latchkey.env.internal.text;
 
-import java.util.HashSet;
+import dev.latchkey.internal.Printable;
+import java.lang.ref.WeakReference;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +33,14 @@ public final class SecretTexts {
   private static final String CONDITION =
       "org.springframework.boot.autoconfigure.condition.OnExpressionCondition";
 
-  private final Set<String> all = ConcurrentHashMap.newKeySet();
+  private static final String INSPECTION = "dev.latchkey.env.internal.raw.";
+
+  /** For each secret, the references and imported properties that have it. */
+  private final Map<String, Set<String>> names = new ConcurrentHashMap<>();
+
+  private final Set<String> all = names.keySet();
+  private final Function<String, List<String>> properties;
+  private final ThreadLocal<@Nullable WeakReference<Object>> derived = new ThreadLocal<>();
   private final Set<String> openers = ConcurrentHashMap.newKeySet();
   private final ThreadLocal<Resolution> current =
       ThreadLocal.withInitial(() -> new Resolution(null));
@@ -36,19 +49,63 @@ public final class SecretTexts {
    * The resolution of one text.
    *
    * @param original the text before its placeholders were resolved, or null if unknown
-   * @param secrets the secrets in the resolved text
+   * @param secrets the secrets in the resolved text, once for each lookup
    */
-  record Resolution(@Nullable String original, Set<String> secrets) {
+  record Resolution(@Nullable String original, List<String> secrets) {
 
     private Resolution(@Nullable String original) {
-      this(original, new HashSet<>());
+      this(original, new ArrayList<>());
     }
   }
 
-  public void givenOut(String secret) {
-    boolean evaluated = current.get().original != null || isForCondition();
-    remember(secret, evaluated);
-    remember(secret.trim(), evaluated);
+  public SecretTexts() {
+    this(reference -> List.of());
+  }
+
+  /**
+   * @param properties returns the properties that lead to a reference
+   */
+  public SecretTexts(Function<String, List<String>> properties) {
+    this.properties = properties;
+  }
+
+  /**
+   * @param name the reference, or the name of an imported property
+   */
+  public void givenOut(String name, String secret) {
+    remember(name, secret);
+    remember(name, secret.trim());
+    if (!secret.isEmpty() && (current.get().original != null || isForCondition())) {
+      current.get().secrets.add(secret);
+    }
+  }
+
+  /** Names the properties that have some secrets, or their references if no property does. */
+  public String placesOf(Collection<String> secrets) {
+    Set<String> places = new TreeSet<>();
+    for (String secret : secrets) {
+      for (String name : names.getOrDefault(secret, Set.of())) {
+        List<String> found = properties.apply(name);
+        places.addAll(found.isEmpty() ? List.of(name) : found);
+      }
+    }
+    return Printable.names(places);
+  }
+
+  public SecretMask mask() {
+    return new SecretMask(List.copyOf(all));
+  }
+
+  /** Notes what an expression has made of a secret. The current thread converts that value next. */
+  void derive(@Nullable Object value) {
+    derived.set(new WeakReference<>(value));
+  }
+
+  /** Returns whether a value contains a secret, or an expression has just made it of a secret. */
+  boolean mayBeShownBy(@Nullable Object value) {
+    WeakReference<Object> last = derived.get();
+    return value != null && last != null && last.refersTo(value)
+        || value instanceof String text && mayBeIn(text);
   }
 
   /** Stops recognizing a secret that is no longer in use, until it is resolved again. */
@@ -59,14 +116,11 @@ public final class SecretTexts {
     }
   }
 
-  private void remember(String secret, boolean evaluated) {
+  private void remember(String name, String secret) {
     if (secret.isEmpty()) {
       return;
     }
-    all.add(secret);
-    if (evaluated) {
-      current.get().secrets.add(secret);
-    }
+    names.computeIfAbsent(secret, key -> ConcurrentHashMap.newKeySet()).add(name);
     if (secret.length() >= SHORTEST_EXPRESSION
         && (secret.contains("#{") || secret.startsWith("{") || secret.endsWith("#"))) {
       openers.add(secret);
@@ -76,11 +130,16 @@ public final class SecretTexts {
   /**
    * Whether Spring Boot's condition resolves a text, to evaluate it. It does that through the
    * environment, which does not announce it; everything else that reads properties does not
-   * evaluate them, and what it reads must not count as part of a later condition.
+   * evaluate them, and what it reads must not count as part of a later condition. Neither must the
+   * imported values that Latchkey inspects while the condition waits.
    */
   static boolean isForCondition() {
     return StackWalker.getInstance()
-        .walk(frames -> frames.anyMatch(frame -> frame.getClassName().equals(CONDITION)));
+        .walk(
+            frames ->
+                frames
+                    .takeWhile(frame -> !frame.getClassName().startsWith(INSPECTION))
+                    .anyMatch(frame -> frame.getClassName().equals(CONDITION)));
   }
 
   /** Called before the current thread resolves a text. */

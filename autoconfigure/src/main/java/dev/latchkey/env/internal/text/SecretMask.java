@@ -1,0 +1,90 @@
+package dev.latchkey.env.internal.text;
+
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Masks secrets in the messages of a failure. A message may have only a part of a secret, so each
+ * line, each element of a list and each long run of characters counts too. The more likely a text
+ * is to occur by coincidence, the more clearly it has to stand alone: the secret {@code postgres}
+ * leaves {@code jdbc:postgresql:} and {@code app.postgres.url} readable.
+ */
+public final class SecretMask {
+
+  public static final String MASK = "******";
+
+  private static final int SHORTEST_UNQUOTED = 4;
+  private static final int SHORTEST_WITHIN_WORD = 8;
+  private static final int RUN = 12;
+
+  private final Collection<String> secrets;
+  private final Set<String> found = new HashSet<>();
+
+  SecretMask(Collection<String> secrets) {
+    this.secrets = secrets;
+  }
+
+  public String apply(String message) {
+    BitSet hidden = new BitSet();
+    for (String secret : secrets) {
+      BitSet positions = runs(secret, message);
+      Stream.concat(Stream.of(secret), Pattern.compile("[,\\n]").splitAsStream(secret))
+          .map(String::trim)
+          .filter(piece -> !piece.isEmpty() && piece.length() < RUN && message.contains(piece))
+          .flatMap(piece -> standingAlone(piece).matcher(message).results())
+          .forEach(match -> positions.set(match.start(), match.end()));
+      if (!positions.isEmpty()) {
+        found.add(secret);
+        hidden.or(positions);
+      }
+    }
+    StringBuilder masked = new StringBuilder();
+    int shown = 0;
+    for (int at = hidden.nextSetBit(0); at >= 0; at = hidden.nextSetBit(shown)) {
+      masked.append(message, shown, at).append(MASK);
+      shown = hidden.nextClearBit(at);
+    }
+    return masked.append(message, shown, message.length()).toString();
+  }
+
+  /** Returns the secrets that were masked so far. */
+  public Set<String> found() {
+    return found;
+  }
+
+  private static Pattern standingAlone(String piece) {
+    String text = Pattern.quote(piece);
+    if (piece.length() < SHORTEST_UNQUOTED) {
+      return Pattern.compile("(?<=['\"])" + text + "(?=['\"])");
+    }
+    if (piece.matches("[A-Za-z][a-z]*")) {
+      return Pattern.compile("(?<!\\w|[a-z][.-])" + text + "(?!\\w|[.-][a-z])");
+    }
+    return Pattern.compile(
+        piece.length() < SHORTEST_WITHIN_WORD ? "(?<!\\p{Alnum})" + text + "(?!\\p{Alnum})" : text);
+  }
+
+  private static BitSet runs(String secret, String message) {
+    Set<String> runs = new HashSet<>();
+    for (int at = 0; at + RUN <= secret.length(); at++) {
+      runs.add(run(secret, at));
+    }
+    BitSet positions = new BitSet();
+    for (int at = 0; at + RUN <= message.length(); at++) {
+      if (runs.contains(run(message, at))) {
+        positions.set(at, at + RUN);
+      }
+    }
+    return positions;
+  }
+
+  /** Spring changes the backslashes of a path, and the case of a constant. */
+  private static String run(String text, int at) {
+    return text.substring(at, at + RUN).replace('\\', '/').toLowerCase(Locale.ROOT);
+  }
+}
