@@ -167,6 +167,11 @@
           <scope>test</scope>
         </dependency>
         <dependency>
+          <groupId>org.springframework.security</groupId>
+          <artifactId>spring-security-crypto</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
           <groupId>org.jasypt</groupId>
           <artifactId>jasypt</artifactId>
           <version>1.9.3</version>
