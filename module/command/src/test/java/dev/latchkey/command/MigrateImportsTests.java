@@ -62,7 +62,11 @@ class MigrateImportsTests {
     "file:private[.yaml], private",
     "file:./private.properties, private.properties",
     "file:./private/, private/application.yml",
-    "classpath:private.yml, src/main/resources/private.yml"
+    "classpath:private.yml, src/main/resources/private.yml",
+    "application-local.properties, src/main/resources/application-local.properties",
+    "application-${STAGE:local}.yml, src/main/resources/application-local.yml",
+    "file:./application-local.yml, application-local.yml",
+    "file:./config/application-local.yml, config/application-local.yml"
   })
   void keepsTheFileOfThisMachineAndMovesTheValueOfTheServer(String location, String file)
       throws Exception {
@@ -181,8 +185,49 @@ class MigrateImportsTests {
         .contains("+ a.password", "+ b.password", "+ c.password", "+ d.password");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "application-local.yml, , prod, false",
+    "application-local.yml, , local, true",
+    "application-local.yml, , laptop, true",
+    "application-local.yml, !test, prod, false",
+    "private.yml, !test, prod, false",
+    "private.yml, dev, prod, false",
+    "private.yml, staging | prod, prod, true"
+  })
+  void movesAnIgnoredImportOnlyIfItsProfileIsSelected(
+      String file, String condition, String selected, boolean moves) throws Exception {
+    ignorePrivateFiles();
+    shop.configure("spring.profiles.group.laptop=local\nspring.config.import=optional:" + file);
+    String text =
+        LOCAL
+            + (condition == null
+                ? ""
+                : "spring.config.activate.on-profile: '%s'".formatted(condition));
+    shop.files.resource(file, text);
+
+    shop.ok("migrate --apply --profiles", selected);
+
+    assertThat(shop.files.resource(file)).content().contains(moves ? "${vault@" : text);
+  }
+
+  @Test
+  void keepsAnIgnoredFileThatASharedImportBrings() throws Exception {
+    ignorePrivateFiles();
+    shop.configure("spring.config.import=optional:application-common.yml");
+    shop.files
+        .resource(
+            "application-common.yml",
+            "a.password: Zk48qLp2-a\nspring.config.import: optional:application-local.yml")
+        .resource("application-local.yml", LOCAL);
+
+    assertThat(shop.ok("migrate --apply --profiles prod")).contains("Wrote secret/shop/common");
+
+    assertThat(shop.files.resource("application-local.yml")).hasContent(LOCAL);
+  }
+
   private void ignorePrivateFiles() throws Exception {
-    Path directory = shop.files.file(".gitignore", "private*\n").directory();
+    Path directory = shop.files.file(".gitignore", "private*\n*-local.*\n").directory();
     assertThat(Terminal.execute(new ProcessBuilder("git", "init", directory.toString()), "").code())
         .isZero();
   }

@@ -117,12 +117,29 @@ public record Activation(
     return profile != null || !expressions.isEmpty() || !platform.isEmpty();
   }
 
+  /**
+   * Whether the document is active because of a profile or a platform that it names. An import, or
+   * an expression such as {@code !test}, activates a document without selecting it.
+   */
+  public boolean isSelectedIn(Environment environment) {
+    Stream<String> named =
+        Stream.concat(
+            Stream.ofNullable(profile),
+            PROFILE.matcher(String.join("|", expressions)).results().map(MatchResult::group));
+    return holdsIn(environment)
+        && (!platform.isEmpty() || named.anyMatch(activeProfiles(environment)::contains));
+  }
+
   public boolean holdsIn(Environment environment) {
-    String[] named = environment.getActiveProfiles();
-    List<String> active = List.of(named.length == 0 ? environment.getDefaultProfiles() : named);
+    List<String> active = activeProfiles(environment);
     return (profile == null || active.contains(profile) || Environments.hasFile(file, environment))
         && (expressions.isEmpty() || expressions.stream().anyMatch(each -> matches(each, active)))
         && Selection.platform(platform).map(each -> each.isActive(environment)).orElse(true);
+  }
+
+  private static List<String> activeProfiles(Environment environment) {
+    String[] named = environment.getActiveProfiles();
+    return List.of(named.length == 0 ? environment.getDefaultProfiles() : named);
   }
 
   private static boolean matches(String expression, List<String> active) {

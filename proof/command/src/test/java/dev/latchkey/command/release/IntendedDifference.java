@@ -1,5 +1,6 @@
 package dev.latchkey.command.release;
 
+import dev.latchkey.command.release.SeededProject.Ignored;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -10,7 +11,16 @@ import java.util.function.Predicate;
  */
 record IntendedDifference(String reason, Predicate<SeededProject> projects, List<String> lines) {
 
-  static final List<IntendedDifference> ALL = List.of();
+  static final List<IntendedDifference> ALL =
+      List.of(
+          new IntendedDifference(
+              "An ignored, optional import stays unless its profile is selected",
+              it -> it.ignored() == Ignored.NAMED_LIKE_A_PROFILE,
+              List.of(
+                  // a profile that has no other secret needs no policy
+                  "- migrate prod prints: latchkey policy .*vault policy write shop(-\\w+)? -",
+                  "- .*shop/local[#\" ].*",
+                  "\\+ property of \\w+: app.ignored.password=Zk48qLp2-ignored")));
 
   boolean explains(SeededProject project, String difference) {
     return projects.test(project) && lines.stream().anyMatch(difference::matches);

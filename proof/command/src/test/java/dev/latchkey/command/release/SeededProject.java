@@ -1,5 +1,6 @@
 package dev.latchkey.command.release;
 
+import dev.latchkey.test.internal.process.Programs;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -24,7 +25,8 @@ record SeededProject(
     List<String> login,
     boolean isLoginShared,
     boolean isSecretShared,
-    Extra extra) {
+    Extra extra,
+    Ignored ignored) {
 
   static final List<String> PROFILES = List.of("default", "dev", "prod", "staging", "worker");
 
@@ -65,6 +67,23 @@ record SeededProject(
     OTHER_RESOURCES
   }
 
+  /** A file that Git ignores, and that an import of the main file brings. */
+  enum Ignored {
+    NONE("", ""),
+    NAMED_LIKE_A_PROFILE("optional:application-local", "application-local"),
+    OPTIONAL("optional:private", "private"),
+    REQUIRED("application-private", "application-private"),
+    VARIANT("optional:private", "private-prod");
+
+    private final String location;
+    private final String file;
+
+    Ignored(String location, String file) {
+      this.location = location;
+      this.file = file;
+    }
+  }
+
   /**
    * Any 24 seeds in a row combine each store with each extra, and with each login in both places.
    */
@@ -80,7 +99,8 @@ record SeededProject(
         LOGINS.get(store == Store.SEALED ? 0 : login % 4),
         login % 8 < 4,
         random.nextBoolean(),
-        Extra.values()[seed % 8]);
+        Extra.values()[seed % 8],
+        Ignored.values()[seed % 5]);
   }
 
   boolean shares(String line) {
@@ -112,15 +132,27 @@ record SeededProject(
       main.add("latchkey.vault.uri=" + vault);
     }
     Path resources = Files.createDirectories(directory.resolve("src/main/resources"));
+    List<String> imports = new ArrayList<>();
     if (extra == Extra.GROUP || extra == Extra.MEMBER) {
       main.add("spring.profiles.group." + (extra == Extra.GROUP ? "worker=prod" : "prod=worker"));
       profiles.put("worker", List.of("app.queue.password=Zk48qLp2-worker"));
     } else if (extra == Extra.IMPORT) {
-      main.add("spring.config.import=classpath:" + name("-common"));
+      imports.add("classpath:" + name("-common"));
       Files.writeString(resources.resolve(name("-common")), text(List.of("app.size=5")));
       Files.writeString(
           resources.resolve(name("-common-prod")),
           text(List.of("app.common.password=Zk48qLp2-common")));
+    }
+    if (ignored != Ignored.NONE) {
+      imports.add(ignored.location + extension());
+      String file = ignored.file + extension();
+      Files.writeString(
+          resources.resolve(file), text(List.of("app.ignored.password=Zk48qLp2-ignored")));
+      Files.writeString(directory.resolve(".gitignore"), file);
+      Programs.run(new ProcessBuilder("git", "init", directory.toString()));
+    }
+    if (!imports.isEmpty()) {
+      main.add("spring.config.import=" + String.join(",", imports));
     }
     for (Map.Entry<String, List<String>> each : profiles.entrySet()) {
       if (format == Format.PROPERTIES || format == Format.YAML) {
@@ -180,7 +212,11 @@ record SeededProject(
   }
 
   private String name(String suffix) {
-    return "application" + suffix + (isYaml() ? ".yml" : ".properties");
+    return "application" + suffix + extension();
+  }
+
+  private String extension() {
+    return isYaml() ? ".yml" : ".properties";
   }
 
   private String text(List<String> lines) {

@@ -1,6 +1,7 @@
 package dev.latchkey.command.migrate.internal;
 
 import dev.latchkey.command.internal.Advice;
+import dev.latchkey.command.internal.Project;
 import dev.latchkey.command.internal.build.BuildFile;
 import dev.latchkey.command.internal.file.Setting;
 import java.util.List;
@@ -39,6 +40,15 @@ record ImportLocation(String text, String importer, int line) {
         ? Stream.of(setting.value().split("[,;]"))
             .map(each -> new ImportLocation(each.strip(), importer, setting.line()))
         : Stream.empty();
+  }
+
+  /** The location without its placeholders, for an application that starts in its project. */
+  ImportLocation resolvedIn(Project project) {
+    if (!text.contains("${")) {
+      return this;
+    }
+    String resolved = project.environment().resolvePlaceholders(text.replace("${user.dir}", "."));
+    return new ImportLocation(resolved, importer, line);
   }
 
   /** The name of the file without its extension. */

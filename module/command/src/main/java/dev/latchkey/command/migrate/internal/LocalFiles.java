@@ -1,5 +1,8 @@
 package dev.latchkey.command.migrate.internal;
 
+import dev.latchkey.command.internal.ImportedProfiles;
+import dev.latchkey.command.internal.Project;
+import dev.latchkey.command.internal.Selection;
 import dev.latchkey.command.internal.file.FileKind;
 import dev.latchkey.command.internal.file.Setting;
 import dev.latchkey.command.internal.scan.GitHistory;
@@ -9,6 +12,7 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.springframework.boot.origin.OriginLookup;
 import org.springframework.boot.origin.TextResourceOrigin;
 import org.springframework.core.env.PropertySource;
@@ -26,13 +30,20 @@ record LocalFiles(Path directory, Set<String> names) {
       "each machine has its own file, so keep this one; to move a server's values, add --env-file"
           + " with that server's variables, and its profile";
 
-  static LocalFiles in(Path directory, List<ConfigurationFile> configuration) {
+  static LocalFiles in(Project project, List<ConfigurationFile> configuration) {
+    Path directory = project.directory();
     Set<String> names = new HashSet<>();
     for (ConfigurationFile importer : configuration) {
       for (Setting setting : importer.settings()) {
         for (ImportLocation each : ImportLocation.in(setting, importer.file().name()).toList()) {
-          boolean isNeeded = !each.isOptional() || importer.activation(setting).isConditional();
-          each.paths()
+          boolean isNeeded =
+              !each.isOptional()
+                  || !importer
+                      .activation(setting)
+                      .selections(new ImportedProfiles(project))
+                      .contains(Selection.DEFAULT);
+          Stream.concat(each.paths(), each.resolvedIn(project).paths())
+              .distinct()
               .filter(file -> isDotenv(file) || isPrivate(directory, file, isNeeded))
               .forEach(names::add);
         }

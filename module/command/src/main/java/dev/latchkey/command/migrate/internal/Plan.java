@@ -94,7 +94,7 @@ public final class Plan {
     this.referenced = EarlyProperties.referencedBy(settings);
     ModuleFiles libraries = ModuleFiles.of(project, scan);
     this.markers = JasyptMarkers.of(libraries.settings(), project.environment());
-    this.local = LocalFiles.in(project.directory(), configuration);
+    this.local = LocalFiles.in(project, configuration);
     this.deployments = new Deployments(project, configuration, local);
     this.cloud = new SpringCloudVault(configuration, () -> deployments.environments(project));
     this.imported =
@@ -386,7 +386,9 @@ public final class Plan {
     if (!edit.value().equals(setting.value())) {
       return edit;
     }
-    if (local.contains(file.name()) && defaults.stay() && !activation.isConditional()) {
+    if (local.contains(file.name())
+        && defaults.stay()
+        && !activation.isSelectedIn(deployments.target().environment())) {
       advised.add(setting);
       if (rules.find(setting).isPresent() || markers.occurIn(setting.value())) {
         left.add(location + ": not moved; " + LocalFiles.ADVICE);

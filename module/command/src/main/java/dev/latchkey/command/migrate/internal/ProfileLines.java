@@ -94,13 +94,20 @@ final class ProfileLines {
     if (other.profile() != null && active.indexOf(other.profile()) > active.indexOf(profile)) {
       return true;
     }
-    if (!other.isImported()) {
+    if (isReadByName(other)) {
       return (ownFile.isPackaged() && !new Place(other.file().name(), null).isPackaged())
           || configuration.stream().anyMatch(each -> isOwn(each) && each.imports(other));
     }
     return configuration.stream() // an import outranks the file that names it
-        .filter(each -> isOwn(each) || (!each.isImported() && mayOutrank(each)))
+        .filter(each -> isOwn(each) || (isReadByName(each) && mayOutrank(each)))
         .anyMatch(each -> each.imports(other));
+  }
+
+  /** The file of an inactive profile is read only through an import, and ranks as that import. */
+  private boolean isReadByName(ConfigurationFile file) {
+    return !file.isImported()
+        && (file.profile() == null
+            || List.of(environment.getActiveProfiles()).contains(file.profile()));
   }
 
   /** Whether a setting is in an active document. */
