@@ -6,13 +6,17 @@ import dev.latchkey.internal.problem.Request;
 import dev.latchkey.key.rotation.internal.column.ColumnStatus;
 import dev.latchkey.key.rotation.internal.column.ColumnStatus.Count;
 import dev.latchkey.key.rotation.internal.column.ColumnStatus.Mode;
+import java.time.Instant;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The columns of a keyset on the page, each with its mode, its plaintext rows and its next step.
+ *
+ * @param precedesRun whether a run has changed rows since a count of that time
  */
-record ColumnRows(String keyset, PageText text) {
+record ColumnRows(String keyset, PageText text, Predicate<Instant> precedesRun) {
 
   Markup draw(List<ColumnStatus> columns) {
     return columns.isEmpty()
@@ -26,8 +30,8 @@ record ColumnRows(String keyset, PageText text) {
     String plain = converter == null ? "plaintext" : "the text of " + converter;
     return Markup.of(
         """
-        <li class="column"><div>%s <span class="tag %s">%s</span>%s</div>
-        <div>%s%s</div></li>
+        <li class="column"><div>%s <span class="tag %s">%s</span></div>
+        <div>%s%s%s</div></li>
         """,
         column.data(),
         column.mode() == Mode.REFUSE ? "active" : "plaintext",
@@ -50,11 +54,12 @@ record ColumnRows(String keyset, PageText text) {
       return Markup.of("<div class=\"soft\">%s not counted on this instance</div>", rows);
     }
     return Markup.of(
-        "<div>%s: <b>%s</b>%s</div><div class=\"soft\">counted %s%s</div>",
+        "<div><div class=\"step\">%s: <b>%s</b>%s</div> <div class=\"step soft\">counted %s%s%s</div></div>",
         rows,
         count.rows(),
         count.complete() ? "" : " or more",
         text.time(count.countedAt()),
+        precedesRun.test(count.countedAt()) ? ", before the run" : "",
         count.complete() ? "" : ", not in all rows");
   }
 }

@@ -16,6 +16,7 @@ import dev.latchkey.key.rotation.KeysetStatus.References;
 import dev.latchkey.key.rotation.KeysetStatus.Signing;
 import dev.latchkey.key.rotation.internal.data.RunPause;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -34,7 +35,7 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
     Collections.reverse(newestFirst);
     return Markup.of(
         """
-        <li><details class="box"%s><summary><h3>%s</h3> <span class="soft">%s%s</span></summary>
+        <li><details class="box"%s><summary><h3>%s</h3> <span class="soft">%s%s</span>%s</summary>
         <div class="inside"><p>%s</p>%s%s<ul>
         %s%s
         %s</ul></div></details></li>
@@ -43,6 +44,7 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
         name,
         keyset.template(),
         keyset.policy() == null ? ", owned by " + keyset.owner() : "",
+        open ? Markup.NONE : gist(),
         next(keyset.next()),
         Markup.of(
             "%s%s%s%s%s",
@@ -50,13 +52,24 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
             obstacle(),
             data(),
             signing(),
-            new ColumnRows(name, text).draw(notes.columns())),
+            new ColumnRows(name, text, this::precedesRun).draw(notes.columns())),
         reencryption(keyset.reencryption()),
         Markup.join(newestFirst.stream().map(key -> key(key, line)).toList()),
         line.hasHistory()
             ? Markup.of("<li class=\"key\"><div></div>%s</li>", line.axis(text))
             : Markup.NONE,
         actions());
+  }
+
+  /** Shows on a closed keyset that a run or a task is inside. */
+  private Markup gist() {
+    Reencryption run = keyset.reencryption();
+    Stream<String> tags =
+        run != null && isUnfinished(run)
+            ? Stream.of(kind(run) + " is not complete")
+            : tasks().map(it -> "Suggested: " + it.title());
+    return Markup.join(
+        tags.map(it -> Markup.of(" <span class=\"tag soft\">%s</span>", it)).toList());
   }
 
   /** The open tasks that no row of a column shows. */
@@ -72,7 +85,8 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
     List<Markup> actions = new ArrayList<>();
     tasks().forEach(each -> actions.add(each.draw(name, text)));
     if (keyset.policy() != null
-        && keyset.keys().stream().anyMatch(key -> Suggestion.isUncounted(key, keyset))) {
+        && keyset.keys().stream()
+            .anyMatch(key -> Suggestion.isUncounted(key, keyset) || hasOutdatedCount(key))) {
       actions.add(Suggestion.COUNT.offer(name, text));
     }
     return Markup.join(actions);
@@ -161,7 +175,7 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
     return Markup.of(
         """
         <li class="key"><div>%s <span class="tag %s">%s</span>%s%s</div>
-        <div>%s<span class="soft">%s</span></div></li>
+        <div>%s%s<span class="soft">%s</span>%s</div></li>
         """,
         key.id(),
         state,
@@ -169,9 +183,11 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
         key.compromised() && key.state() != KeyState.COMPROMISED
             ? Markup.of(" <span class=\"tag compromised\">compromised</span>")
             : Markup.NONE,
-        Markup.of("%s%s%s", imported(key), privateKey(key), rows(key)),
+        imported(key),
+        rows(key),
         line.draw(key, changes ? next.at() : null),
-        Markup.of("%s%s", Markup.join(times), destroyable(key)));
+        Markup.of("%s%s", Markup.join(times), destroyable(key)),
+        privateKey(key));
   }
 
   private Markup imported(RotationDescriptor.Key key) {
@@ -190,17 +206,58 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
     if (counted == null || Suggestion.isUncounted(key, keyset)) {
       return Markup.of("<div class=\"soft\">Rows not counted on this instance</div>");
     }
+    if (hasOutdatedCount(key)) {
+      return Markup.of("<div class=\"soft\">Rows not counted since the run changed them</div>");
+    }
     List<Markup> columns =
         new TreeMap<>(counted.byData())
             .entrySet().stream()
                 .filter(each -> each.getValue() > 0)
-                .map(each -> Markup.of("<div>%s: <b>%s</b></div>", each.getKey(), each.getValue()))
+                .map(
+                    each ->
+                        Markup.of(
+                            "<span class=\"step\">%s: <b>%s</b></span> ",
+                            each.getKey(), each.getValue()))
                 .toList();
     return Markup.of(
-        "%s<div class=\"soft\">counted %s%s</div>",
-        columns.isEmpty() ? Markup.of("<div><b>No rows</b></div>") : Markup.join(columns),
+        "<div>%s<span class=\"step soft\">counted %s%s</span></div>",
+        columns.isEmpty()
+            ? Markup.of("<span class=\"step\"><b>No rows</b></span> ")
+            : Markup.join(columns),
         text.time(counted.countedAt()),
         counted.complete() ? "" : ", not in all columns");
+  }
+
+  private boolean hasOutdatedCount(RotationDescriptor.Key key) {
+    References counted = key.references();
+    return counted != null && key.state() != KeyState.DESTROYED && precedesRun(counted.countedAt());
+  }
+
+  /**
+   * Whether the run has changed rows since a count. A run can wait before its first change, so a
+   * later count is also outdated if it found no rows with the key to which the run is moving them.
+   */
+  private boolean precedesRun(Instant countedAt) {
+    Reencryption run = keyset.reencryption();
+    if (run == null || run.reencrypted() == 0) {
+      return false;
+    }
+    return countedAt.isBefore(run.startedAt())
+        || (isUnfinished(run)
+            && run.action().equals(KeyAction.REENCRYPT.text())
+            && keyset.keys().stream()
+                .filter(key -> key.id().equals(run.key()))
+                .map(RotationDescriptor.Key::references)
+                .anyMatch(
+                    it -> it != null && it.count() == 0 && !countedAt.isAfter(it.countedAt())));
+  }
+
+  private static boolean isUnfinished(Reencryption run) {
+    return !run.complete() && !run.outdated();
+  }
+
+  private static String kind(Reencryption run) {
+    return run.action().equals(KeyAction.DECRYPT.text()) ? "Decryption" : "Re-encryption";
   }
 
   private Markup reencryption(@Nullable Reencryption run) {
@@ -210,9 +267,7 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
     Markup title =
         Markup.of(
             "%s%s, started %s",
-            run.action().equals(KeyAction.DECRYPT.text()) ? "Decryption" : "Re-encryption",
-            run.key() == null ? "" : " to key " + run.key(),
-            text.time(run.startedAt()));
+            kind(run), run.key() == null ? "" : " to key " + run.key(), text.time(run.startedAt()));
     if (run.outdated()) {
       boolean hasRotated =
           keyset.keys().stream()
@@ -230,8 +285,9 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
             new Rows(
                 run.read(), run.reencrypted(), run.failed(), run.remaining(), run.perSecond()));
     Long remaining = run.complete() ? null : rows.remaining();
+    boolean isHalted = RunPause.holds(run) || run.problem() != null;
     Duration left =
-        remaining == null || remaining == 0 || rows.perSecond() == 0
+        isHalted || remaining == null || remaining == 0 || rows.perSecond() == 0
             ? null
             : Duration.ofSeconds(Math.max(1, remaining / rows.perSecond()));
     double share =
@@ -251,7 +307,9 @@ record KeysetBox(String name, Keyset keyset, KeysetNotes notes, PageText text) {
             : ", %s per second, about %s left".formatted(rows.perSecond(), PageText.of(left)),
         RunText.limit(notes.rate()),
         run.problem() == null || RunPause.holds(run) ? "" : ". " + run.problem(),
-        run.complete() ? Markup.NONE : TimeLine.share(share, 1, left),
+        run.complete()
+            ? Markup.NONE
+            : TimeLine.share(isHalted ? "halted" : "active", share, 1, left),
         run.triggers().isEmpty()
             ? Markup.NONE
             : Markup.of(

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 final class RotationPage {
 
   /** A longer list is closed, except for what requires attention. */
-  private static final int MAX_OPEN = 8;
+  private static final int MAX_OPEN = 3;
 
   private static final Markup DO_NOT_RESTART =
       Markup.of(
@@ -208,7 +208,7 @@ final class RotationPage {
             / Math.max(1, Duration.between(start, ends).toMillis());
     return Markup.of(
         "%s<span class=\"soft\">Lease expires %s%s</span>",
-        TimeLine.share(share, 0, left.isNegative() ? null : left),
+        TimeLine.share("active", share, 0, left.isNegative() ? null : left),
         text.timeWithDistance(ends),
         lease.renewable() ? ", unless it is renewed" : "");
   }

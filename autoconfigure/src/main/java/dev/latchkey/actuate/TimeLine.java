@@ -113,11 +113,12 @@ record TimeLine(Instant from, Instant to, Instant now) {
   /**
    * Draws a share that changes at a constant rate.
    *
+   * @param type the CSS class that gives the bar its color
    * @param share from 0 to 1, now
    * @param end the share at the end, 0 or 1
    * @param left time until then, or null if the share does not change
    */
-  static Markup share(double share, int end, @Nullable Duration left) {
+  static Markup share(String type, double share, int end, @Nullable Duration left) {
     Markup change =
         left == null
             ? Markup.NONE
@@ -127,8 +128,8 @@ record TimeLine(Instant from, Instant to, Instant now) {
     return svg(
         List.of(
             Markup.of(
-                "<rect class=\"active\" width=\"%s\" height=\"10\">%s</rect>",
-                Math.round(WIDTH * Math.min(1, Math.max(0, share))), change)));
+                "<rect class=\"%s\" width=\"%s\" height=\"10\">%s</rect>",
+                type, Math.round(WIDTH * Math.min(1, Math.max(0, share))), change)));
   }
 
   private static Markup svg(List<Markup> bars) {

@@ -45,14 +45,14 @@ public final class PageStyle {
       summary { cursor: pointer; }
       .inside { padding: 0 .9rem .6rem; }
       .inside > p, .inside > div { margin: .25rem 0 .5rem; }
-      .key, .column { display: grid; grid-template-columns: 17rem 1fr; gap: 0 1rem; padding: .45rem 0; border-top: 1px solid var(--line); }
+      .key, .column { display: grid; grid-template-columns: 20rem 1fr; gap: 0 1rem; padding: .45rem 0; border-top: 1px solid var(--line); }
       .tag { display: inline-block; padding: 0 .5rem; border: 1px solid; border-radius: 1rem; font-size: .85rem; }
       svg { display: block; width: 100%; height: .7rem; margin: .45rem 0 .2rem; border-radius: 3px; background: var(--line); }
       .pending { fill: var(--wait); } .tag.pending { color: var(--wait); }
       .active { fill: var(--good); } .tag.active { color: var(--good); }
       .retired { fill: var(--old); } .disabled { fill: var(--soft); } .tag.retired, .tag.disabled, .tag.destroyed { color: var(--soft); }
       .compromised { fill: var(--bad); } .tag.compromised { color: var(--bad); }
-      .destroy-scheduled { fill: var(--warn); } .tag.destroy-scheduled, .tag.plaintext { color: var(--warn); }
+      .destroy-scheduled, .halted { fill: var(--warn); } .tag.destroy-scheduled, .tag.plaintext { color: var(--warn); }
       .axis { display: flex; justify-content: space-between; gap: .5rem; }
       .axis time { padding: 0 .3rem; border: solid var(--old); border-width: 0 0 0 1px; }
       .axis time:nth-child(2) { border: 0; }

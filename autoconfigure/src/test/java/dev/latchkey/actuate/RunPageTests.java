@@ -1,0 +1,117 @@
+package dev.latchkey.actuate;
+
+import static dev.latchkey.actuate.RotationPageTests.NOW;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.latchkey.actuate.RotationDescriptor.Key;
+import dev.latchkey.actuate.RotationDescriptor.Keyset;
+import dev.latchkey.key.KeyState;
+import dev.latchkey.key.rotation.KeysetStatus;
+import dev.latchkey.key.rotation.KeysetStatus.Reencryption;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The page with keysets whose re-encryption began a minute ago. */
+class RunPageTests {
+
+  private static final String COLUMN = "rows of customer.iban";
+
+  @Test
+  void closesHealthyKeysetsIfThereAreMoreThanThreeAndStillNamesTheirRun() {
+    Keyset keyset = keyset(run("host/1", null, 1000), 0, 1000);
+
+    assertThat(page(keyset, 3).split(" open>", -1)).hasSize(4);
+    assertThat(page(keyset, 4))
+        .doesNotContain(" open>")
+        .contains("Re-encryption is not complete</span></summary>");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"host/1, , false", "paused, , true", "host/1, the table is locked, true"})
+  void drawsAGreenAndGrowingBarOnlyWhileTheRunProceeds(
+      String instance, String problem, boolean isHalted) {
+    String page = page(keyset(run(instance, problem, 1000), 0, 1000), 1);
+
+    assertThat(page)
+        .contains("<rect class=\"%s\" width=\"250\"".formatted(isHalted ? "halted" : "active"));
+    assertThat(page.contains("<animate")).isEqualTo(!isHalted);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1000, 90, 0, Rows not counted since the run",
+    "1000, 90, 7, Rows not counted since the run",
+    "1000, 50, 0, Rows not counted since the run",
+    "1000, 10, 1000, <b>1000</b>",
+    "0, 90, 0, No rows"
+  })
+  void showsNoCountThatTheRunHasOutdated(long changed, int age, long rows, String expected) {
+    String page = page(keyset(run("paused", null, changed), age, rows), 1);
+
+    assertThat(page).contains(expected);
+    assertThat(page.contains("No rows")).isEqualTo(changed == 0);
+    assertThat(page.contains("To count the rows")).isEqualTo(expected.contains("not counted"));
+  }
+
+  private static Reencryption run(String instance, String problem, long changed) {
+    return new Reencryption(
+        "ann",
+        NOW.minusSeconds(60),
+        instance,
+        COLUMN,
+        false,
+        1000,
+        changed,
+        0,
+        3000L,
+        50,
+        problem,
+        "2",
+        false);
+  }
+
+  private static Keyset keyset(Reencryption run, int ageOfCount, long rows) {
+    Keyset like = RotationPageTests.example().keysets().get("orders");
+    Key active =
+        new Key(
+            "2",
+            null,
+            KeyState.ACTIVE,
+            false,
+            like.template(),
+            "24h",
+            Map.of("active", NOW.minusSeconds(100)),
+            like.keys().get(0).operations(),
+            null,
+            new KeysetStatus.References(
+                rows, NOW.minusSeconds(ageOfCount), true, Map.of(COLUMN, rows)));
+    return new Keyset(
+        like.owner(),
+        like.access(),
+        like.template(),
+        like.primitives(),
+        2,
+        like.freshness(),
+        like.policy(),
+        like.next(),
+        0,
+        List.of(active),
+        null,
+        null,
+        run,
+        null,
+        List.of(new KeysetStatus.Data(COLUMN, true, false)));
+  }
+
+  private static String page(Keyset keyset, int copies) {
+    Map<String, Keyset> keysets = new TreeMap<>();
+    IntStream.range(0, copies).forEach(it -> keysets.put("keyset-" + it, keyset));
+    return RotationPageTests.page(
+        new RotationDescriptor("ok", List.of(), null, null, keysets, Map.of(), List.of()));
+  }
+}
