@@ -5,6 +5,7 @@ import dev.latchkey.backup.internal.Drill;
 import dev.latchkey.backup.internal.DrillDatabases;
 import dev.latchkey.backup.internal.DrillVerdict;
 import dev.latchkey.backup.internal.Recovery;
+import dev.latchkey.internal.Printable;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -54,6 +55,10 @@ record DrillLaunch(Drill drill, ActionProcess process) {
 
   void prepare(ConfigurableApplicationContext context) {
     requireChosenDatabases(context);
+    // not through the log, which the application may filter or send to a file
+    drill
+        .overrideVariables(context.getEnvironment())
+        .forEach(it -> System.err.println(Printable.text(it)));
     drill.join(context);
     // annotations and imported secrets add properties later
     context.addBeanFactoryPostProcessor(beans -> requireChosenDatabases(context));

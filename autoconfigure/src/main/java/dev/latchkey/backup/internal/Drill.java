@@ -52,6 +52,7 @@ public final class Drill {
   private final Backend store;
   private final Set<String> standIns = new TreeSet<>();
   private final Set<String> lackedKeysets = new TreeSet<>();
+  private List<String> ofVariables = List.of();
 
   /** A failure whose fix is meant for a drill, and not for production. */
   public static final class RefusedException extends LatchkeyException {
@@ -86,6 +87,12 @@ public final class Drill {
             new SavedSecrets(memory.secrets(), recovery.backup()));
     bootstrap.register(Backend.class, InstanceSupplier.of(store));
     return new Drill(recovery, store);
+  }
+
+  /** Lets the option for the copy override variables. Returns notes that the verdict repeats. */
+  public List<String> overrideVariables(ConfigurableEnvironment environment) {
+    ofVariables = DrillVariables.override(environment);
+    return ofVariables;
   }
 
   /** Refuses another application's file and another store, before any bean exists. */
@@ -182,7 +189,7 @@ public final class Drill {
    */
   public DrillVerdict judge(
       ConfigurableApplicationContext context, Function<KeysetOwner, Optional<String>> uncounted) {
-    return new DrillJudge(recovery, standIns, context, uncounted).verdict();
+    return new DrillJudge(recovery, standIns, context, uncounted).verdict(ofVariables);
   }
 
   /** Returns a verdict if startup has failed because the file lacks a keyset or a secret. */
@@ -205,6 +212,6 @@ public final class Drill {
                 List.of(),
                 List.of("the data, because the application did not start."),
                 problems,
-                List.of()));
+                ofVariables));
   }
 }

@@ -23,7 +23,9 @@ import org.springframework.core.env.StandardEnvironment;
  */
 public final class DrillDatabases {
 
-  private static final Set<String> ADDRESSES =
+  static final String JSON = "spring.application.json";
+
+  static final Set<String> ADDRESSES =
       Set.of(
           "spring.datasource.url",
           "spring.datasource.hikari.jdbc-url",
@@ -39,7 +41,8 @@ public final class DrillDatabases {
           CommandLinePropertySource.COMMAND_LINE_PROPERTY_SOURCE_NAME,
           StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME,
           StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME,
-          "spring.application.json");
+          JSON,
+          DrillVariables.SOURCE);
 
   private DrillDatabases() {}
 
@@ -74,9 +77,13 @@ public final class DrillDatabases {
         : URL.matcher(value).find();
   }
 
-  private static boolean isOfOperator(@Nullable ConfigurationPropertySource source) {
-    return source != null
-        && source.getUnderlyingSource() instanceof PropertySource<?> properties
-        && OF_OPERATOR.contains(properties.getName());
+  static boolean isOfOperator(@Nullable ConfigurationPropertySource source) {
+    return OF_OPERATOR.contains(nameOf(source));
+  }
+
+  static String nameOf(@Nullable ConfigurationPropertySource source) {
+    return source != null && source.getUnderlyingSource() instanceof PropertySource<?> properties
+        ? properties.getName()
+        : "";
   }
 }

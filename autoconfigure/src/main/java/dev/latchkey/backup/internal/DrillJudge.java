@@ -2,6 +2,7 @@ package dev.latchkey.backup.internal;
 
 import dev.latchkey.internal.problem.Problem;
 import dev.latchkey.internal.problem.ProblemList;
+import dev.latchkey.key.KeyState;
 import dev.latchkey.key.rotation.internal.KeysetOwner;
 import dev.latchkey.key.rotation.internal.RotationService;
 import dev.latchkey.key.rotation.internal.data.StoredDataCheck;
@@ -53,7 +54,8 @@ final class DrillJudge {
     this.rotation = context.getBean(RotationService.class);
   }
 
-  DrillVerdict verdict() {
+  DrillVerdict verdict(List<String> ofVariables) {
+    notes.addAll(ofVariables);
     List<Result> data =
         context.getBeansOfType(StoredDataCheck.class).values().stream()
             .flatMap(each -> each.check(standIns).stream())
@@ -158,9 +160,26 @@ final class DrillJudge {
               .formatted(problem.message()));
     } else if (!OF_ROWS.contains(problem.kind().name())
         && !standIns.contains(name)
-        && !isInKms(name)) {
+        && !isInKms(name)
+        && !(problem.kind().name().equals("index-outdated") && hasNoOlderRows(name))) {
       notes.add(problem.message() + ".");
     }
+  }
+
+  /**
+   * A backup file has no record of a re-encryption, so only the count shows that it is complete.
+   */
+  private boolean hasNoOlderRows(String name) {
+    return rotation.owned(name).stream()
+        .map(KeysetOwner::data)
+        .flatMap(
+            data ->
+                data.metadata().keys().stream()
+                    .filter(
+                        key ->
+                            key.state() == KeyState.RETIRED || key.state() == KeyState.COMPROMISED)
+                    .map(key -> data.lastCounts().get(key.id())))
+        .allMatch(rows -> rows != null && rows.count() == 0);
   }
 
   private boolean isInKms(String name) {

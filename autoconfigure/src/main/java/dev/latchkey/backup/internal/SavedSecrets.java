@@ -16,7 +16,7 @@ record SavedSecrets(SecretSource memory, Backup backup) implements SecretSource 
   private static final String DESCRIPTION = "backup file in memory";
 
   private static final String HOW_TO_SUPPLY =
-      "Use a newer backup. If Vault leases this secret, no file has it: give its client a username and a password instead. If a property such as latchkey.datasource.secret names the secret, set that property to false.";
+      "If Vault leases or rotates this secret, no backup file has it. For the database, add --latchkey.datasource.secret=false, and set the variables SPRING_DATASOURCE_USERNAME and SPRING_DATASOURCE_PASSWORD to a login of the copy. Give another client its own login in the same way. For a stored secret, use a newer backup.";
 
   /** Describes the secrets that a lookup or a rotating secret has not found in the file. */
   static List<String> lackedIn(Throwable failure) {

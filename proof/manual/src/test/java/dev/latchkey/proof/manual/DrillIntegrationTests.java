@@ -41,6 +41,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -156,6 +158,35 @@ class DrillIntegrationTests {
     } finally {
       vault.stop(0);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void notesAnOutdatedIndexOnlyWhileRowsHaveAnOlderKey(boolean isUnique) throws IOException {
+    shop.configure("latchkey.refresh.interval=1s", "latchkey.rotation.drain=1s");
+    Written file;
+    try (ConfigurableApplicationContext instance = shop.start()) {
+      register(instance);
+      force(isUnique ? KeyAction.COMPROMISE : KeyAction.ROTATE, "customers-index", instance);
+      force(KeyAction.ROTATE, "customers-index", instance);
+      file = shop.backUp(instance);
+    }
+    if (!isUnique) {
+      shop.configure("spring.jpa.hibernate.ddl-auto=none");
+      shop.sql
+          .queryForList(
+              "select conname from pg_constraint where conrelid = 'customer'::regclass and contype = 'u'",
+              String.class)
+          .forEach(it -> shop.sql.execute("alter table customer drop constraint " + it));
+    }
+    assertThat(drill(file).exitingWith(0))
+        .contains(isUnique ? "duplicates" : "has not been computed again");
+
+    shop.act("reencrypt", "--latchkey.keyset=customers-index").exitingWith(0);
+
+    assertThat(drill(file).exitingWith(0).lines())
+        .filteredOn(it -> it.startsWith("Note: Keyset"))
+        .allMatch(it -> it.contains("can still be used to read or forge"));
   }
 
   private List<Object> state() throws IOException {
@@ -364,7 +395,10 @@ class DrillIntegrationTests {
         "latchkey.datasource.secret=db");
 
     assertThat(drill(file).exitingWith(4))
-        .contains("database/creds/shop", "latchkey.datasource.secret");
+        .contains("database/creds/shop", "latchkey.datasource.secret")
+        .containsOnlyOnce("newer backup")
+        .containsSubsequence(
+            "--latchkey.datasource.secret=false", "SPRING_DATASOURCE_USERNAME", "newer backup");
     assertThat(
             drill(
                     file,

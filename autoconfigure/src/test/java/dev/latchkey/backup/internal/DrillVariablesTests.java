@@ -1,0 +1,141 @@
+package dev.latchkey.backup.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.support.SystemEnvironmentPropertySourceEnvironmentPostProcessor;
+import org.springframework.core.env.AbstractEnvironment;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.SimpleCommandLinePropertySource;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+
+/** Spring Boot's binder shows which address a pool or a migration tool gets. */
+class DrillVariablesTests {
+
+  private static final String COPY = "jdbc:postgresql://copy/shop";
+  private static final String PRODUCTION = "jdbc:postgresql://prod/shop?password=c4nary";
+  private static final String OPTION = "--spring.datasource.url=" + COPY;
+
+  private final ConfigurableEnvironment environment = new AbstractEnvironment() {};
+
+  @ParameterizedTest
+  @CsvSource({
+    "SPRING_DATASOURCE_URL, spring.datasource.url",
+    "SPRING_FLYWAY_URL, spring.flyway.url",
+    "spring_flyway_url, spring.flyway.url",
+    "SPRING_LIQUIBASE_URL, spring.liquibase.url",
+    "SPRING_DATASOURCE_HIKARI_JDBCURL, spring.datasource.hikari.jdbc-url",
+    "SPRING_DATASOURCE_HIKARI_JDBC_URL, spring.datasource.hikari.jdbc-url",
+    "SPRING_DATASOURCE_JDBCURL, spring.datasource.jdbc-url",
+    "SPRING_DATASOURCE_TOMCAT_URL, spring.datasource.tomcat.url",
+    "SPRING_DATASOURCE_DBCP2_URL, spring.datasource.dbcp2.url"
+  })
+  void replacesAVariableOfThePoolOrItsMigrations(String variable, String property) {
+    assertThat(override(Map.of(variable, PRODUCTION), OPTION))
+        .singleElement()
+        .asString()
+        .contains("--spring.datasource.url instead of the variable " + variable);
+    assertThat(bound(property)).isEqualTo(COPY);
+    assertThat(environment.getProperty(variable)).isEqualTo(COPY);
+    assertThat(DrillDatabases.configuredIn(environment)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "jdbc:postgresql://a/shop, jdbc:postgresql://A:5432/shop?user=migrator, true",
+    "jdbc:p6spy:mysql://a/shop, jdbc:mariadb://a:3306/shop, true",
+    "jdbc:sqlserver://a;databaseName=b, jdbc:sqlserver://a;user=c;databaseName=b, true",
+    "jdbc:sqlserver://a;databaseName=b, jdbc:sqlserver://a;databaseName=c, false",
+    "jdbc:postgresql://a/shop, jdbc:postgresql://a:5433/shop, false",
+    "jdbc:postgresql://a/shop_copy, jdbc:postgresql://a/shop, false",
+    "jdbc:postgresql://a/shop, 'jdbc:postgresql://a,b/shop', false",
+    "jdbc:postgresql:///shop?cloudSqlInstance=a, jdbc:postgresql:///shop?cloudSqlInstance=b, false",
+    "jdbc:oracle:thin:@//a/shop, jdbc:oracle:thin:@//b/shop, false",
+    "jdbc:postgresql://a/shop, ${vault@secret/shop#url}, false"
+  })
+  void keepsAVariableOnlyIfItNamesTheSameDatabase(String option, String variable, boolean isKept) {
+    assertThat(override(Map.of("SPRING_FLYWAY_URL", variable), "--spring.datasource.url=" + option))
+        .singleElement()
+        .asString()
+        .contains(isKept ? "must name a copy" : "instead of");
+    assertThat(bound("spring.flyway.url")).isEqualTo(isKept ? variable : option);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"systemProperties", "spring.application.json"})
+  void replacesPropertiesThatAVariableCanCarry(String source) {
+    environment
+        .getPropertySources()
+        .addLast(
+            new MapPropertySource(
+                source,
+                Map.of("spring.flyway.url", PRODUCTION, "sun.java.command", "shop.jar " + OPTION)));
+
+    assertThat(override(Map.of(), OPTION))
+        .singleElement()
+        .asString()
+        .contains("property spring.flyway.url");
+    assertThat(bound("spring.flyway.url")).isEqualTo(COPY);
+  }
+
+  @Test
+  void namesTheVariablesOfOtherPoolsUnlessAnOptionHidesThem() {
+    Map<String, Object> variables =
+        Map.of(
+            "APP_REPORTS_JDBC_URL",
+            PRODUCTION,
+            "APP_AUDIT_JDBC_URL",
+            PRODUCTION,
+            "SPRING_R2DBC_URL",
+            "r2dbc:postgresql://prod/shop",
+            "SPRING_MONGODB_URI",
+            "mongodb://prod/shop",
+            "APP_CACHE_URL",
+            "jdbc:h2:mem:cache",
+            "SPRING_FLYWAY_URL",
+            "");
+
+    assertThat(override(variables, OPTION, "--app.audit.jdbc-url=" + COPY))
+        .map(it -> it.replaceFirst("The variable (\\w+) must name a copy.*", "$1"))
+        .containsExactly("APP_REPORTS_JDBC_URL", "SPRING_MONGODB_URI", "SPRING_R2DBC_URL");
+    assertThat(bound("app.reports.jdbc-url")).isEqualTo(PRODUCTION);
+    assertThat(environment.containsProperty("spring.liquibase.url")).isFalse();
+  }
+
+  @Test
+  void keepsASecondOptionAndAcceptsThePoolsOwnOption() {
+    override(
+        Map.of("SPRING_FLYWAY_URL", PRODUCTION, "SPRING_LIQUIBASE_URL", PRODUCTION),
+        "--spring.datasource.hikari.jdbcUrl=" + COPY,
+        "--spring.flyway.url=" + COPY + "2");
+
+    assertThat(bound("spring.flyway.url")).isEqualTo(COPY + "2");
+    assertThat(bound("spring.liquibase.url")).isEqualTo(COPY);
+  }
+
+  private List<String> override(Map<String, Object> variables, String... options) {
+    environment.getPropertySources().addFirst(new SimpleCommandLinePropertySource(options));
+    environment
+        .getPropertySources()
+        .addLast(new SystemEnvironmentPropertySource("systemEnvironment", variables));
+    new SystemEnvironmentPropertySourceEnvironmentPostProcessor()
+        .postProcessEnvironment(environment, new SpringApplication());
+    ConfigurationPropertySources.attach(environment);
+    List<String> notes = DrillVariables.override(environment);
+    assertThat(notes).noneMatch(it -> it.contains("c4nary"));
+    return notes;
+  }
+
+  private String bound(String property) {
+    return Binder.get(environment).bind(property, String.class).get();
+  }
+}
