@@ -3,7 +3,6 @@ package dev.latchkey.actuate;
 import static dev.latchkey.actuate.RotationPageTests.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.latchkey.actuate.RotationDescriptor.Key;
 import dev.latchkey.actuate.RotationDescriptor.Keyset;
 import dev.latchkey.key.KeyState;
 import dev.latchkey.key.rotation.KeysetStatus;
@@ -77,8 +76,8 @@ class RunPageTests {
 
   private static Keyset keyset(Reencryption run, int ageOfCount, long rows) {
     Keyset like = RotationPageTests.example().keysets().get("orders");
-    Key active =
-        new Key(
+    RotationDescriptor.Key active =
+        new RotationDescriptor.Key(
             "2",
             null,
             KeyState.ACTIVE,

@@ -184,9 +184,10 @@ class DrillIntegrationTests {
 
     shop.act("reencrypt", "--latchkey.keyset=customers-index").exitingWith(0);
 
-    assertThat(drill(file).exitingWith(0).lines())
-        .filteredOn(it -> it.startsWith("Note: Keyset"))
-        .allMatch(it -> it.contains("can still be used to read or forge"));
+    String verdict = drill(file).exitingWith(0);
+    assertThat(verdict).doesNotContain("Note: Keyset");
+    assertThat(verdict.contains("Note: Compromised keys of customers-index can"))
+        .isEqualTo(isUnique);
   }
 
   private List<Object> state() throws IOException {
