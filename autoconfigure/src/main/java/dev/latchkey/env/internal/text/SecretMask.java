@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /**
  * Masks secrets in the messages of a failure. A message may have only a part of a secret, so each
  * line, each element of a list and each long run of characters counts too. The more likely a text
- * is to occur by coincidence, the more clearly it has to stand alone: the secret {@code postgres}
+ * is to occur by coincidence, the more clearly it has to be delimited: the secret {@code postgres}
  * leaves {@code jdbc:postgresql:} and {@code app.postgres.url} readable.
  */
 public final class SecretMask {
@@ -36,7 +36,7 @@ public final class SecretMask {
       Stream.concat(Stream.of(secret), Pattern.compile("[,\\n]").splitAsStream(secret))
           .map(String::trim)
           .filter(piece -> !piece.isEmpty() && piece.length() < RUN && message.contains(piece))
-          .flatMap(piece -> standingAlone(piece).matcher(message).results())
+          .flatMap(piece -> delimited(piece).matcher(message).results())
           .forEach(match -> positions.set(match.start(), match.end()));
       if (!positions.isEmpty()) {
         found.add(secret);
@@ -57,7 +57,7 @@ public final class SecretMask {
     return found;
   }
 
-  private static Pattern standingAlone(String piece) {
+  private static Pattern delimited(String piece) {
     String text = Pattern.quote(piece);
     if (piece.length() < SHORTEST_UNQUOTED) {
       return Pattern.compile("(?<=['\"])" + text + "(?=['\"])");
