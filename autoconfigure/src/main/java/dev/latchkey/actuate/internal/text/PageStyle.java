@@ -45,7 +45,7 @@ public final class PageStyle {
       summary { cursor: pointer; }
       .inside { padding: 0 .9rem .6rem; }
       .inside > p, .inside > div { margin: .25rem 0 .5rem; }
-      .key, .column { display: grid; grid-template-columns: 20rem 1fr; gap: 0 1rem; padding: .45rem 0; border-top: 1px solid var(--line); }
+      .key, .column { display: grid; grid-template-columns: minmax(13rem, 1fr) 3fr; gap: 0 1rem; padding: .45rem 0; border-top: 1px solid var(--line); }
       .tag { display: inline-block; padding: 0 .5rem; border: 1px solid; border-radius: 1rem; font-size: .85rem; }
       svg { display: block; width: 100%; height: .7rem; margin: .45rem 0 .2rem; border-radius: 3px; background: var(--line); }
       .pending { fill: var(--wait); } .tag.pending { color: var(--wait); }
