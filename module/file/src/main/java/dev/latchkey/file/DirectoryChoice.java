@@ -24,7 +24,9 @@ record DirectoryChoice(Path used, @Nullable Path hidden) {
     Path named =
         context.bind(FileStoreProperties.PREFIX, FileStoreProperties.class).directoryPath();
     ApplicationClass main = context.registered(ApplicationClass.class);
-    if (main == null || isConfigured(context) || !Development.isPossible(context.environment())) {
+    if (main == null
+        || isConfigured(context)
+        || !Development.isPossibleWithFurtherProfiles(context.environment())) {
       return new DirectoryChoice(named, null);
     }
     Path here = workingDirectory.resolve(named);

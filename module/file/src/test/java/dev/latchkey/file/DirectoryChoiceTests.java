@@ -72,6 +72,30 @@ final class DirectoryChoiceTests {
     assertThat(log).doesNotContain("although");
   }
 
+  @ParameterizedTest
+  @CsvSource({"active, 'dev,debug'", "active, 'h2,local,seed'", "default, 'development,debug'"})
+  void keepsTheStoreOfTheModuleWithFurtherProfiles(String kind, String profiles) throws Exception {
+    environment.setProperty("spring.profiles." + kind, profiles);
+    Class<?> main = compile(shop, "target/classes");
+
+    Path store = storeOf(main, root);
+    environment.setActiveProfiles("dev");
+
+    assertThat(storeOf(main, root)).isEqualTo(store).hasParent(shop);
+    assertThat(root.resolve(".latchkey")).doesNotExist();
+  }
+
+  @Test
+  void keepsTheStoreThatFurtherProfilesHaveOnAPlatformOrHadBefore() throws Exception {
+    environment.setActiveProfiles("dev", "debug");
+    Class<?> main = compile(shop, "target/classes");
+
+    for (String platform : List.of("kubernetes", "none")) {
+      environment.setProperty("spring.main.cloud-platform", platform);
+      assertThat(storeOf(main, root)).hasParent(root);
+    }
+  }
+
   @Test
   void keepsAStoreInTheWorkingDirectoryAndNamesBothAtEachStartup(CapturedOutput log)
       throws Exception {
@@ -92,6 +116,7 @@ final class DirectoryChoiceTests {
   @CsvSource({
     "BOOT-INF/classes, spring.profiles.active, dev",
     "target/classes, spring.profiles.active, prod",
+    "target/classes, spring.profiles.active, 'prod,debug'",
     "target/classes, spring.main.cloud-platform, kubernetes",
     "target/classes, latchkey.store.file.directory, .latchkey"
   })

@@ -16,12 +16,20 @@ public final class Development {
 
   /** Whether neither a profile nor a platform indicates a deployment. */
   public static boolean isPossible(Environment environment) {
+    return profiles(environment).allMatch(PROFILES::contains) && platform(environment) == null;
+  }
+
+  /** The same, but a developer's profile may have others beside it, as in {@code dev,debug}. */
+  public static boolean isPossibleWithFurtherProfiles(Environment environment) {
+    return isPossible(environment)
+        || (profiles(environment).anyMatch(PROFILES::contains) && platform(environment) == null);
+  }
+
+  private static Stream<String> profiles(Environment environment) {
     String[] active = environment.getActiveProfiles();
-    Stream<String> profiles =
-        active.length > 0
-            ? Stream.of(active)
-            : Stream.of(environment.getDefaultProfiles()).filter(each -> !each.equals("default"));
-    return profiles.allMatch(PROFILES::contains) && platform(environment) == null;
+    return active.length > 0
+        ? Stream.of(active)
+        : Stream.of(environment.getDefaultProfiles()).filter(each -> !each.equals("default"));
   }
 
   /** Whether a developer's profile is active, and no other. */
